@@ -1,4 +1,5 @@
 import type { AuditLog } from '../domain/actions/audit/log';
+import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -17,6 +18,8 @@ export interface CommandDeps {
   readonly clock: Pick<Clock, 'now' | 'after'>;
   /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
+  /** The evacuation that an earlier run of the service left unfinished. */
+  readonly earlierEvacuation?: () => EvacuationRun | null;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

@@ -76,9 +76,10 @@ export class EvacuationDriver {
       return null;
     }
     if (this.#deps.isReadOnly()) return { kind: 'readOnly' };
-    const same = this.#run?.server === request.server && this.#run.domain === request.domain;
+    const latest = this.#run ?? this.#deps.earlierEvacuation?.() ?? null;
+    const same = latest?.server === request.server && latest.domain === request.domain;
     if (this.#driving && !same) return { kind: 'anotherRunning' };
-    const known = same ? this.#run : null;
+    const known = same ? latest : null;
     if (request.kind === 'cancel') {
       this.#calledOff.clear();
       this.#cancelRequested.clear();

@@ -1,9 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { evacuationClusterOf, type EvacuationRequest } from '../domain/actions/evacuation/evacuation';
+import {
+  evacuationClusterOf,
+  type EvacuationRequest,
+  type EvacuationRun,
+} from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
 import { domainName, serverName } from '../domain/base/ids';
 import { err } from '../lib/result';
 import { commandSession, replyOf } from '../testing/command-session';
+import { aRun } from '../testing/evacuate';
 import { electMetaLeader } from '../testing/scripted-server/answer';
 import { addStream, nodeOf } from '../testing/scripted-server/cluster';
 import { createCommands } from './create-commands';
@@ -15,8 +20,10 @@ const accepted = replyOf({ type: 'stream' });
 const refused = replyOf({ error: { code: 400, err_code: 10_005, description: 'no suitable peers' } });
 
 /** A session whose servers carry out every request. n3 holds four streams, including S. */
-async function session(isReadOnly = false) {
-  const base = await commandSession(createCommands, { isReadOnly });
+async function session(isReadOnly = false, earlier: EvacuationRun | null = null) {
+  const base = await commandSession((deps) => createCommands({ ...deps, earlierEvacuation: () => earlier }), {
+    isReadOnly,
+  });
   for (const name of ['A', 'B', 'C']) addStream(base.cluster, 'APP', name, ['n1', 'n2', 'n3']);
   await base.clock.advance(70_000);
   const driver = {
@@ -51,6 +58,20 @@ describe('the evacuation runner', () => {
     expect([...changes].sort()).toEqual(names.sort());
     expect(driver.run?.streams).toHaveLength(4);
     await until(() => verdict().kind === 'safe');
+  });
+
+  it.each([
+    ['start', 'ended', 4],
+    ['cancel', 'cancelled', 0],
+  ] as const)('takes over an interrupted evacuation only when asked to %s', async (kind, end, requests) => {
+    const earlier = aRun({ server, state: { kind: 'paused', interrupted: 'running' } });
+    const { driver, answerWith, move, becomes, changes } = await session(false, earlier);
+    answerWith(accepted, move);
+    expect(changes).toEqual([]);
+    expect(await driver.ask({ ...start, kind })).toBeNull();
+    await becomes(end);
+    expect(changes).toHaveLength(requests);
+    expect(driver.run?.startedAt).toBe(earlier.startedAt);
   });
 
   it('starts no new moves while paused, and resumes', async () => {

@@ -139,6 +139,23 @@ describe('the timeline', () => {
     expect([...activity.rows.values()]).toMatchObject([{ subject: 'my shop/S' }]);
   });
 
+  it('keeps the events of servers in a flood of elections', () => {
+    const activity = new Activity();
+    activity.add('shutdown', at(0), 'n1', null, null);
+    for (let n = 1; n <= 2 * maxEntries; n += 1) activity.observe(elected(n, 'S', `c${String(n)}`, 'n2'));
+    const rows = [...activity.rows.values()];
+    expect(rows).toHaveLength(maxEntries + 1);
+    expect([rows.at(0)?.subject, rows.at(-1)?.subject]).toEqual(['n1', `APP/S/c${String(2 * maxEntries)}`]);
+  });
+
+  it('does not count repeats across a time in which Conclave was not running', () => {
+    const activity = new Activity();
+    activity.restore(after(lost(0, 'S')));
+    activity.notRunning(at(1), at(50_000));
+    activity.observe(lost(60_000, 'S'));
+    expect([...activity.rows.values()].map(({ kind }) => kind)).toEqual(['quorumLost', 'notRunning', 'quorumLost']);
+  });
+
   it('keeps only the newest entries', () => {
     const activity = new Activity();
     for (let n = 0; n < maxEntries + 10; n += 1) activity.add('shutdown', at(n), `n${String(n)}`, null, null);
@@ -172,6 +189,13 @@ describe('an action', () => {
   const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
   const basis = { leader: serverName('n1'), members: [] };
 
+  it('that resumes a consumer is not called a pause', () => {
+    const activity = new Activity();
+    const command = { kind: 'consumerPause', consumer: consumerKey(stream, consumerName('C')), until: null } as const;
+    activity.action({ command, basis }, { kind: 'notVerified', reason: 'timeout' }, at(0));
+    expect([...activity.rows.values()]).toMatchObject([{ action: 'consumerResume' }]);
+  });
+
   it('is listed with its target and outcome, and with both leaders only after a step-down', () => {
     const activity = new Activity();
     const plan = { command: { kind: 'streamDelete', stream }, basis } as const;
@@ -183,7 +207,7 @@ describe('an action', () => {
       at(1),
     );
     expect([...activity.rows.values()]).toMatchObject([
-      { kind: 'action', command: plan.command, outcome: 'notVerified', subject: 'APP/S', from: null, to: null },
+      { kind: 'action', action: 'streamDelete', outcome: 'notVerified', subject: 'APP/S', from: null, to: null },
       { outcome: 'verified', from: 'n1', to: 'n2' },
     ]);
   });

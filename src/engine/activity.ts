@@ -1,4 +1,5 @@
 import type { ActivityEvent, ActivityRow, ClusterEventKind } from '../domain/actions/audit/activity';
+import { actionNameOf } from '../domain/actions/commands/action-name';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
 import type { EvacuationRun, EvacuationRunState } from '../domain/actions/evacuation/evacuation';
@@ -15,14 +16,21 @@ import type { ClusterModel, Presence } from '../domain/cluster/model/cluster-mod
 import type { Leadership } from '../domain/cluster/raft/leadership';
 import type { Advisory, Observation } from '../domain/replies/observation';
 
-/** Maximum entries in the timeline. */
+/** Maximum entries in the timeline: this many about streams and consumers, and as many others. */
 export const maxEntries = 500;
+
+/** One crash causes thousands of events of streams and consumers, which must not displace the crash itself. */
+function isAboutAsset({ kind, place }: ActivityRow): boolean {
+  return place?.kind === 'stream' || place?.kind === 'consumer' || electionKinds.includes(kind);
+}
 
 type ActivityTarget = ActivityRow['place'];
 
+const electionKinds: readonly ActivityRow['kind'][] = ['quorumLost', 'streamElection', 'consumerElection'];
+
 /** Repeated events collapse into one entry, until the same subject has a different event from the same group. */
 const relatedKinds: readonly (readonly ActivityRow['kind'][])[] = [
-  ['quorumLost', 'streamElection', 'consumerElection'],
+  electionKinds,
   ['backupBegun', 'backupEnded', 'backupFailed'],
   ['restoreBegun', 'restoreEnded'],
   ['consumerPaused', 'consumerResumed'],
@@ -42,13 +50,14 @@ const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ClusterEventKind
 export class Activity {
   #rows: ReadonlyMap<string, ActivityRow> = new Map();
   /** The last leader of each group, so that an election names both leaders even after a leaderless period. */
-  readonly #leaders = new Map<string, string>();
+  readonly #leaders = { metaElection: new Map<string, string>(), streamElection: new Map<string, string>() };
   readonly #seen = new Set<string>();
   /** The last recorded evacuation state. */
   #evacuation: Pick<EvacuationRun, 'server' | 'state'> | null = null;
   /** For account names: in operator mode, advisories contain keys. */
   #accounts: ClusterModel['accounts'] = new Map();
   #next = 0;
+  #runningSince = 0;
 
   get rows(): ReadonlyMap<string, ActivityRow> {
     return this.#rows;
@@ -70,7 +79,7 @@ export class Activity {
     const { account, names } = subjectOf(command);
     const subject = (account === null ? names : [this.#accountName(account), ...names]).join('/');
     const leader = outcome.kind === 'verified' && outcome.result.kind === 'leads' ? outcome.result.leader : null;
-    const event = { kind: 'action', command, outcome: outcome.kind } as const;
+    const event = { kind: 'action', action: actionNameOf(command), outcome: outcome.kind } as const;
     this.#append([this.#row(event, at, subject, leader === null ? null : basis.leader, leader, null)]);
   }
 
@@ -83,6 +92,21 @@ export class Activity {
     if (state.kind === last) return;
     const isResumed = state.kind === 'running' && (last === 'paused' || last === 'stopped');
     this.add(isResumed ? 'evacuationGoesOn' : ofEvacuation[state.kind], at, server, null, null, placeOf(server));
+  }
+
+  /** Puts the entries of an earlier run, oldest first, before this run's. */
+  restore(earlier: readonly ActivityRow[]): void {
+    this.#keep([...earlier.map((row) => ({ ...row, id: this.#newId() })), ...this.#rows.values()]);
+  }
+
+  /** Takes over an earlier run's evacuation, whose entries exist already. */
+  resumeEvacuation(run: EvacuationRun): void {
+    this.#evacuation = run;
+  }
+
+  notRunning(from: LocalMs, to: LocalMs): void {
+    this.#runningSince = to;
+    this.#append([{ ...this.#row({ kind: 'notRunning' }, to, '', null, null, null), since: from }]);
   }
 
   observe(observation: Observation): void {
@@ -101,7 +125,7 @@ export class Activity {
     if (next.metas !== previous?.metas) {
       for (const { domain, leadership } of next.metas.values()) {
         const place = { kind: 'meta', domain } as const;
-        this.#election(rows, 'metaElection', `meta ${domain}`, domain, leadership, next.now, place);
+        this.#election(rows, 'metaElection', domain, domain, leadership, next.now, place);
       }
     }
     if (next.streams !== previous?.streams) {
@@ -111,9 +135,15 @@ export class Activity {
         const place = { kind: 'stream', stream: key } as const;
         this.#election(rows, 'streamElection', key, subject, stream.group.leadership, next.now, place);
       }
+      this.#forgetDeleted(next.streams);
     }
     if (previous && next.servers !== previous.servers) this.#presences(rows, next, previous);
     this.#append(rows);
+  }
+
+  #forgetDeleted(streams: ReadonlyMap<string, unknown>): void {
+    const leaders = this.#leaders.streamElection;
+    if (leaders.size > streams.size) for (const key of leaders.keys()) if (!streams.has(key)) leaders.delete(key);
   }
 
   #election(
@@ -126,8 +156,8 @@ export class Activity {
     place: ActivityTarget,
   ): void {
     if (leadership.kind !== 'led') return;
-    const before = this.#leaders.get(group);
-    this.#leaders.set(group, leadership.by);
+    const before = this.#leaders[kind].get(group);
+    this.#leaders[kind].set(group, leadership.by);
     if (before !== undefined && before !== leadership.by)
       rows.push(this.#row({ kind }, now, subject, before, leadership.by, place));
   }
@@ -192,7 +222,8 @@ export class Activity {
   #again(kind: ClusterEventKind, at: LocalMs, subject: string, place: ActivityTarget, why: string | null = null): void {
     const related = relatedKinds.find((kinds) => kinds.includes(kind)) ?? [kind];
     const last = [...this.#rows.values()].findLast((row) => row.subject === subject && related.includes(row.kind));
-    if (last?.kind !== kind) {
+    // An entry must not span a time in which nobody counted.
+    if (last?.kind !== kind || last.at < this.#runningSince) {
       this.add(kind, at, subject, why, null, place);
       return;
     }
@@ -209,14 +240,22 @@ export class Activity {
     to: string | null,
     place: ActivityTarget,
   ): ActivityRow {
+    return { id: this.#newId(), at, times: 1, since: at, ...event, subject, from, to, place };
+  }
+
+  #newId(): string {
     this.#next += 1;
-    return { id: String(this.#next), at, times: 1, since: at, ...event, subject, from, to, place };
+    return String(this.#next);
   }
 
   #append(rows: readonly ActivityRow[]): void {
-    if (rows.length === 0) return;
-    const all = [...this.#rows.values(), ...rows].slice(-maxEntries);
-    this.#rows = new Map(all.map((row) => [row.id, row]));
+    if (rows.length > 0) this.#keep([...this.#rows.values(), ...rows]);
+  }
+
+  #keep(rows: readonly ActivityRow[]): void {
+    const room = { assets: maxEntries, others: maxEntries };
+    const kept = rows.toReversed().filter((row) => (room[isAboutAsset(row) ? 'assets' : 'others'] -= 1) >= 0);
+    this.#rows = new Map(kept.reverse().map((row) => [row.id, row]));
   }
 }
 

@@ -8,8 +8,10 @@ import { Replay } from '../testing/replay';
 import { Audit } from './audit';
 import { memoryAuditStore } from './audit-store';
 import { ClusterStorage } from './cluster-storage';
+import type { HistoryStore } from './history-store';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
+import { SessionHistory } from './session-history';
 
 const names = ['n1', 'n2', 'n3'];
 const cluster = aCluster()
@@ -28,15 +30,15 @@ const browser = () => ({
 });
 
 /** One session, and how it identifies the cluster from the models it receives. */
-function login(stores = browser()) {
+function login(stores = browser(), history: HistoryStore | null = null) {
   const clock = fakeClock(at(0));
   const onOther = vi.fn<() => void>();
   const onError = vi.fn<(error: unknown) => void>();
   const audit = new Audit({ store: stores.audit, shared: 'C1', onChange: () => undefined, onError });
   const replay = new Replay();
   const storage = new ClusterStorage({
-    engine: { clock, ...stores },
-    since: at(-1),
+    engine: { clock, ...stores, history },
+    history: new SessionHistory({ since: at(-1), evacuation: () => undefined, onChange: () => undefined, onError }),
     shared: 'C1',
     audit,
     recall: () => undefined,
@@ -182,5 +184,37 @@ describe('reconnecting after an outage', () => {
     const [other = ''] = stores.filter((store) => store !== own);
     expect(await audit.load(other)).toHaveLength(1);
     expect(await audit.load(own)).toEqual([]);
+  });
+});
+
+describe('the history', () => {
+  async function reconnected() {
+    const calls: string[] = [];
+    const keeper = { tick: () => void calls.push('tick'), flush: () => void calls.push('flush') };
+    const page = login(browser(), { keep: () => keeper });
+    await page.see(100, cluster.poll(0));
+    await page.see(20_000, cluster.poll(19_000));
+    page.link(30_000, 'reconnecting');
+    await page.see(31_000);
+    page.link(120_000, 'live');
+    expect(calls.splice(0)).toEqual(['tick', 'tick', 'flush']);
+    return { page, calls };
+  }
+
+  it('is saved again once the same cluster is found, and when the session stops', async () => {
+    const { page, calls } = await reconnected();
+    await page.see(121_000, cluster.poll(120_100));
+    await page.see(122_000);
+    page.recollection.stop();
+    expect(calls).toEqual(['tick', 'flush']);
+  });
+
+  it('is never saved after a different cluster has responded', async () => {
+    const { page, calls } = await reconnected();
+    await page.see(121_000, namesake.poll(120_100));
+    await page.see(181_000, namesake.poll(180_900));
+    page.recollection.stop();
+    expect(page.onOther).toHaveBeenCalledOnce();
+    expect(calls).toEqual([]);
   });
 });

@@ -1,4 +1,3 @@
-import type { LocalMs } from '../domain/base/time';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { fingerprintOf } from '../domain/cluster/known-clusters/fingerprint';
 import type { KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
@@ -8,12 +7,13 @@ import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
 import { ClusterIdentifier } from './cluster-identifier';
 import type { EngineDeps } from './deps';
+import type { HistoryKeeper } from './history-store';
 import { InventorySaver } from './inventory-saver';
+import type { SessionHistory } from './session-history';
 
 export interface ClusterStorageDeps {
-  readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory'>;
-  /** When the session started. */
-  readonly since: LocalMs;
+  readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory' | 'history'>;
+  readonly history: SessionHistory;
   /** Key under which earlier builds stored the data of all clusters with this name. */
   readonly shared: string;
   readonly audit: Pick<Audit, 'setCluster'>;
@@ -25,7 +25,7 @@ export interface ClusterStorageDeps {
   readonly onError: (error: unknown) => void;
 }
 
-/** The browser's stored data for the connected cluster. Nothing is read or written until the cluster is identified. */
+/** The stored data for the connected cluster. Nothing is read or written until the cluster is identified. */
 export class ClusterStorage {
   readonly #deps: ClusterStorageDeps;
   readonly #recognition: ClusterIdentifier;
@@ -33,6 +33,9 @@ export class ClusterStorage {
   /** Key of the audit log and the inventory. The same as `#store`, unless the browser's database responded too late. */
   #cluster: string | null = null;
   #keeper: InventorySaver | null = null;
+  #historyKeeper: HistoryKeeper | null = null;
+  /** Something has arrived on a connection whose cluster is not identified, so the history may be of two clusters. */
+  #isMixed = false;
   #latest: Inventory | null = null;
   /**
    * The legacy inventory, stored by cluster name only. `null`: there is none, or this cluster's part has been migrated.
@@ -40,7 +43,7 @@ export class ClusterStorage {
   #old: Inventory | null = null;
 
   constructor(deps: ClusterStorageDeps) {
-    const { engine, since, audit, onError } = deps;
+    const { engine, history, audit, onError } = deps;
     this.#deps = deps;
     const onKnown = (cluster: KnownCluster) => this.#known(cluster);
     const onLookupFailed = (store: string) => this.#named(store);
@@ -49,7 +52,7 @@ export class ClusterStorage {
       audit.setCluster(store);
       deps.onOther();
     };
-    this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, since);
+    this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, history.since);
   }
 
   /**
@@ -66,6 +69,7 @@ export class ClusterStorage {
 
   see(model: ClusterModel): void {
     this.#recognition.see(model);
+    if (!this.#isMixed) this.#historyKeeper?.tick(model.now);
     if (this.#old !== null && this.#recognition.isCertain) this.#inherit(this.#old, model);
   }
 
@@ -74,7 +78,10 @@ export class ClusterStorage {
     if (this.#recognition.isCertain) this.#keeper?.keep(inventory);
   }
 
+  /** Call before the observation reaches the history. */
   observe(observation: Observation): void {
+    const isFromCluster = observation.kind === 'link' ? observation.link === 'live' : observation.kind !== 'round';
+    if (isFromCluster && !this.#recognition.isCertain) this.#leaveHistory();
     if (observation.kind !== 'link' || observation.link === 'stale') return;
     if (observation.link === 'live') {
       this.#recognition.connected(observation.at);
@@ -87,10 +94,20 @@ export class ClusterStorage {
   stop(): void {
     this.#recognition.stop();
     this.#keeper?.stop();
+    this.#leaveHistory();
+  }
+
+  /** Saves the history one last time, unless the cluster is identified again. */
+  #leaveHistory(): void {
+    if (!this.#isMixed) this.#historyKeeper?.flush(this.#deps.engine.clock.now());
+    this.#isMixed = true;
   }
 
   #known({ store, inherited }: KnownCluster): void {
-    this.#deps.audit.setCluster(store);
+    const { engine, audit, history } = this.#deps;
+    audit.setCluster(store);
+    this.#isMixed = false;
+    this.#historyKeeper ??= engine.history?.keep(store, history) ?? null;
     if (this.#latest) this.#keeper?.keep(this.#latest);
     if (this.#cluster !== null) return;
     this.#cluster = store;
@@ -112,8 +129,8 @@ export class ClusterStorage {
   }
 
   #inherit(old: Inventory, model: ClusterModel): void {
-    const { engine, since, recall, onError } = this.#deps;
-    const fingerprint = fingerprintOf(model, { since, first: true });
+    const { engine, history, recall, onError } = this.#deps;
+    const fingerprint = fingerprintOf(model, { since: history.since, first: true });
     if (!fingerprint.streamsReported) return;
     this.#old = null;
     recall(inheritLegacyInventory(old, fingerprint, model.servers));

@@ -5,7 +5,6 @@ import type { CommandDeps } from '../commands/deps';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { StreamKey } from '../domain/base/ids';
-import type { LocalMs } from '../domain/base/time';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentName } from '../domain/cluster/model/deployment-name';
@@ -15,16 +14,14 @@ import type { ConnectProblem } from '../domain/session/access/errors';
 import type { Identity } from '../domain/session/access/identity';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
-import { Activity } from './activity';
 import { Audit } from './audit';
 import type { ClusterStorage } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
 import { exclusiveRunner } from './exclusive';
-import type { LagView } from './lag-view';
 import { Lazy } from './lazy';
-import { LeadershipView } from './leadership-view';
 import { ModelHost } from './model-host';
 import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
+import { SessionHistory } from './session-history';
 import { clusterKey, clusterRow, type EngineView } from './topics';
 import type { WatchedData } from './watch-board';
 
@@ -46,27 +43,22 @@ const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 export class EngineSession {
   readonly #deps: SessionDeps;
   readonly #recording = new IntakeRecording();
-  readonly #activity = new Activity();
-  readonly #leaderships = new LeadershipView();
+  readonly #history: SessionHistory;
   readonly #collector: Collector;
   readonly #host: ModelHost;
   #commands: Commands | null = null;
   #stopped = false;
   readonly #exclusively: CommandDeps['exclusively'];
-  readonly #since: LocalMs;
   #audit: Audit | null = null;
   #storage: Lazy<ClusterStorage> | null = null;
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
-  /** Loaded right after the first model, which does not wait for it. */
-  readonly #lag: Lazy<LagView>;
   #watched: WatchedData = { streams: [], consumers: false, raftLogs: [], topology: false };
 
   constructor(deps: SessionDeps) {
     const { engine, transport, onError } = deps;
     this.#deps = deps;
-    this.#since = engine.clock.now();
     this.#exclusively = exclusiveRunner(engine.locks, () => `conclave-change-${this.#row?.key ?? ''}`);
     this.#host = new ModelHost({
       clock: engine.clock,
@@ -74,11 +66,12 @@ export class EngineSession {
       onInventory: (inventory) => this.#kept?.keep(inventory),
       onError,
     });
-    this.#lag = new Lazy(
-      async () => new (await import('./lag-view')).LagView(),
-      () => this.#host.flush(),
+    this.#history = new SessionHistory({
+      since: engine.clock.now(),
+      evacuation: () => this.#commands?.evacuation().get(''),
+      onChange: () => this.#host.flush(),
       onError,
-    );
+    });
     this.#collector = new Collector({
       transport,
       clock: engine.clock,
@@ -86,9 +79,8 @@ export class EngineSession {
       accountPrefix: deps.request.accountPrefix,
       sink: (observations, urgent) => {
         observations.forEach((observation) => {
-          this.#activity.observe(observation);
-          this.#leaderships.observe(observation);
           this.#kept?.observe(observation);
+          this.#history.observe(observation);
         });
         this.#host.take(observations, urgent);
         if (observations.some(({ kind }) => kind === 'link')) deps.onStatus();
@@ -223,6 +215,7 @@ export class EngineSession {
         keep: async (entry) => this.#audit?.keep(entry),
       },
       model: () => this.#host.model,
+      earlierEvacuation: () => this.#history.earlierEvacuation,
       isReadOnly: () => this.#identity?.role === 'observer',
       apiPrefix: (account, domain) => this.#collector.apiPrefix(account, domain),
       read: async (reading) => {
@@ -243,37 +236,28 @@ export class EngineSession {
     if (!commands || !this.#audit) return null;
     const ran = await commands.run(plan, signal);
     if (ran.ok) {
-      this.#activity.action(plan, ran.value, this.#deps.engine.clock.now());
+      this.#history.activity.action(plan, ran.value, this.#deps.engine.clock.now());
       this.#host.flush();
     }
     return ran;
   }
 
   #shown(next: ClusterModel, previous: ClusterModel | null): void {
-    const evacuations = this.#commands?.evacuation() ?? noEntries;
-    this.#activity.compare(next, previous);
-    this.#activity.evacuation(evacuations.get(''), next.now);
-    this.#leaderships.compare(next);
+    this.#history.compare(next, previous);
     this.#kept?.see(next);
     const name = this.#name ?? deploymentName(next.servers.values()) ?? '';
     this.#row = clusterRow(next, name, this.#kept?.store ?? null, this.#row);
     this.#applyWatched(next);
     this.#collector.setUnread(unreadStreams(next));
-    const lag = this.#lag.get();
-    lag?.observe(next);
     // Until sign-in completes, not even the cluster name is known, so the view would be misleading.
     if (this.#identity === null) return;
     this.#deps.onView({
       model: next,
       cluster: this.#row,
-      activity: this.#activity.rows,
       audit: this.#audit?.entries ?? noEntries,
-      leaderships: this.#leaderships.rows,
-      evacuation: evacuations,
       topology: () => this.#host.topology(next),
       raftLog: (stream) => this.#host.raftLog(next, stream),
-      lag: () => lag?.board(next) ?? null,
-      lagHistory: (stream) => lag?.series(next, stream) ?? noEntries,
+      ...this.#history.topics(next),
     });
   }
 
@@ -288,7 +272,7 @@ export class EngineSession {
     );
   }
 
-  /** The browser's stored data for this cluster. `null` until sign-in completes and the code is loaded. */
+  /** The stored data for this cluster. `null` until sign-in completes and the code is loaded. */
   get #kept(): ClusterStorage | null {
     return this.#storage?.get() ?? null;
   }
@@ -307,8 +291,8 @@ export class EngineSession {
           onStatus();
           onChange();
         };
-        const since = this.#since;
-        return new ClusterStorage({ engine, since, shared, audit, recall, onChange: onStored, onOther, onError });
+        const history = this.#history;
+        return new ClusterStorage({ engine, history, shared, audit, recall, onChange: onStored, onOther, onError });
       },
       onChange,
       onError,

@@ -1,15 +1,16 @@
 import type { LocalMs } from '../domain/base/time';
+import type { SessionHistory } from './session-history';
 
-/** What is kept of one cluster between runs. The parts change at different rates, so each is saved on its own. */
-export interface SavedHistory {
-  /** When Conclave was last known to be running. */
-  readonly alive: LocalMs;
+/** Keeps the history of each cluster across restarts. It reports its own failures, since a session can do without it. */
+export interface HistoryStore {
+  /** Restores what earlier runs saved for the cluster into `history`, and saves it from then on. */
+  keep(cluster: string, history: SessionHistory): HistoryKeeper;
 }
 
-/** Keeps the history of each cluster across restarts. Reports its own failures, because history is not essential. */
-export interface HistoryStore {
-  /** Parts that were never saved, or cannot be read, are left out. */
-  load(cluster: string): Promise<Partial<SavedHistory>>;
-  /** Replaces the given parts in the background. */
-  save(cluster: string, parts: Partial<SavedHistory>): void;
+/** Only called while the history is certain to be that of the keeper's cluster. */
+export interface HistoryKeeper {
+  /** Saves what is due. Called for each model, so at least once a second. */
+  tick(now: LocalMs): void;
+  /** Saves everything that has changed, because this may be the last chance. */
+  flush(now: LocalMs): void;
 }

@@ -11,18 +11,18 @@ const maxChartedReplicas = 5;
 
 /** The cluster's replica lag: its history, and the parts that are on screen. */
 export class LagView {
-  readonly #history = new LagHistory();
+  readonly history = new LagHistory();
   readonly #read = new Map<string, { readonly version: string; readonly series: LagSeries }>();
   #board: { readonly model: ClusterModel; readonly board: LagBoard } | null = null;
 
   observe(model: ClusterModel): void {
-    this.#history.observe(model);
+    this.history.observe(model);
   }
 
   /** Computed on demand, once per model. */
   board(model: ClusterModel): LagBoard {
     if (this.#board?.model === model) return this.#board.board;
-    const fresh = lagBoard(model, this.#history);
+    const fresh = lagBoard(model, this.history);
     const known = this.#board?.board;
     const rows = known ? fresh.rows.map((row, index) => keepIdentity(known.rows[index], row)) : fresh.rows;
     const board = keepIdentity(known, { ...fresh, rows });
@@ -50,10 +50,10 @@ export class LagView {
   /** Returns the same object while nothing has changed. */
   #seriesOf(stream: StreamModel, server: ServerName): LagSeries {
     const key = `${stream.key}\n${server}`;
-    const version = seriesVersion(this.#history, stream, server);
+    const version = seriesVersion(this.history, stream, server);
     const known = this.#read.get(key);
     if (known?.version === version) return known.series;
-    const series = readSeries(this.#history, stream, server);
+    const series = readSeries(this.history, stream, server);
     if (this.#read.size > 64) this.#read.clear();
     this.#read.set(key, { version, series });
     return series;

@@ -6,6 +6,7 @@ import type { Command, Outcome, Plan } from '../domain/actions/commands/command'
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { Incident } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type {
@@ -81,9 +82,11 @@ export interface Topics {
    */
   readonly consumers: ConsumerModel;
   readonly activity: ActivityRow;
+  /** The latest outages, and times in which a server was down. */
+  readonly incidents: Incident;
   /** Actions requested from this browser, and their outcomes. */
   readonly audit: AuditEntry;
-  /** The leader history of each meta group since the engine started. */
+  /** The leader history of each meta group. */
   readonly leaderships: LeaderHistory;
   /** At most one row: this engine's current or most recent evacuation. */
   readonly evacuation: EvacuationRun;

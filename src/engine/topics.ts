@@ -2,6 +2,7 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { DomainName, StreamKey } from '../domain/base/ids';
+import type { Incident } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -15,6 +16,7 @@ export interface EngineView {
   readonly model: ClusterModel;
   readonly cluster: ClusterRow;
   readonly activity: ReadonlyMap<string, ActivityRow>;
+  readonly incidents: ReadonlyMap<string, Incident>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
   readonly evacuation: ReadonlyMap<string, EvacuationRun>;
@@ -33,6 +35,7 @@ const noRows: TopicRows = new Map();
 export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter): TopicRows {
   switch (topic) {
     case 'activity':
+    case 'incidents':
     case 'audit':
     case 'leaderships':
     case 'evacuation':

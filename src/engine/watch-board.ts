@@ -12,6 +12,7 @@ const maxUnacknowledged = 2;
 const order: readonly TopicName[] = [
   'cluster',
   'servers',
+  'incidents',
   'activity',
   'audit',
   'leaderships',

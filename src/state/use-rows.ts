@@ -3,6 +3,7 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
+import type { Incident } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import { toStaleLagBoard } from '../domain/cluster/lag/stale-lag-board';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
@@ -162,7 +163,7 @@ export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
   return useSelected('lagHistory', stream, whole);
 }
 
-/** The leader history of each meta group since this page was opened. */
+/** The leader history of each meta group. */
 export function useLeaderships(): TopicListing<LeaderHistory> {
   return useSelected('leaderships', undefined, whole);
 }
@@ -180,4 +181,9 @@ export function useAudit(): TopicListing<AuditEntry> {
 /** The timeline, in the engine's order. */
 export function useActivity(): TopicListing<ActivityRow> {
   return useSelected('activity', undefined, whole);
+}
+
+/** The latest incidents, unordered. */
+export function useIncidents(): TopicListing<Incident> {
+  return useSelected('incidents', undefined, whole);
 }

@@ -2,15 +2,12 @@
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import type { ActivityEvent, ActivityRow } from '../domain/actions/audit/activity';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { loadEnglishMessages } from '../testing/messages';
 import { ActivityList } from './activity-list';
 
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
-
-const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 
 /** The texts of a row after its time. */
 function cellsOf(event: ActivityEvent, rest: Partial<Pick<ActivityRow, 'subject' | 'from' | 'to'>> = {}) {
@@ -21,14 +18,19 @@ function cellsOf(event: ActivityEvent, rest: Partial<Pick<ActivityRow, 'subject'
 }
 
 test('an action and its outcome are shown in words', () => {
-  const command = { kind: 'streamDelete', stream } as const;
-  const cells = cellsOf({ kind: 'action', command, outcome: 'notVerified' }, { subject: 'APP/S' });
+  const cells = cellsOf({ kind: 'action', action: 'streamDelete', outcome: 'notVerified' }, { subject: 'APP/S' });
   expect(cells).toEqual(['Delete stream', 'APP/S', 'not verified']);
 });
 
-test('a consumer resume does not read as a pause', () => {
-  const command = { kind: 'consumerPause', consumer: consumerKey(stream, consumerName('C')), until: null } as const;
-  expect(cellsOf({ kind: 'action', command, outcome: 'verified' })).toEqual(['Resume consumer', '', 'verified']);
+test('a time in which Conclave was not running is a row, under its date', () => {
+  const [since, at] = [new Date(2020, 0, 1, 23, 50).getTime(), new Date(2020, 0, 2, 0, 10).getTime()];
+  const blank = { id: '1', times: 1, subject: '', place: null, from: null, to: null };
+  const row = { ...blank, kind: 'notRunning', since: localMs(since), at: localMs(at) } as const;
+  const { container } = render(<ActivityList rows={[row]} maxRows={1} hrefOf={() => ''} />);
+  expect([...container.querySelectorAll('li')].map((item) => item.textContent)).toEqual([
+    '2020-01-02',
+    '00:10:00Conclave was not running from 2020-01-01 23:50:00 to 00:10:00',
+  ]);
 });
 
 test('a connection state is shown in words', () => {

@@ -1,8 +1,9 @@
+import { Fragment } from 'react';
 import type { ActivityRow } from '../domain/actions/audit/activity';
 import { EmptyState } from '../ui/empty-state';
 import { formatClock, formatExact } from '../ui/locale';
 import { useTranslation, type Translate } from '../ui/translate';
-import { commandMessageKey } from './command-text';
+import { DayRow, formatWhen } from './days';
 import { Name } from './name';
 
 interface ActivityListProps {
@@ -18,51 +19,81 @@ export function ActivityList({ rows, maxRows, hrefOf }: ActivityListProps) {
   if (latest.length === 0) return <EmptyState title={t('overview:activity.none')} />;
   return (
     <ul>
-      {latest.map((row) => (
-        <li
-          key={row.id}
-          data-testid="activity"
-          data-kind={row.kind}
-          data-times={row.times}
-          className="grid min-h-8 grid-cols-[4.5rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @lg:grid-cols-[5rem_minmax(11rem,1fr)_minmax(6rem,1.4fr)_minmax(5rem,1fr)]"
-        >
-          <time title={formatExact(row.at)} className="type-mono text-text-3">
-            {formatClock(row.at)}
-          </time>
-          <span className="col-start-2 truncate text-text-2 @lg:col-start-auto">
-            {eventText(t, row)}
-            {row.times > 1 && (
-              <span
-                className="type-mono ml-1.5 text-text-3"
-                title={t('overview:activity.since', { time: formatExact(row.since) })}
-              >
-                {t('overview:activity.times', { times: row.times })}
-              </span>
-            )}
-          </span>
-          <span className="col-start-2 truncate empty:hidden @lg:col-start-auto @lg:empty:inline">
-            {row.subject !== '' &&
-              (row.place === null ? (
-                <Name text={row.subject} />
-              ) : (
-                <a href={hrefOf(row.place)} className="hover:underline">
-                  <Name text={row.subject} />
-                </a>
-              ))}
-          </span>
-          <span className="col-start-3 row-start-1 truncate @lg:col-start-4">
-            <Detail row={row} />
-          </span>
-        </li>
+      {latest.map((row, index) => (
+        <Fragment key={row.id}>
+          <DayRow at={row.at} above={latest[index - 1]?.at} className="px-3" />
+          {row.kind === 'notRunning' ? <NotRunning row={row} /> : <Event row={row} hrefOf={hrefOf} />}
+        </Fragment>
       ))}
     </ul>
   );
 }
 
-function eventText(t: Translate, row: ActivityRow): string {
-  return row.kind === 'action'
-    ? t(`actions:done.${commandMessageKey(row.command)}`)
-    : t(`overview:activity.kind.${row.kind}`);
+type EventRow = Exclude<ActivityRow, { readonly kind: 'notRunning' }>;
+
+function Event({ row, hrefOf }: Pick<ActivityListProps, 'hrefOf'> & { readonly row: EventRow }) {
+  const { t } = useTranslation();
+  return (
+    <li
+      data-testid="activity"
+      data-kind={row.kind}
+      data-times={row.times}
+      className="grid min-h-8 grid-cols-[4.5rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @lg:grid-cols-[5rem_minmax(11rem,1fr)_minmax(6rem,1.4fr)_minmax(5rem,1fr)]"
+    >
+      <time title={formatExact(row.at)} className="type-mono text-text-3">
+        {formatClock(row.at)}
+      </time>
+      <span className="col-start-2 truncate text-text-2 @lg:col-start-auto">
+        {eventText(t, row)}
+        {row.times > 1 && (
+          <span
+            className="type-mono ml-1.5 text-text-3"
+            title={t('overview:activity.since', { time: formatExact(row.since) })}
+          >
+            {t('overview:activity.times', { times: row.times })}
+          </span>
+        )}
+      </span>
+      <span className="col-start-2 truncate empty:hidden @lg:col-start-auto @lg:empty:inline">
+        {row.subject !== '' &&
+          (row.place === null ? (
+            <Name text={row.subject} />
+          ) : (
+            <a href={hrefOf(row.place)} className="hover:underline">
+              <Name text={row.subject} />
+            </a>
+          ))}
+      </span>
+      <span className="col-start-3 row-start-1 truncate @lg:col-start-4">
+        <Detail row={row} />
+      </span>
+    </li>
+  );
+}
+
+/** A gap in the timeline. */
+function NotRunning({ row: { kind, since, at } }: { readonly row: ActivityRow }) {
+  const { t } = useTranslation();
+  return (
+    <li
+      data-testid="activity"
+      data-kind={kind}
+      className="grid min-h-8 grid-cols-[4.5rem_minmax(0,1fr)] items-center gap-x-2 border-b border-line px-3 py-1 text-text-3 last:border-b-0 @lg:grid-cols-[5rem_minmax(0,1fr)]"
+    >
+      <time title={formatExact(at)} className="type-mono">
+        {formatClock(at)}
+      </time>
+      <span>
+        {since < at
+          ? t('overview:activity.notRunning', { from: formatWhen(since, at), to: formatClock(at) })
+          : t('overview:activity.restarted')}
+      </span>
+    </li>
+  );
+}
+
+function eventText(t: Translate, row: EventRow): string {
+  return row.kind === 'action' ? t(`actions:done.${row.action}`) : t(`overview:activity.kind.${row.kind}`);
 }
 
 /** The result of an event: a state, an outcome, a change of leader or the server's reason. */

@@ -1,4 +1,4 @@
-import type { Command, CommandKind, Outcome, PeerTarget, VerifiedResult } from '../domain/actions/commands/command';
+import type { Command, Outcome, PeerTarget, VerifiedResult } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
 import { formatList, formatMoment, joinSentences } from '../ui/locale';
 import type { Tone } from '../ui/tone';
@@ -11,10 +11,8 @@ export function targetText(target: PeerTarget): string {
   return target.kind === 'server' ? target.name : target.id;
 }
 
-/** Returns a command's message key. Pause and resume share a kind but have separate texts. */
-export function commandMessageKey(command: Command): CommandKind | 'consumerResume' {
-  return command.kind === 'consumerPause' && command.until === null ? 'consumerResume' : command.kind;
-}
+/** A command's message key is the name of its action. */
+export { actionNameOf as commandMessageKey } from '../domain/actions/commands/action-name';
 
 /** Returns a command's target as a path of names. `nameOf` resolves an account's display name. */
 export function commandTargetPath(command: Command, nameOf: (account: string) => string): string {

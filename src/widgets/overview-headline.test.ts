@@ -139,12 +139,12 @@ describe('the overview headline', () => {
     [
       'gives no age to a server that was never heard',
       { unresponsive: unresponsive(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
-      `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since this page connected. | ${ten}`,
+      `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since Conclave connected. | ${ten}`,
     ],
     [
       'tells of a member that no server can name',
       { unnamedPeers: [peerId('C8OtEtgR')], unreachable: 1, surviveOne: 10, ...noSingles },
-      `Critical. C8OtEtgR is in the cluster but has not responded since this page connected. 1 stream is unavailable. | ${ten}`,
+      `Critical. C8OtEtgR is in the cluster but has not responded since Conclave connected. 1 stream is unavailable. | ${ten}`,
     ],
     [
       'names the servers that would each stop something',

@@ -26,10 +26,13 @@ export function EvacuationControls({ place, cluster, known, run, onAsk }: Evacua
   const isDriven = state === 'running' || state === 'cancelling';
   const refused = isDriven ? null : describeRefusal(t, place, cluster, known, nameOf);
   const isResume = moving || state === 'paused' || state === 'stopped';
-  const canCancel = moving && state !== 'cancelling';
+  const isInterrupted = run?.state.kind === 'paused' && run.state.interrupted !== undefined;
+  const canCancel = (moving || isInterrupted) && state !== 'cancelling';
   return (
     <>
-      {canCancel && <Button onClick={() => onAsk('cancel')}>{t('evacuate:cancel')}</Button>}
+      {canCancel && (
+        <Button onClick={() => onAsk('cancel')}>{t(moving ? 'evacuate:cancel' : 'evacuate:cancelRest')}</Button>
+      )}
       {state === 'running' && run?.pace === 'paced' && (
         <Button onClick={() => onAsk('pause')}>{t('evacuate:pause')}</Button>
       )}

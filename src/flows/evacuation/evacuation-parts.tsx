@@ -70,6 +70,13 @@ export function Progress({ known: { rows }, run }: KnownProps) {
       {run !== null && (
         <Bar label={tallyText} used={tally.gone} reserved={tally.gone + tally.moving} limit={rows.length} />
       )}
+      {run?.state.kind === 'paused' && run.state.interrupted !== undefined && (
+        <div data-testid="evacuation-interrupted">
+          <Notice tone="warn" title={t('evacuate:interrupted.title')}>
+            {t(`evacuate:interrupted.${run.state.interrupted}`)}
+          </Notice>
+        </div>
+      )}
       {run?.state.kind === 'stopped' && (
         <Notice tone="crit" title={t('evacuate:state.stopped')} announce>
           {describeEvacuationAlarm(t, run.state.alarm, nameOf)}

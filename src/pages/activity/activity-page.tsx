@@ -12,11 +12,9 @@ import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { ActivityList } from '../../widgets/activity-list';
 import { ChangesPanel } from './changes-panel';
+import { IncidentsPanel } from './incidents-panel';
 
-/** Number of timeline entries that the engine keeps. */
-const maxEvents = 500;
-
-/** Shows the changes made from this browser and the cluster's events. */
+/** Shows the cluster's incidents, the changes made with Conclave, and all events. */
 export function ActivityPage() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -42,6 +40,7 @@ export function ActivityPage() {
         )
       }
     >
+      <IncidentsPanel />
       {(certain.length > 0 || uncertain.length === 0) && (
         <ChangesPanel title={t('audit:changes')} entries={certain} isRead={isRead} />
       )}
@@ -54,7 +53,11 @@ export function ActivityPage() {
         />
       )}
       <Panel title={t('audit:events')} padding="none">
-        <ActivityList rows={events.rows} maxRows={maxEvents} hrefOf={(place) => paths.subject(cluster, place)} />
+        <ActivityList
+          rows={events.rows}
+          maxRows={events.rows.length}
+          hrefOf={(place) => paths.subject(cluster, place)}
+        />
       </Panel>
     </Page>
   );

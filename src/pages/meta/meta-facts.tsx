@@ -4,9 +4,10 @@ import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { KeyValues } from '../../ui/key-values';
-import { formatClock, formatMoment, joinFacts } from '../../ui/locale';
+import { formatMoment, joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
+import { formatWhen } from '../../widgets/days';
 import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '../../widgets/format';
 import { MetaQuorum } from '../../widgets/meta/quorum';
 import { Name } from '../../widgets/name';
@@ -77,6 +78,8 @@ export function LeaderSince({ spans }: { readonly spans: LeaderHistory['spans'] 
   const last = spans.at(-1);
   if (last?.kind !== 'reign') return t('model:log.leader');
   const age = formatAge(Math.max(now - last.from, 0));
-  const values = { age, time: formatClock(last.from) };
-  return t(last.begin === 'before' ? 'meta:leadsLonger' : 'meta:leadsFor', values);
+  const values = { age, time: formatWhen(last.from, now) };
+  // Nothing says when a leader that was found after a gap was elected.
+  const wasFound = last.begin === 'before' || (last.begin === 'seen' && spans.at(-2)?.kind === 'unseen');
+  return t(wasFound ? 'meta:leadsLonger' : 'meta:leadsFor', values);
 }

@@ -3,9 +3,10 @@ import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useLeaderships } from '../../state/use-rows';
-import { formatClock } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
-import { useTranslation, type Translate } from '../../ui/translate';
+import { useTranslation } from '../../ui/translate';
+import { useNow } from '../../ui/use-now';
+import { formatWhen } from '../../widgets/days';
 import { formatDuration } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { MetaLeader } from '../../widgets/meta/leader';
@@ -47,7 +48,9 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
       <div className="border-t border-line px-3 py-2">
         <h3 className="mb-1 flex flex-wrap justify-between gap-x-4">
           <span className="type-label text-text-3">{t('meta:elections')}</span>
-          <bdi className="type-small text-text-2">{latestChange(t, spans)}</bdi>
+          <bdi className="type-small text-text-2">
+            <LatestChange spans={spans} />
+          </bdi>
         </h3>
         <MetaTimeline spans={spans} />
       </div>
@@ -55,13 +58,17 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
   );
 }
 
-/** Describes the last leader change that this page saw: `n3 → n1, 4.4 s without a leader`. */
-function latestChange(t: Translate, spans: readonly LeaderSpan[]): string {
+/** Describes the last leader change that Conclave saw: `n3 → n1, 4.4 s without a leader`. */
+function LatestChange({ spans }: { readonly spans: readonly LeaderSpan[] }) {
+  const { t } = useTranslation();
+  const now = useNow();
   const terms = spans.filter((span) => span.kind === 'reign');
   const [from, to] = [terms.at(-2), terms.at(-1)];
-  const [first] = spans;
-  if (from === undefined || to === undefined)
-    return first === undefined ? '' : t('meta:line.noChange', { time: formatClock(first.from) });
+  const noChangeSince = (span?: LeaderSpan) => span && t('meta:line.noChange', { time: formatWhen(span.from, now) });
+  if (from === undefined || to === undefined) return noChangeSince(spans[0]);
+  // Finding the same leader after a time without monitoring is not a change.
+  const wasFound = to.begin === 'seen' && spans[spans.indexOf(to) - 1]?.kind === 'unseen';
+  if (wasFound && from.leader.server === to.leader.server) return noChangeSince(to);
   const gap = spans.findLast((span) => span.kind === 'gap' && span.to === to.from);
   const names = { from: nameOf(from), to: nameOf(to) };
   return gap === undefined

@@ -1,9 +1,16 @@
+import { join } from 'node:path';
 import type { HistoryStore } from '../../engine/history-store';
+import { HistoryFiles } from './history-files';
+import { FileHistoryKeeper } from './history-keeper';
 
 /** Keeps each cluster's history in `<stateFolder>/history`. `settled` resolves once nothing is left to write. */
 export function fileHistoryStore(
-  _stateFolder: string,
-  _warn: (text: string) => void,
+  stateFolder: string,
+  warn: (text: string) => void,
 ): HistoryStore & { settled(): Promise<void> } {
-  return { load: () => Promise.resolve({}), save: () => undefined, settled: () => Promise.resolve() };
+  const files = new HistoryFiles(join(stateFolder, 'history'), warn);
+  return {
+    keep: (cluster, history) => new FileHistoryKeeper(files, cluster, history),
+    settled: () => files.settled(),
+  };
 }

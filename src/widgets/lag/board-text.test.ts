@@ -5,7 +5,7 @@ import type { LagBoard } from '../../domain/cluster/lag/lag-model';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { englishTranslator } from '../../testing/messages';
 import { Replay } from '../../testing/replay';
-import { formatClock } from '../../ui/locale';
+import { formatMoment } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { describeLagBoard, historyNote, lagRowAttributes } from './board-text';
 
@@ -60,7 +60,7 @@ describe('the note below the lag history', () => {
   it('gives the start time, the size and what was dropped', () => {
     const board = boardAfter(healthy, behind);
     expect(historyNote(t, board)).toBe(
-      `Recording since ${formatClock(at(100))}. The history of 1 replica uses 624 B of 24.0 MiB.`,
+      `Recording since ${formatMoment(at(100))}. The history of 1 replica uses 624 B of 24.0 MiB.`,
     );
     const full = historyNote(t, { ...board, use: { ...board.use, dropped: 1_204 } });
     expect(full).toContain('The history of 1,204 replicas was dropped to make room for replicas with more lag.');

@@ -1,6 +1,6 @@
 import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { formatClock, joinSentences } from '../../ui/locale';
+import { formatMoment, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import type { DataAttributes } from '../data-attributes';
 import { formatBytes } from '../format';
@@ -32,7 +32,7 @@ function namesOf({ name, server }: Pick<LagRow, 'name' | 'server'>) {
 /** Describes what the history covers, since when, and what was dropped, so that no loss goes unreported. */
 export function historyNote(t: Translate, { use, startedAt }: Pick<LagBoard, 'use' | 'startedAt'>): string {
   return joinSentences([
-    startedAt === null ? '' : t('lag:history.since', { time: formatClock(startedAt) }),
+    startedAt === null ? '' : t('lag:history.since', { time: formatMoment(startedAt) }),
     t('lag:history.size', { count: use.kept, bytes: formatBytes(use.bytes), budget: formatBytes(use.budget) }),
     use.dropped === 0 ? '' : t('lag:history.droppedReplicas', { count: use.dropped }),
   ]);

@@ -1,10 +1,12 @@
 import { Crown } from 'lucide-react';
+import { Fragment } from 'react';
 import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { formatClock, formatExact } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
+import { DayRow } from '../days';
 import { formatAge, formatDuration } from '../format';
 import { Name } from '../name';
 
@@ -23,8 +25,11 @@ export function MetaLeaderHistory({ spans, maxRows }: MetaLeaderHistoryProps) {
       {spans
         .slice(-maxRows)
         .toReversed()
-        .map((span) => (
-          <Row key={`${span.kind} ${String(span.from)}`} span={span} />
+        .map((span, index, shown) => (
+          <Fragment key={`${span.kind} ${String(span.from)}`}>
+            <DayRow at={span.from} above={shown[index - 1]?.from} />
+            <Row span={span} />
+          </Fragment>
         ))}
     </ul>
   );

@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { localMs } from '../../domain/base/time';
 import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
-import { formatClock } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
+import { formatWhen } from '../days';
 import { formatDuration } from '../format';
 import { literal, shorten } from '../literal';
 
@@ -42,7 +42,7 @@ export function MetaTimeline({ spans }: { readonly spans: LeaderHistory['spans']
         })}
       </div>
       <div className="type-small flex justify-between text-text-3">
-        <span>{formatClock(from)}</span>
+        <span>{formatWhen(from, now)}</span>
         <span>{t('meta:line.now', { length: formatDuration(whole) })}</span>
       </div>
     </div>

@@ -40,6 +40,7 @@ export default {
   resume: 'Resume',
   pause: 'Pause',
   cancel: 'Cancel running moves',
+  cancelRest: 'Cancel evacuation',
   close: 'Close',
   cannotStart: 'Cannot start now',
   refused: 'Could not start',
@@ -66,6 +67,12 @@ export default {
     cancelling: 'Cancelling running moves',
     cancelled: 'Cancelled',
     ended: 'Finished',
+  },
+  interrupted: {
+    title: 'Paused because the Conclave service stopped',
+    running: 'The service never resumes an evacuation automatically. Check the state below, then resume or cancel.',
+    cancelling:
+      'The evacuation was being cancelled, and some moves may still be running. Check the state below, then cancel again or resume.',
   },
   tally: '{{gone}} moved · {{moving}} moving · {{waiting}} queued · {{staying}} blocked',
   phase: {

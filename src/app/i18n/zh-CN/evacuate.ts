@@ -29,6 +29,7 @@ export default {
   resume: '继续',
   pause: '暂停',
   cancel: '取消进行中的迁移',
+  cancelRest: '取消迁空',
   close: '关闭',
   cannotStart: '目前无法开始',
   refused: '无法开始',
@@ -54,6 +55,11 @@ export default {
     cancelling: '正在取消进行中的迁移',
     cancelled: '已取消',
     ended: '已结束',
+  },
+  interrupted: {
+    title: '因 Conclave 服务停止而暂停',
+    running: '服务不会自行继续迁空。请检查下方状态，然后继续或取消。',
+    cancelling: '当时正在取消迁空，部分迁移可能仍在进行。请检查下方状态，然后再次取消或继续。',
   },
   tally: '已迁移 {{gone}} · 迁移中 {{moving}} · 排队中 {{waiting}} · 受阻 {{staying}}',
   phase: {

@@ -1,7 +1,8 @@
 import type { LocalMs } from '../../base/time';
 import type { FindingSubject } from '../../cluster/model/finding';
 import type { AssetEvent, ConnectionState } from '../../replies/observation';
-import type { Command, Outcome } from '../commands/command';
+import type { ActionName } from '../commands/action-name';
+import type { Outcome } from '../commands/command';
 
 /** One entry in the activity timeline. */
 export type ActivityRow = ActivityEvent & {
@@ -23,7 +24,9 @@ export type ActivityRow = ActivityEvent & {
 /** What happened. Only codes; the text is in the message catalogues. */
 export type ActivityEvent =
   | { readonly kind: ClusterEventKind }
-  | { readonly kind: 'action'; readonly command: Command; readonly outcome: Outcome['kind'] }
+  | { readonly kind: 'action'; readonly action: ActionName; readonly outcome: Outcome['kind'] }
+  /** Conclave was not running from the row's `since` to its `at`. The two are equal if the clock went back. */
+  | { readonly kind: 'notRunning' }
   /** Conclave's own connection changed to this state. */
   | { readonly kind: 'link'; readonly state: ConnectionState };
 

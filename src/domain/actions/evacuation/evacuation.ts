@@ -110,8 +110,8 @@ export type EvacuationPace = 'paced' | 'allAtOnce';
 
 export type EvacuationRunState =
   | { readonly kind: 'running' }
-  /** No new moves start; running ones continue. */
-  | { readonly kind: 'paused' }
+  /** No new moves start; running ones continue. `interrupted`: its state when the service stopped, if that is why. */
+  | { readonly kind: 'paused'; readonly interrupted?: 'running' | 'cancelling' }
   | { readonly kind: 'stopped'; readonly alarm: EvacuationAlarm }
   /** Running moves are being cancelled. */
   | { readonly kind: 'cancelling' }

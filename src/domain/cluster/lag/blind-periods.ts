@@ -29,6 +29,11 @@ export class BlindPeriods {
     this.#set([...this.#times.slice(0, -1), { from: last.from, to: Math.max(at, last.from) }]);
   }
 
+  /** Adds the periods of an earlier run. */
+  prepend(earlier: readonly BlindPeriod[]): void {
+    this.#set([...earlier, ...this.#times]);
+  }
+
   forget(now: number): void {
     const kept = this.#times.filter(({ to }) => to === null || to > now - lagSpans.kept);
     if (kept.length !== this.#times.length) this.#set(kept);

@@ -6,7 +6,7 @@ import { blockKey, type BlockKey } from '../inventory/inventory';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { maxReplySpread } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
-import { BlindPeriods } from './blind-periods';
+import { BlindPeriods, type BlindPeriod } from './blind-periods';
 import { gap } from './downsample';
 import type { LagSeriesBuffer } from './series';
 import { lagBudget, SeriesStore, type LagMemoryUsage } from './store';
@@ -22,22 +22,30 @@ const settling: DurationMs = 10_000;
 
 type LagStreamRows = ReadonlyMap<unknown, StreamModel>;
 
+/** A stream's replicas that had no series in an earlier run, because they were in sync for all of this time. */
+export interface InSyncReplicas {
+  readonly servers: readonly ServerName[];
+  readonly since: LocalMs;
+  readonly until: LocalMs;
+}
+
 /**
  * The lag history of all replicas in a cluster, within a fixed memory budget. Sparse: a replica that has always been in
  * sync has no entry.
  */
 export class LagHistory {
-  readonly #series: SeriesStore;
+  readonly store: SeriesStore;
   readonly #blind = new BlindPeriods();
   #blocks: ReadonlyMap<BlockKey, { readonly rows: LagStreamRows }> = new Map();
   /** When each account was first seen. */
   readonly #firstSeenAt = new Map<BlockKey, LocalMs>();
+  #inSyncEarlier: ReadonlyMap<StreamKey, InSyncReplicas> = new Map();
   #startedAt: LocalMs | null = null;
   #now: LocalMs | null = null;
   #sweptAt = Number.NEGATIVE_INFINITY;
 
   constructor(budget: number = lagBudget) {
-    this.#series = new SeriesStore(budget);
+    this.store = new SeriesStore(budget);
   }
 
   /** When recording started; `null` before the first model. */
@@ -50,17 +58,36 @@ export class LagHistory {
   }
 
   get use(): LagMemoryUsage {
-    return this.#series.use;
+    return this.store.use;
   }
 
-  /** The history of a copy; `null`: dropped; `undefined`: it was complete since {@link firstSeenAt}, or never known. */
+  /** The history of a copy; `null`: dropped; `undefined`: it was complete since {@link inSyncSince}, or never known. */
   of(stream: StreamKey, server: ServerName): LagSeriesBuffer | null | undefined {
-    return this.#series.get(stream, server);
+    return this.store.get(stream, server);
   }
 
-  /** When the stream's account was first seen; `null` if it has not been. */
-  firstSeenAt({ domain, account }: StreamModel): LocalMs | null {
-    return this.#firstSeenAt.get(blockKey(domain, account)) ?? null;
+  /** Since when a replica without a series has been watched; `null` if its account has not been seen. */
+  inSyncSince({ key, domain, account }: StreamModel, server: ServerName): LocalMs | null {
+    return this.#earlier(key, server)?.since ?? this.#firstSeenAt.get(blockKey(domain, account)) ?? null;
+  }
+
+  /** The streams as they were last recorded. */
+  streams(): readonly StreamModel[] {
+    return [...this.#blocks.values()].flatMap(({ rows }) => [...rows.values()]);
+  }
+
+  /** Continues an earlier run, whose series are in the store. */
+  resume(
+    startedAt: LocalMs,
+    blind: readonly BlindPeriod[],
+    inSync: ReadonlyMap<StreamKey, InSyncReplicas>,
+    now: LocalMs,
+  ): void {
+    this.#startedAt = startedAt;
+    this.#blind.prepend(blind);
+    this.#inSyncEarlier = inSync;
+    // A sweep would take streams that have not been read yet for deleted.
+    this.#sweptAt = now;
   }
 
   /** Records the changes since the last model. */
@@ -83,7 +110,12 @@ export class LagHistory {
     if (model.now - this.#sweptAt < sweepEvery) return;
     this.#sweptAt = model.now;
     this.#blind.forget(model.now);
-    this.#series.sweep(model.now, (stream) => model.streams.has(stream));
+    this.store.sweep(model.now, (stream) => model.streams.has(stream));
+  }
+
+  #earlier(stream: StreamKey, server: ServerName): InSyncReplicas | undefined {
+    const earlier = this.#inSyncEarlier.get(stream);
+    return earlier?.servers.includes(server) ? earlier : undefined;
   }
 
   #compareAll(model: ClusterModel): void {
@@ -95,6 +127,7 @@ export class LagHistory {
       this.#firstSeenAt.set(key, firstSeenAt);
       this.#compare(rows, known, firstSeenAt, model.now);
     }
+    for (const key of this.#firstSeenAt.keys()) if (!blocks.has(key)) this.#firstSeenAt.delete(key);
     this.#blocks = blocks;
   }
 
@@ -102,7 +135,7 @@ export class LagHistory {
     for (const [name, row] of rows) {
       const before = known?.get(name);
       if (row === before) continue;
-      this.#series.keepOnly(row.key, (server) => row.replicas.some((replica) => replica.server === server));
+      this.store.keepOnly(row.key, (server) => row.replicas.some((replica) => replica.server === server));
       if (row.replicas.length < 2) continue;
       const leaderAsOf = row.replicas.find(({ store }) => store.kind === 'leader')?.asOf ?? null;
       for (const replica of row.replicas) {
@@ -112,7 +145,7 @@ export class LagHistory {
         if (replica.server !== null && point) this.#note(row.key, replica.server, point, wasKnown, firstSeenAt, now);
       }
     }
-    for (const [name, { key }] of known ?? []) if (!rows.has(name)) this.#series.keepOnly(key, () => false);
+    for (const [name, { key }] of known ?? []) if (!rows.has(name)) this.store.keepOnly(key, () => false);
   }
 
   #note(
@@ -124,18 +157,21 @@ export class LagHistory {
     now: LocalMs,
   ): void {
     const { at, value, bound } = point;
-    const known = this.#series.get(stream, server);
+    const known = this.store.get(stream, server);
     if (known) {
-      this.#series.append(known, at, value, bound, now);
+      this.store.append(known, at, value, bound, now);
       return;
     }
     // Start no series for a replica that has always been unknown, or always in sync.
     if (value === (wasKnown ? 0 : gap)) return;
     if (value === 0 && (known === null || now - firstSeenAt <= settling)) return;
-    const series = this.#series.begin(stream, server, Math.max(value, bound), now);
+    const series = this.store.begin(stream, server, Math.max(value, bound), now);
     if (!series) return;
-    if (wasKnown && known === undefined) this.#series.append(series, Math.min(firstSeenAt, at - 1), 0, 0, now);
-    this.#series.append(series, at, value, bound, now);
+    const earlier = known === undefined ? this.#earlier(stream, server) : undefined;
+    if (earlier) this.store.append(series, earlier.since, 0, 0, now);
+    if (earlier && !wasKnown) this.store.append(series, earlier.until, gap, 0, now);
+    if (wasKnown && known === undefined) this.store.append(series, Math.min(firstSeenAt, at - 1), 0, 0, now);
+    this.store.append(series, at, value, bound, now);
   }
 }
 

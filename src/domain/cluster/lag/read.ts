@@ -23,7 +23,7 @@ export function readSeries(history: LagHistory, stream: StreamModel, server: Ser
 
 function neverBehind(history: LagHistory, stream: StreamModel, server: ServerName) {
   const replica = stream.replicas.find((other) => other.server === server);
-  const since = history.firstSeenAt(stream);
+  const since = history.inSyncSince(stream, server);
   if (since === null || !replica || lagValueOf(replica.store) !== 0) return { times: nothing, values: nothing };
   return withBlindPeriods([since], [0], history.blind.times);
 }

@@ -48,6 +48,14 @@ export class SeriesStore {
     return typeof entry === 'number' ? null : entry;
   }
 
+  all(): { readonly stream: StreamKey; readonly server: ServerName; readonly series: LagSeriesBuffer }[] {
+    return [...this.#streams].flatMap(([stream, replicas]) =>
+      [...replicas].flatMap(([server, entry]) =>
+        typeof entry === 'number' ? [] : [{ stream, server, series: entry }],
+      ),
+    );
+  }
+
   /** Starts a series for a replica that lags by `worth` messages; `null` if there is no room. */
   begin(stream: StreamKey, server: ServerName, worth: number, now: number): LagSeriesBuffer | null {
     if (this.#bytes > 0.75 * this.#budget && worth <= this.#floor) {
@@ -99,12 +107,7 @@ export class SeriesStore {
   /** Evicts the series with the least lag, a tenth of the budget at a time. */
   #makeRoom(now: number): void {
     if (this.#bytes <= this.#budget) return;
-    const all = [...this.#streams].flatMap(([stream, replicas]) =>
-      [...replicas].flatMap(([server, entry]) =>
-        typeof entry === 'number' ? [] : [{ stream, server, series: entry }],
-      ),
-    );
-    for (const { stream, server, series } of all.sort((a, b) => a.series.score - b.series.score)) {
+    for (const { stream, server, series } of this.all().sort((a, b) => a.series.score - b.series.score)) {
       if (this.#bytes <= 0.9 * this.#budget) break;
       this.#floor = Math.max(this.#floor, series.score);
       this.#put(stream, server, now);

@@ -51,6 +51,20 @@ export function addEvidence(known: readonly LeaderEvidence[], fresh: LeaderEvide
   return thinned([...known.slice(0, place), fresh, ...known.slice(place)]).slice(-maxEvidence);
 }
 
+/** The evidence up to a time, and that nothing is known from then on. */
+export function evidenceBefore(known: readonly LeaderEvidence[], until: LocalMs): readonly LeaderEvidence[] {
+  return [...known.filter(({ at }) => at <= until), { kind: 'unseen', at: until }];
+}
+
+/**
+ * Whether evidence without a leader only repeats the latest. Each model gives such evidence, and the many models of a
+ * failure would displace the rest of the history.
+ */
+export function isRepetition(known: readonly LeaderEvidence[], fresh: LeaderEvidence): boolean {
+  const last = known.at(-1);
+  return fresh.kind !== 'led' && !!last && isEquivalent(last, fresh) && fresh.at - last.at < pollDuration;
+}
+
 /**
  * Drops settled entries between two equivalent ones, unless the first of those came too soon after an election to
  * count.

@@ -2,7 +2,7 @@ import type { DomainName, PeerId, ServerName } from '../../base/ids';
 import { localMs, type LocalMs } from '../../base/time';
 import { pollDuration, type LeaderEvidence } from './leader-evidence';
 
-/** A meta group's leaders while this page was open: contiguous spans, oldest first. */
+/** A meta group's leaders since Conclave began to watch it: contiguous spans, oldest first. */
 export interface LeaderHistory {
   readonly domain: DomainName;
   /** The last one is open: its `to` is `null`. */

@@ -1,0 +1,58 @@
+import type { DomainName, ServerName, StreamKey } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+
+/**
+ * One period of trouble: from the moment that a server stopped responding, or a meta group or a stream became
+ * unavailable, until all of them had recovered.
+ */
+export interface Incident {
+  /** Counts up. */
+  readonly id: number;
+  readonly begin: IncidentTime;
+  /** `null`: it was not seen to end. */
+  readonly end: IncidentTime | null;
+  /** Set while it is unknown whether the incident goes on: when it was last seen to. */
+  readonly unseenSince: LocalMs | null;
+  /** Conclave was not watching for a part of it, so it may have touched more. */
+  readonly hasGap: boolean;
+  readonly servers: readonly AffectedServer[];
+  readonly metas: readonly AffectedMeta[];
+  readonly unavailable: AffectedStreams;
+  /** Streams that lacked a replica and stayed available. */
+  readonly degraded: AffectedStreams;
+}
+
+export type IncidentTime =
+  | { readonly kind: 'seen'; readonly at: LocalMs }
+  /** Conclave was not watching: it happened after `from` and no later than `at`. `null`: it had never watched. */
+  | { readonly kind: 'unseen'; readonly from: LocalMs | null; readonly at: LocalMs };
+
+export interface AffectedServer {
+  readonly name: ServerName;
+  /** It announced its shutdown. */
+  readonly announced: boolean;
+}
+
+/** What a meta group can go through, mildest first. An `election` ends within the usual time. */
+export const metaLosses = ['election', 'leader', 'quorum'] as const;
+
+export interface AffectedMeta {
+  readonly domain: DomainName;
+  readonly loss: (typeof metaLosses)[number];
+}
+
+export interface AffectedStreams {
+  readonly count: number;
+  /** The first few. */
+  readonly named: readonly AffectedStream[];
+}
+
+export interface AffectedStream {
+  readonly key: StreamKey;
+  readonly accountName: string;
+}
+
+/** Whether something was unavailable. Otherwise the cluster only had less redundancy. */
+export function isOutage({ unavailable, metas }: Pick<Incident, 'unavailable' | 'metas'>): boolean {
+  return unavailable.count > 0 || metas.some(({ loss }) => loss !== 'election');
+}

@@ -1,0 +1,74 @@
+import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
+import type { LocalMs } from '../domain/base/time';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { Observation } from '../domain/replies/observation';
+import { Activity } from './activity';
+import type { IncidentView } from './incident-view';
+import type { LagView } from './lag-view';
+import { Lazy } from './lazy';
+import { LeadershipView } from './leadership-view';
+import type { EngineView } from './topics';
+
+export interface SessionHistoryDeps {
+  /** When the session started. */
+  readonly since: LocalMs;
+  /** The evacuation that this session drives or drove. */
+  readonly evacuation: () => EvacuationRun | undefined;
+  /** A part has been loaded. */
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+type HistoryTopics = Pick<EngineView, 'activity' | 'leaderships' | 'incidents' | 'evacuation' | 'lag' | 'lagHistory'>;
+
+const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
+
+/** What a session remembers beyond the current model. */
+export class SessionHistory {
+  readonly since: LocalMs;
+  readonly activity = new Activity();
+  readonly leaderships = new LeadershipView();
+  /** These two are loaded right after the first model, which does not wait for them. */
+  readonly lag: Lazy<LagView>;
+  readonly incidents: Lazy<IncidentView>;
+  /** The unfinished evacuation of an earlier run. Nothing drives it. */
+  earlierEvacuation: EvacuationRun | null = null;
+  readonly #ownEvacuation: SessionHistoryDeps['evacuation'];
+
+  constructor({ since, evacuation, onChange, onError }: SessionHistoryDeps) {
+    this.since = since;
+    this.#ownEvacuation = evacuation;
+    this.lag = new Lazy(async () => new (await import('./lag-view')).LagView(), onChange, onError);
+    this.incidents = new Lazy(async () => new (await import('./incident-view')).IncidentView(), onChange, onError);
+  }
+
+  get evacuation(): EvacuationRun | null {
+    return this.#ownEvacuation() ?? this.earlierEvacuation;
+  }
+
+  observe(observation: Observation): void {
+    this.activity.observe(observation);
+    this.leaderships.observe(observation);
+  }
+
+  compare(next: ClusterModel, previous: ClusterModel | null): void {
+    this.activity.compare(next, previous);
+    this.activity.evacuation(this.#ownEvacuation(), next.now);
+    this.leaderships.compare(next);
+    this.lag.get()?.observe(next);
+    this.incidents.get()?.observe(next);
+  }
+
+  topics(model: ClusterModel): HistoryTopics {
+    const { evacuation } = this;
+    const lag = this.lag.get();
+    return {
+      activity: this.activity.rows,
+      leaderships: this.leaderships.rows,
+      incidents: this.incidents.get()?.rows ?? noEntries,
+      evacuation: evacuation ? new Map([['', evacuation]]) : noEntries,
+      lag: () => lag?.board(model) ?? null,
+      lagHistory: (stream) => lag?.series(model, stream) ?? noEntries,
+    };
+  }
+}

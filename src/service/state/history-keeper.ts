@@ -1,0 +1,117 @@
+import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { IncidentLog } from '../../domain/cluster/incidents/log';
+import { saveLag } from '../../domain/cluster/lag/saved';
+import type { HistoryKeeper } from '../../engine/history-store';
+import type { SessionHistory } from '../../engine/session-history';
+import type { HistoryFiles } from './history-files';
+import type { HistoryPart } from './history-format';
+import { activityPart, alivePart, evacuationPart, incidentsPart, lagPart, leadersPart } from './history-parts';
+import { readHistory, restoreHistory, type EarlierHistory, type LoadedHistory } from './history-restore';
+
+/** The least time between two saves of a part (ms). */
+export const saveIntervals = { events: 2000, alive: 10_000, lag: 180_000 } as const;
+
+/** Restores one cluster's history into a session, then saves each part when it has changed. */
+export class FileHistoryKeeper implements HistoryKeeper {
+  readonly #files: HistoryFiles;
+  readonly #cluster: string;
+  readonly #session: SessionHistory;
+  /** By part: when it was last saved, and the objects that it was saved from. */
+  readonly #saves = new Map<string, { readonly at: LocalMs; readonly sources: readonly unknown[] }>();
+  /** Read, but not restored yet. */
+  #earlier: EarlierHistory | null = null;
+  /** `null` until the earlier history is restored, which a save would overwrite. */
+  #history: LoadedHistory | null = null;
+  #evacuationState: EvacuationRun['state'] | undefined;
+
+  constructor(files: HistoryFiles, cluster: string, session: SessionHistory) {
+    this.#files = files;
+    this.#cluster = cluster;
+    this.#session = session;
+    files.makeRoomFor(cluster);
+    void readHistory(files, cluster).then((earlier) => (this.#earlier = earlier));
+  }
+
+  tick(now: LocalMs): void {
+    this.#save(now, saveIntervals);
+  }
+
+  flush(now: LocalMs): void {
+    this.#save(now, { events: 0, alive: 0, lag: 0 });
+  }
+
+  #restored(now: LocalMs): LoadedHistory | null {
+    const [session, earlier] = [this.#session, this.#earlier];
+    const [lag, incidents] = [session.lag.get(), session.incidents.get()];
+    if (earlier && lag && incidents) {
+      this.#earlier = null;
+      this.#history = { session, lag, incidents };
+      restoreHistory(this.#history, earlier, now);
+    }
+    return this.#history;
+  }
+
+  #save(now: LocalMs, intervals: Readonly<Record<keyof typeof saveIntervals, DurationMs>>): void {
+    const history = this.#restored(now);
+    if (history === null) return;
+    const { activity, leaderships, evacuation } = history.session;
+    const { log } = history.incidents;
+    const isDue = (part: { readonly name: string }, interval: DurationMs, ...sources: readonly unknown[]) => {
+      const last = this.#saves.get(part.name);
+      const isSame = last?.sources.every((source, index) => source === sources[index]);
+      // The distance counts in both directions, or a clock that went back would stop all saving.
+      if (last && (isSame || Math.abs(now - last.at) < interval)) return false;
+      this.#saves.set(part.name, { at: now, sources });
+      return true;
+    };
+
+    const isNewState = evacuation?.state !== this.#evacuationState;
+    this.#evacuationState = evacuation?.state;
+    if (isDue(evacuationPart, isNewState ? 0 : intervals.events, evacuation)) this.#saveEvacuation(evacuation);
+    const blindSince = log.watchedAt === log.lastModelAt ? null : log.watchedAt;
+    const hasNews = isDue(incidentsPart, intervals.events, log.ended, log.open, blindSince);
+    if (hasNews) this.#saveIncidents(log, blindSince);
+    if (isDue(activityPart, intervals.events, activity.rows))
+      this.#write(activityPart, null, [...activity.rows.values()].reverse());
+    if (isDue(leadersPart, intervals.events, leaderships.rows)) {
+      const { names, evidence } = leaderships.records;
+      this.#write(
+        leadersPart,
+        [...names],
+        [...evidence].map(([domain, list]) => ({ domain, evidence: list })),
+      );
+    }
+    // An open incident counts as seen up to this time, so it must not be older than the incident.
+    if (isDue(alivePart, hasNews ? 0 : intervals.alive, now)) this.#write(alivePart, now);
+    const lag = isDue(lagPart, intervals.lag, now) ? saveLag(history.lag.history, now) : null;
+    if (lag) {
+      const { entries, ...head } = lag;
+      this.#write(lagPart, head, entries);
+    }
+  }
+
+  #saveEvacuation(run: EvacuationRun | null): void {
+    if (run === null || run.state.kind === 'ended' || run.state.kind === 'cancelled') {
+      this.#write(evacuationPart, null);
+      return;
+    }
+    const { streams, ...head } = run;
+    this.#write(evacuationPart, head, streams);
+  }
+
+  #saveIncidents({ ended, open }: IncidentLog, blindSince: LocalMs | null): void {
+    if (open?.suspectedAt !== null) {
+      this.#write(incidentsPart, { blindSince, ended, open: null });
+      return;
+    }
+    const { begin, unseenSince, hasGap, impact } = open;
+    const { servers, metas, streams } = impact;
+    const worstFirst = [...streams.values()].sort((a, b) => Number(b.wasUnavailable) - Number(a.wasUnavailable));
+    this.#write(incidentsPart, { blindSince, ended, open: { begin, unseenSince, hasGap, servers, metas } }, worstFirst);
+  }
+
+  #write<Head, Item>(part: HistoryPart<Head, Item>, head: NoInfer<Head>, items?: Iterable<NoInfer<Item>>): void {
+    this.#files.write(this.#cluster, part, head, items);
+  }
+}

@@ -1,0 +1,161 @@
+import * as v from 'valibot';
+import type { ActivityRow, ClusterEventKind } from '../../domain/actions/audit/activity';
+import type { ActionName } from '../../domain/actions/commands/action-name';
+import type { NotVerifiedReason } from '../../domain/actions/commands/command';
+import type { RefusalReason } from '../../domain/actions/commands/refusal';
+import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
+import { peerId, type StreamKey } from '../../domain/base/ids';
+import type { LocalMs } from '../../domain/base/time';
+import { metaLosses } from '../../domain/cluster/incidents/incident';
+import type { ConnectionState } from '../../domain/replies/observation';
+import { mebibyte, saved, type HistoryPart } from './history-format';
+
+const { time, count, server, domain, stream, consumer, code } = saved;
+const text = v.nullable(v.string());
+const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+const kind = <const Kind extends string, Entries extends v.ObjectEntries>(name: Kind, entries: Entries) =>
+  v.object({ kind: v.literal(name), ...entries });
+
+/** When Conclave was last known to be running. */
+export const alivePart: HistoryPart<LocalMs, never> = { name: 'alive', maxBytes: 1024, head: time, item: v.never() };
+
+const row = {
+  id: v.string(),
+  at: time,
+  since: time,
+  times: count,
+  subject: v.string(),
+  from: text,
+  to: text,
+  place: v.nullable(
+    v.variant('kind', [
+      kind('server', { server }),
+      kind('meta', { domain }),
+      kind('stream', { stream }),
+      kind('consumer', { consumer }),
+    ]),
+  ),
+};
+
+export const activityPart: HistoryPart<null, ActivityRow> = {
+  name: 'activity',
+  maxBytes: mebibyte,
+  head: v.null(),
+  item: v.union([
+    kind('action', {
+      ...row,
+      action: code<ActionName>(),
+      outcome: v.picklist(['verified', 'notVerified', 'failed', 'aborted']),
+    }),
+    kind('link', { ...row, state: code<ConnectionState>() }),
+    kind('notRunning', row),
+    v.object({ ...row, kind: code<ClusterEventKind>() }),
+  ]),
+};
+
+const peer = v.pipe(v.string(), v.transform(peerId));
+
+export const leadersPart = {
+  name: 'leaders',
+  maxBytes: mebibyte,
+  /** The names of the peers. */
+  head: list(v.tuple([peer, server])),
+  item: v.object({
+    domain,
+    evidence: list(
+      v.variant('kind', [
+        kind('elected', { at: time, id: v.string(), leader: peer }),
+        kind('led', { at: time, leader: server }),
+        kind('without', { at: time, since: time, why: v.picklist(['electing', 'noQuorum']) }),
+        kind('unseen', { at: time }),
+      ]),
+    ),
+  }),
+};
+
+const incidentTime = v.variant('kind', [
+  kind('seen', { at: time }),
+  kind('unseen', { from: v.nullable(time), at: time }),
+]);
+const affectedStream = { key: stream, accountName: v.string() };
+const affectedStreams = v.object({ count, named: list(v.object(affectedStream)) });
+const incident = {
+  begin: incidentTime,
+  unseenSince: v.nullable(time),
+  hasGap: v.boolean(),
+  servers: list(v.object({ name: server, announced: v.boolean() })),
+  metas: list(v.object({ domain, loss: v.picklist(metaLosses) })),
+};
+
+export const incidentsPart = {
+  name: 'incidents',
+  maxBytes: 4 * mebibyte,
+  head: v.object({
+    /** Since when Conclave was running but not watching. */
+    blindSince: v.nullable(time),
+    open: v.nullable(v.object(incident)),
+    ended: list(
+      v.object({
+        ...incident,
+        id: count,
+        end: v.nullable(incidentTime),
+        unavailable: affectedStreams,
+        degraded: affectedStreams,
+      }),
+    ),
+  }),
+  /** The streams of the open incident. */
+  item: v.object({ ...affectedStream, wasUnavailable: v.boolean() }),
+};
+
+const failure = v.variant('kind', [
+  kind('notVerified', { reason: code<NotVerifiedReason>() }),
+  kind('failed', { code: v.nullable(v.number()), description: v.string() }),
+  kind('aborted', { reason: code<RefusalReason | 'planChanged'>() }),
+]);
+
+const alarm = v.variant('kind', [
+  v.object({ kind: v.picklist(['linkNotLive', 'noMetaLeader', 'noSpareVote', 'memberUnknown', 'leadsMetaStill']) }),
+  kind('serverSilent', { server }),
+  kind('streamStopped', { stream }),
+  kind('moveFailed', { stream }),
+  kind('requestFailed', { outcome: failure }),
+]);
+
+/** The unfinished evacuation, if there is one, and its streams. */
+export const evacuationPart: HistoryPart<Omit<EvacuationRun, 'streams' | 'sent'> | null, StreamKey> = {
+  name: 'evacuation',
+  maxBytes: 2 * mebibyte,
+  head: v.nullable(
+    v.object({
+      server,
+      domain,
+      pace: v.picklist(['paced', 'allAtOnce']),
+      state: v.variant('kind', [
+        kind('running', {}),
+        kind('cancelling', {}),
+        kind('paused', { interrupted: v.exactOptional(v.picklist(['running', 'cancelling'])) }),
+        kind('stopped', { alarm }),
+      ]),
+      startedAt: time,
+      failed: v.array(v.object({ stream, outcome: failure })),
+      stepDowns: count,
+      askedAll: v.boolean(),
+    }),
+  ),
+  item: stream,
+};
+
+/** Checked in one pass, because there may be millions. */
+const points = v.custom<readonly number[]>((input) => Array.isArray(input) && input.every(Number.isFinite));
+
+export const lagPart = {
+  name: 'lag',
+  maxBytes: 15 * mebibyte,
+  head: v.object({
+    startedAt: time,
+    until: time,
+    blind: list(v.object({ from: v.number(), to: v.nullable(v.number()) })),
+  }),
+  item: v.union([v.object({ stream, server, points }), v.object({ stream, servers: list(server), since: time })]),
+};

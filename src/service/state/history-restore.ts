@@ -1,0 +1,84 @@
+import { interrupted } from '../../domain/actions/evacuation/interrupted';
+import { localMs, type LocalMs } from '../../domain/base/time';
+import { resumeIncidents } from '../../domain/cluster/incidents/resume';
+import { restoreLag } from '../../domain/cluster/lag/saved';
+import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
+import type { IncidentView } from '../../engine/incident-view';
+import type { LagView } from '../../engine/lag-view';
+import type { SessionHistory } from '../../engine/session-history';
+import type { HistoryFiles } from './history-files';
+import { activityPart, alivePart, evacuationPart, incidentsPart, lagPart, leadersPart } from './history-parts';
+
+/** A session's history once all its parts are loaded. */
+export interface LoadedHistory {
+  readonly session: SessionHistory;
+  readonly lag: LagView;
+  readonly incidents: IncidentView;
+}
+
+export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
+
+export async function readHistory(files: HistoryFiles, cluster: string) {
+  const [alive, activity, leaders, incidents, evacuation, lag] = await Promise.all([
+    files.read(cluster, alivePart),
+    files.read(cluster, activityPart),
+    files.read(cluster, leadersPart),
+    files.read(cluster, incidentsPart),
+    files.read(cluster, evacuationPart),
+    files.read(cluster, lagPart),
+  ]);
+  return { alive, activity, leaders, incidents, evacuation, lag };
+}
+
+/** Puts an earlier run's history before what the session has seen, with the time between the two as a gap. */
+export function restoreHistory(
+  { session, lag, incidents }: LoadedHistory,
+  earlier: EarlierHistory,
+  now: LocalMs,
+): void {
+  const { since } = session;
+  const lastAlive = lastAliveOf(earlier);
+  // The gap cannot begin after this run did, even if the clock went back.
+  const stoppedAt = localMs(Math.min(lastAlive ?? since, since));
+
+  session.activity.restore(earlier.activity?.items.toReversed() ?? []);
+  if (lastAlive !== null) session.activity.notRunning(stoppedAt, since);
+
+  if (earlier.leaders) {
+    const { head: names, items } = earlier.leaders;
+    const groups = items.map(({ domain, evidence }) => [domain, evidenceBefore(evidence, stoppedAt)] as const);
+    session.leaderships.restore({ names: new Map(names), evidence: new Map(groups) });
+  }
+
+  if (earlier.incidents) {
+    const { head, items } = earlier.incidents;
+    const streams = new Map(items.map((stream) => [stream.key, stream]));
+    const open = head.open && {
+      ...head.open,
+      suspectedAt: null,
+      impact: { servers: head.open.servers, metas: head.open.metas, streams },
+    };
+    const watchedAt = localMs(Math.min(head.blindSince ?? stoppedAt, stoppedAt));
+    incidents.log = resumeIncidents({ ended: head.ended, open, watchedAt }, incidents.log);
+  }
+
+  if (earlier.evacuation?.head && session.evacuation === null) {
+    const run = { ...earlier.evacuation.head, streams: earlier.evacuation.items, sent: [] };
+    session.earlierEvacuation = interrupted(run);
+    session.activity.resumeEvacuation(run);
+    session.activity.evacuation(session.earlierEvacuation, since);
+  }
+
+  if (earlier.lag) restoreLag(lag.history, { ...earlier.lag.head, entries: earlier.lag.items }, since, now);
+}
+
+/** The parts are written one by one, so after a crash any of them may be the latest sign of life. */
+function lastAliveOf({ alive, activity, leaders, lag }: EarlierHistory): number | null {
+  const times = [
+    alive?.head,
+    activity?.items[0]?.at,
+    lag?.head.until,
+    ...(leaders?.items.map(({ evidence }) => evidence.at(-1)?.at) ?? []),
+  ].filter((time) => time !== undefined);
+  return times.length === 0 ? null : Math.max(...times);
+}

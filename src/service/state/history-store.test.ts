@@ -1,0 +1,236 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
+import { serverName } from '../../domain/base/ids';
+import { SessionHistory } from '../../engine/session-history';
+import { aCluster, at, type TestCluster } from '../../testing/builders';
+import { aRun } from '../../testing/evacuate';
+import { valueAt } from '../../testing/lag';
+import { Replay } from '../../testing/replay';
+import { temporaryFolder } from '../../testing/state-folder';
+import { maxClusterHistories } from './history-files';
+import { activityPart } from './history-parts';
+import { fileHistoryStore } from './history-store';
+
+const healthy = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('ONE', ['n3']);
+const lagging = healthy.changeStream('S', { positions: { n2: 60 } });
+
+/** One run of the service, which polls every 2 s from `start` (ms) on. */
+async function service(folder: string, start: number, cluster = 'prod') {
+  const warnings: string[] = [];
+  const store = fileHistoryStore(folder, (text) => warnings.push(text));
+  const replay = new Replay();
+  const driver: { run?: EvacuationRun } = {};
+  const history = new SessionHistory({
+    since: at(start),
+    evacuation: () => driver.run,
+    onChange: () => undefined,
+    onError: (error) => warnings.push(String(error)),
+  });
+  await expect.poll(() => [history.lag.get(), history.incidents.get()], { timeout: 30_000 }).not.toContain(null);
+  let keeper: ReturnType<typeof store.keep> | null = null;
+  let ms = start;
+  const topics = () => history.topics(replay.model);
+  return {
+    history,
+    warnings,
+    driver,
+    topics,
+    activity: () => [...topics().activity.values()],
+    spans: () => [...topics().leaderships.values()].flatMap(({ spans }) => spans),
+    lagAt: (server: string, time: number) => {
+      const series = [...topics().lagHistory(replay.stream('S')?.key).values()].find((one) => one.server === server);
+      return valueAt(series!, at(time));
+    },
+    async identify() {
+      keeper = store.keep(cluster, history);
+      await store.settled();
+      await new Promise(setImmediate);
+    },
+    /** Afterwards, the folder is as a killed process would leave it. */
+    async poll(state: TestCluster, times: number) {
+      for (let n = 0; n < times; n += 1, ms += 2000) {
+        const previous = replay.model;
+        history.compare(replay.then(ms + 100, state.poll(ms)), previous);
+        keeper?.tick(at(ms + 100));
+      }
+      await store.settled();
+    },
+    async stop() {
+      keeper?.flush(at(ms));
+      await store.settled();
+    },
+  };
+}
+
+async function identified(folder: string, start: number, cluster?: string) {
+  const run = await service(folder, start, cluster);
+  await run.identify();
+  return run;
+}
+
+describe.each([0, 3])('history that is restored after %i polls', (polls) => {
+  async function restarted(folder: string, state: TestCluster, start = 100_000) {
+    const run = await service(folder, start);
+    await run.poll(state, polls);
+    await run.identify();
+    await run.poll(state, 5);
+    expect(run.warnings).toEqual([]);
+    return run;
+  }
+
+  it('has an outage that ended just before the process was killed, and the gap', async () => {
+    const folder = temporaryFolder();
+    const first = await identified(folder, 0);
+    await first.poll(healthy, 5);
+    await first.poll(healthy.kill('n3'), 5);
+    await first.poll(healthy, 1);
+    const second = await restarted(folder, healthy);
+    expect(first.topics().incidents.size).toBe(1);
+    expect(second.topics().incidents).toEqual(first.topics().incidents);
+    expect(second.activity()).toMatchObject([
+      { kind: 'silence', subject: 'n3' },
+      { kind: 'return', subject: 'n3' },
+      { kind: 'notRunning', since: at(20_100), at: at(100_000) },
+    ]);
+  });
+
+  it('claims no election in the gap', async () => {
+    const folder = temporaryFolder();
+    const first = await identified(folder, 0);
+    await first.poll(healthy, 5);
+    await first.stop();
+    const second = await restarted(folder, healthy.withMetaLeader('n2').changeStream('S', { leader: 'n2' }));
+    expect(second.activity().map(({ kind }) => kind)).toEqual(['notRunning']);
+    expect(second.spans()).toMatchObject([
+      { kind: 'reign', leader: { server: 'n1' }, to: at(10_000) },
+      { kind: 'unseen' },
+      { kind: 'reign', leader: { server: 'n2' }, begin: 'seen', to: null },
+    ]);
+  });
+
+  it('has the lag from before and after each gap, and none within', async () => {
+    const folder = temporaryFolder();
+    const first = await identified(folder, 0);
+    await first.poll(healthy, 5);
+    await first.poll(lagging, 5);
+    await first.stop();
+    await (await restarted(folder, healthy)).stop();
+    const third = await restarted(folder, healthy.changeStream('S', { positions: { n3: 90 } }), 200_000);
+    const lagOf = (server: string) =>
+      [5000, 19_000, 50_000, 107_000, 150_000, 207_000].map((ms) => third.lagAt(server, ms));
+    expect(lagOf('n1')).toEqual([0, 0, -1, 0, -1, 0]);
+    expect(lagOf('n2')).toEqual([0, 40, -1, 0, -1, 0]);
+    expect(lagOf('n3')).toEqual([0, 0, -1, 0, -1, 10]);
+  });
+
+  it('goes on when the clock went back', async () => {
+    const folder = temporaryFolder();
+    const first = await identified(folder, 1_000_000);
+    await first.poll(lagging, 5);
+    await first.poll(healthy.kill('n3'), 5);
+    await first.stop();
+    const second = await restarted(folder, healthy.withMetaLeader('n2'), 0);
+    expect(second.spans()).toMatchObject([{ leader: { server: 'n2' }, to: null }]);
+    expect(second.lagAt('n2', 1_009_000)).toBe(0);
+    expect(second.activity().at(-1)).toMatchObject({ kind: 'notRunning', since: at(0), at: at(0) });
+    expect([...second.topics().incidents.values()]).toMatchObject([{ end: { kind: 'unseen' } }]);
+  });
+});
+
+describe('an evacuation', () => {
+  async function after(run: EvacuationRun, restarts = 1) {
+    const folder = temporaryFolder();
+    let latest = await identified(folder, 0);
+    await latest.poll(healthy, 1);
+    latest.driver.run = run;
+    await latest.poll(healthy, 1);
+    for (let n = 1; n <= restarts; n += 1) {
+      latest = await identified(folder, n * 100_000);
+      await latest.poll(healthy, 1);
+    }
+    expect(latest.warnings).toEqual([]);
+    return { run: latest.topics().evacuation.get(''), kinds: latest.activity().map(({ kind }) => kind) };
+  }
+  const stream = [...new Replay().then(100, healthy.poll(0)).streams.keys()][0]!;
+  const failed = [{ stream, outcome: { kind: 'aborted', reason: 'noLeader' } }] as const;
+
+  it.each(['running', 'cancelling'] as const)('that was %s comes back paused, and says so once', async (kind) => {
+    const saved = aRun({ state: { kind }, streams: [stream], sent: [stream], failed });
+    const { run, kinds } = await after(saved, 2);
+    expect(run).toEqual({ ...saved, sent: [], state: { kind: 'paused', interrupted: kind } });
+    expect(kinds.slice(1)).toEqual(['notRunning', 'evacuationPaused', 'notRunning']);
+  });
+
+  it('that was halted keeps its reason, and one that ended is gone', async () => {
+    const halted = aRun({ state: { kind: 'stopped', alarm: { kind: 'serverSilent', server: serverName('n2') } } });
+    expect((await after(halted)).run).toEqual(halted);
+    expect((await after(aRun({ state: { kind: 'ended' } }))).run).toBeUndefined();
+  });
+});
+
+describe('the files', () => {
+  async function saved() {
+    const folder = temporaryFolder();
+    const run = await identified(folder, 0);
+    await run.poll(healthy, 3);
+    await run.poll(healthy.kill('n3'), 3);
+    return { folder, run, fileOf: (part: string) => join(folder, 'history', `prod.${part}.json`) };
+  }
+
+  it('belong to one cluster', async () => {
+    const other = await identified((await saved()).folder, 100_000, 'staging');
+    await other.poll(healthy, 3);
+    expect([other.activity(), other.topics().incidents.size]).toEqual([[], 0]);
+  });
+
+  it.each([
+    ['is damaged', (text: string) => text.slice(0, 40)],
+    ['is damaged', (text: string) => text.replace('"at":', '"at":1e99,"was":')],
+    ['is from another version', (text: string) => text.replace('"version":1', '"version":2')],
+  ])('are skipped one by one, with the warning "%s"', async (warning, spoil) => {
+    const { folder, fileOf } = await saved();
+    writeFileSync(fileOf('activity'), spoil(readFileSync(fileOf('activity'), 'utf8')));
+    const run = await identified(folder, 100_000);
+    await run.poll(healthy, 1);
+    expect(run.warnings).toEqual([expect.stringContaining(`prod.activity.json ${warning}`)]);
+    expect(run.activity().map(({ kind }) => kind)).toEqual(['notRunning']);
+    expect(run.topics().incidents.size).toBe(1);
+  });
+
+  it('stay within their size by leaving out the oldest entries', async () => {
+    const { folder, run, fileOf } = await saved();
+    for (let n = 0; n < 300; n += 1) run.history.activity.add('shutdown', at(n), String(n), 'é'.repeat(4000), null);
+    await run.stop();
+    expect(statSync(fileOf('activity')).size).toBeLessThanOrEqual(activityPart.maxBytes);
+    const next = await identified(folder, 100_000);
+    await next.poll(healthy, 1);
+    expect(next.activity().at(-2)?.subject).toBe('299');
+  });
+
+  it('that cannot be written cause one warning, and are written later', async () => {
+    const { folder, run, fileOf } = await saved();
+    rmSync(fileOf('activity'));
+    mkdirSync(fileOf('activity'));
+    await run.poll(healthy, 10);
+    await run.poll(healthy, 10);
+    expect(run.warnings).toEqual([expect.stringContaining(`History cannot be saved in ${folder}`)]);
+    rmSync(fileOf('activity'), { recursive: true });
+    await run.stop();
+    expect(readFileSync(fileOf('activity'), 'utf8')).toContain('"return"');
+  });
+
+  it('of the clusters that were seen longest ago are removed', async () => {
+    const { folder, fileOf } = await saved();
+    for (let n = 0; n < maxClusterHistories; n += 1) {
+      const file = join(folder, 'history', `c${String(n)}.alive.json`);
+      cpSync(fileOf('alive'), file);
+      utimesSync(file, 1000 + n, 1000 + n);
+    }
+    await identified(folder, 100_000);
+    const others = readdirSync(join(folder, 'history')).filter((name) => !name.startsWith('prod.'));
+    expect(others).toHaveLength(maxClusterHistories - 1);
+    expect(others).not.toContain('c0.alive.json');
+  });
+});

@@ -1,0 +1,64 @@
+import { isOutage, type Incident, type IncidentTime } from '../../domain/cluster/incidents/incident';
+import { joinSentences } from '../../ui/locale';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+import { formatWhen } from '../days';
+import { formatAge, formatDuration } from '../format';
+import { literal, shorten } from '../literal';
+
+export function incidentTone(incident: Incident): Tone {
+  return isOutage(incident) ? 'crit' : 'warn';
+}
+
+/** Only something unavailable makes an outage. */
+export function incidentTitle(t: Translate, incident: Incident): string {
+  if (isOutage(incident)) return t('audit:incident.outage');
+  const { servers } = incident;
+  const how = servers.every(({ announced }) => announced) ? 'shutDown' : 'notResponding';
+  return t(`audit:incident.title.${how}`, { count: servers.length });
+}
+
+/** `03:12:04 – 03:14:22`. A time that was not seen is given as a limit. */
+export function incidentPeriod(t: Translate, { begin, end, unseenSince }: Incident, now: number): string {
+  const timeText = ({ kind, at }: IncidentTime, reference: number) => {
+    const time = formatWhen(at, reference);
+    return kind === 'seen' ? time : t('audit:incident.before', { time });
+  };
+  const from = timeText(begin, now);
+  if (end !== null) return t('audit:incident.period', { from, to: timeText(end, begin.at) });
+  return t(unseenSince === null ? 'audit:incident.ongoing' : 'audit:incident.endUnknown', { from });
+}
+
+/** For how long it is known to have lasted. Empty if that is no time at all. */
+export function incidentLength(t: Translate, { begin, end, unseenSince }: Incident, now: number): string {
+  const lastSeen = end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince);
+  const ms = (lastSeen ?? now) - begin.at;
+  if (ms <= 0) return '';
+  const length = lastSeen === null ? formatAge(ms) : formatDuration(ms);
+  const isExact = begin.kind === 'seen' && end?.kind !== 'unseen' && unseenSince === null;
+  return isExact ? length : t('audit:incident.atLeast', { length });
+}
+
+/** What happened to the meta groups. */
+export function incidentMetas(t: Translate, { metas }: Incident): readonly string[] {
+  return metas.map(({ domain, loss }) =>
+    domain === ''
+      ? t(`audit:incident.meta.${loss}`)
+      : t(`audit:incident.metaOfDomain.${loss}`, { domain: shorten(literal(domain), 40) }),
+  );
+}
+
+/** What Conclave did not see. Empty if it saw all of it. */
+export function incidentGaps(t: Translate, { begin, end, unseenSince, hasGap }: Incident, now: number): string {
+  const unseen = (edge: 'began' | 'ended', time: IncidentTime | null) => {
+    if (time?.kind !== 'unseen') return '';
+    if (time.from === null) return t('audit:incident.beganEarlier');
+    return t(`audit:incident.${edge}Unseen`, { from: formatWhen(time.from, now), to: formatWhen(time.at, now) });
+  };
+  return joinSentences([
+    unseen('began', begin),
+    hasGap ? t('audit:incident.partlyUnseen') : '',
+    unseenSince === null ? '' : t('audit:incident.unseenSince', { time: formatWhen(unseenSince, now) }),
+    unseen('ended', end),
+  ]);
+}
