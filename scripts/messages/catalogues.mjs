@@ -48,11 +48,19 @@ function messagesIn(group, prefix) {
 }
 
 /**
- * A key without its plural suffix, as the code writes it.
+ * A key without its plural suffix.
  * @param {string} key
  */
 export function stemOf(key) {
   return key.replace(/_(zero|one|two|few|many|other)$/, '');
+}
+
+/**
+ * A stem as the code writes it. `key_service` replaces `key` in a page that uses the Conclave service.
+ * @param {string} stem
+ */
+export function withoutContext(stem) {
+  return stem.replace(/_service$/, '');
 }
 
 /**

@@ -47,7 +47,18 @@ describe('the message check', () => {
     expect(problems({ code })).toEqual([expect.stringContaining(problem)]);
   });
 
+  it('accepts wordings for the service, which count as used with their message', () => {
+    const en = { 'a:title_service': 'All streams', 'a:lag_service_one': 'One', 'a:lag_service_other': '{{count}}' };
+    expect(problems({ en, zh: { 'a:title_service': '全部流', 'a:lag_service_other': '{{count}} 个' } })).toEqual([]);
+  });
+
   it.each([
+    [{ en: { 'a:title_service': 'All streams' } }, 'zh-CN/a:title_service: missing'],
+    [{ en: { 'a:old_service': 'Old' }, zh: { 'a:old_service': '旧' } }, 'a:old_service replaces no message'],
+    [
+      { en: { 'a:title_service': '{{name}}' }, zh: { 'a:title_service': '{{name}}' } },
+      'no value for {{name}} of a:title',
+    ],
     [{ en: { 'a:old': 'Old' }, zh: { 'a:old': '旧' } }, 'unused message a:old'],
     [{ zh: { 'a:title': undefined } }, 'zh-CN/a:title: missing'],
     [{ zh: { 'a:title': '' } }, 'zh-CN/a:title: missing'],

@@ -5,7 +5,7 @@
  * every key with that prefix.
  */
 import ts from 'typescript';
-import { placeholdersOf } from './catalogues.mjs';
+import { placeholdersOf, withoutContext } from './catalogues.mjs';
 import { descendants, locationOf } from './sources.mjs';
 
 /**
@@ -14,7 +14,8 @@ import { descendants, locationOf } from './sources.mjs';
  */
 export function wrongUses(english, sources) {
   const placeholders = placeholdersOf(english);
-  const keys = [...placeholders.keys()];
+  const keys = [...placeholders.keys()].filter((key) => key === withoutContext(key));
+  const orphans = [...placeholders.keys()].filter((key) => !placeholders.has(withoutContext(key)));
   const namespaces = new Set(keys.map((key) => key.split(':')[0]));
   const unused = new Set(keys);
   const problems = [];
@@ -26,11 +27,15 @@ export function wrongUses(english, sources) {
     if (used.length === 0) problems.push(`${locationOf(node)}: no message ${text}${isPrefix ? '…' : ''}`);
     for (const key of used) unused.delete(key);
     const given = isPrefix ? null : valuesGivenWith(node);
-    for (const name of placeholders.get(text) ?? []) {
+    for (const name of new Set([text, `${text}_service`].flatMap((key) => [...(placeholders.get(key) ?? [])]))) {
       if (given?.includes(name) === false) problems.push(`${locationOf(node)}: no value for {{${name}}} of ${text}`);
     }
   }
-  return [...problems, ...[...unused].map((key) => `unused message ${key}`)];
+  return [
+    ...problems,
+    ...[...unused].map((key) => `unused message ${key}`),
+    ...orphans.map((key) => `${key} replaces no message`),
+  ];
 }
 
 /**

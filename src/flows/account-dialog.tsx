@@ -1,6 +1,7 @@
 import { useId, useState, type SubmitEvent } from 'react';
 import type { AccountId } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';
+import { useEngine } from '../state/engine-context';
 import { useAccountCalls } from '../state/use-access';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
@@ -29,6 +30,8 @@ export interface AccountDialogProps {
 export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
   const { t } = useTranslation();
   const form = useId();
+  // The service connects only to the servers that it was started for.
+  const hasUrls = useEngine().home === 'worker';
   const { connect } = useAccountCalls();
   const [signInFields, setSignInFields] = useState(emptyCredentialFields);
   const [urls, setUrls] = useState('');
@@ -92,19 +95,21 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
         <details>
           <summary className="text-text-2">{t('connect:advanced')}</summary>
           <div className="flex flex-col gap-4 pt-3">
-            <TextArea
-              label={t('connect:urls')}
-              hint={t('access:urlsHint')}
-              mono
-              rows={2}
-              inputMode="url"
-              value={urls}
-              onChange={(event) => {
-                const { addresses, login: found } = extractUrlCredentials(event.target.value);
-                setUrls(addresses);
-                setSignInFields({ ...signInFields, ...found });
-              }}
-            />
+            {hasUrls && (
+              <TextArea
+                label={t('connect:urls')}
+                hint={t('access:urlsHint')}
+                mono
+                rows={2}
+                inputMode="url"
+                value={urls}
+                onChange={(event) => {
+                  const { addresses, login: found } = extractUrlCredentials(event.target.value);
+                  setUrls(addresses);
+                  setSignInFields({ ...signInFields, ...found });
+                }}
+              />
+            )}
             <TextField
               label={t('connect:inboxPrefix')}
               hint={t('access:inboxPrefixHint')}

@@ -5,6 +5,7 @@ import { count, type Count } from '../domain/base/count';
 import { serverMs } from '../domain/base/time';
 import { Select, TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
+import { currentTime } from '../ui/use-now';
 
 type AssetCommandOf<Kind extends AssetCommand['kind']> = Extract<AssetCommand, { readonly kind: Kind }>;
 
@@ -31,7 +32,7 @@ export function PauseChoice({ command, onChange }: AssetChoiceProps<'consumerPau
   const options = timeIds.map((value) => ({ value, label: t(`effects:pick.pauseTimes.${value}`) }));
   const choose = (id: TimeId) => {
     setChosen(id);
-    if (id !== 'other') onChange({ ...command, until: serverMs(Date.now() + pauseDurations[id]) });
+    if (id !== 'other') onChange({ ...command, until: serverMs(currentTime() + pauseDurations[id]) });
   };
   return (
     <>

@@ -86,7 +86,7 @@ export class EngineClient {
     onSent: () => void = () => undefined,
   ): Promise<Result<Ops[Op]['value'], OpError>> {
     const port = this.#port;
-    if (port === null) return err({ code: 'engineLost' });
+    if (port === null || this.#isServiceAway()) return err({ code: 'engineLost' });
     if (signal?.aborted === true) return err({ code: 'aborted' });
     // Never show one session's rows in the next.
     if (op === 'connect' || op === 'disconnect') this.#watches.clear();
@@ -124,6 +124,14 @@ export class EngineClient {
     this.#watchdog.revive();
   }
 
+  /** Removes all that the page knows of the cluster, because the service no longer admits it. */
+  forgetSession(): void {
+    this.state.setState({ status: null, sessionLost: false, wrongBuild: false });
+    this.#watches.clear();
+    // Whatever is still on its way must not bring the data back.
+    this.#watchdog.error();
+  }
+
   close(): void {
     this.#watchdog.close();
     this.#drop();
@@ -136,7 +144,10 @@ export class EngineClient {
         if (this.#port === port) this.#receive(message);
       },
       error: () => {
-        if (this.#port === port) this.#watchdog.error();
+        if (this.#port !== port) return;
+        // A reload would fail while the service is away.
+        if (this.home === 'service') this.state.setState({ wrongBuild: false });
+        this.#watchdog.error();
       },
     });
     this.#port = port;
@@ -225,6 +236,12 @@ export class EngineClient {
     if (this.#port !== port) return;
     if (again?.ok === true) this.#watches.attach(port);
     else this.state.setState({ sessionLost: true });
+  }
+
+  /** A request would wait for the next socket, and a change could be made long after the user has given up on it. */
+  #isServiceAway(): boolean {
+    const { health, wrongBuild } = this.state.getState();
+    return this.home === 'service' && (wrongBuild || health === 'restarting');
   }
 
   #wasLoggedIn(): boolean {

@@ -2,7 +2,7 @@ import { tabStorage, type PreferenceStorage } from './storage';
 
 /** Unsaved form input from when the page was left, for this tab only. Never contains credentials. */
 export interface KeptDraft {
-  /** Milliseconds since 1970, by this browser's clock. */
+  /** Milliseconds since 1970, by the engine's clock. */
   readonly at: number;
   readonly drafts: unknown;
   /** Request fields that the form does not show. */

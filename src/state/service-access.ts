@@ -1,61 +1,69 @@
-import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { DurationMs } from '../domain/base/time';
 
-/** Why the service does not let this browser in. */
-export type AccessDenial = 'notSignedIn' | 'codeRejected' | 'signedOut';
+/** Why the service does not let this browser in. `ended`: its sign-in expired, or it signed out in another tab. */
+export type AccessDenial = 'notSignedIn' | 'codeRejected' | 'signedOut' | 'ended';
 
-const denial = createStore<AccessDenial | null>(() => null);
-/** The code of the one-time address that opened this page, until the service has accepted or rejected it. */
+/** A frozen service accepts connections but never responds (ms). */
+const responseTimeout: DurationMs = 10_000;
+
+/** `null`: admitted, or unknown. The cookie is hidden from scripts, so only the service can tell. */
+export const accessDenial = createStore<AccessDenial | null>(() => null);
+/** The code of a one-time address, until the service has accepted or rejected it. */
 let pendingCode: string | null = null;
+let redeeming = Promise.resolve();
+/** Counts the sockets that opened. */
+let admissions = 0;
 
-export function useAccessDenial(): AccessDenial | null {
-  return useStore(denial);
+/** Signs in with the code of a one-time address. If the service does not respond, {@link redeemCode} tries again. */
+export function signInWithCode(code: string): Promise<void> {
+  pendingCode = code;
+  return redeemCode();
 }
 
-/** Removes a one-time code from the URL, so that it stays out of the history and copied links. Call before routing. */
-export function watchForCode(): void {
-  const take = (event?: Event) => {
-    const code = /^#code=(.*)$/u.exec(location.hash)?.[1];
-    if (code === undefined) return;
-    // Hide the event from the router, which would look for a route with that name.
-    event?.stopImmediatePropagation();
-    pendingCode = code;
-    history.replaceState(null, '', `${location.pathname}${location.search}`);
-    if (event) void redeemCode().then(() => location.replace('#/'));
-  };
-  take();
-  // Pasting an address into this tab changes only the fragment, which does not reload the document.
-  addEventListener('popstate', take);
-}
-
-/** Exchanges the pending code, if there is one, for a cookie. */
-export async function redeemCode(): Promise<void> {
-  if (pendingCode === null) return;
-  const response = await requestSession({ method: 'POST', body: pendingCode });
-  if (response === null) return;
-  pendingCode = null;
-  denial.setState(response.ok ? null : 'codeRejected', true);
+/** Exchanges the pending code, if there is one, for a cookie. Calls take turns, because a code works only once. */
+export function redeemCode(): Promise<void> {
+  redeeming = redeeming.then(async () => {
+    const code = pendingCode;
+    const status = code === null ? null : await requestSession({ method: 'POST', body: code });
+    if (status === null) return;
+    if (pendingCode === code) pendingCode = null;
+    if (status !== 200) accessDenial.setState('codeRejected', true);
+  });
+  return redeeming;
 }
 
 /** Call when the socket opens. */
 export function noteAdmitted(): void {
-  denial.setState(null, true);
+  admissions += 1;
+  accessDenial.setState(null, true);
 }
 
-/** Call when the socket fails to open. Browsers do not reveal whether it was refused. */
-export async function checkAccess(): Promise<void> {
-  const response = await requestSession({});
-  if (response?.status === 401) denial.setState((known) => known ?? 'notSignedIn', true);
+/** Call when the socket is lost, because browsers do not reveal why. Resolves with whether another one would open. */
+export async function checkAccess(): Promise<boolean> {
+  const before = admissions;
+  const status = await requestSession({});
+  // A refusal is out of date if a socket has opened since.
+  if (status === 401 && admissions === before)
+    accessDenial.setState((known) => known ?? (admissions > 0 ? 'ended' : 'notSignedIn'), true);
+  return status === 200;
 }
 
-/** Revokes this browser's cookie, which closes all its pages. The service stays connected to the cluster. */
-export async function signOutOfService(): Promise<void> {
-  if ((await requestSession({ method: 'DELETE' }))?.ok === true) denial.setState('signedOut', true);
+/**
+ * Revokes this browser's cookie, which closes all its pages. The service stays connected to the cluster. Resolves with
+ * whether the service confirmed it.
+ */
+export async function signOutOfService(): Promise<boolean> {
+  const status = await requestSession({ method: 'DELETE' });
+  const isSignedOut = status === 200 || status === 401;
+  if (isSignedOut) accessDenial.setState('signedOut', true);
+  return isSignedOut;
 }
 
-/** `null`: the service did not respond. */
-function requestSession(init: RequestInit): Promise<Response | null> {
+/** The HTTP status. `null`: the service did not respond, or failed. */
+async function requestSession(init: RequestInit): Promise<number | null> {
   // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
   const options: RequestInit = { ...init, cache: 'no-store', referrerPolicy: 'same-origin' };
-  return fetch('session', { ...options, signal: AbortSignal.timeout(10_000) }).catch(() => null);
+  const reply = await fetch('session', { ...options, signal: AbortSignal.timeout(responseTimeout) }).catch(() => null);
+  return reply === null || reply.status >= 500 ? null : reply.status;
 }

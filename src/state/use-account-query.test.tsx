@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createStore } from 'zustand/vanilla';
 import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import type { StreamKey } from '../domain/base/ids';
 import { err, ok, type Result } from '../lib/result';
@@ -22,6 +23,7 @@ let answers: ((answer: Answer) => void)[] = [];
 
 /** Every request stays pending until the test resolves it. */
 const client = {
+  state: createStore(() => ({ clockOffset: 0 })),
   visible: () => undefined,
   request: () =>
     new Promise((resolve) => {

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import type { AccountQueries, AccountQueryFailure, AccountQueryName } from '../domain/account/queries/queries';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
@@ -55,7 +56,7 @@ export function useAccountQuery<Name extends AccountQueryName>(
   return useAnswer(name, args, options).data ?? null;
 }
 
-/** The last successful result, and when it arrived (ms since 1970, by this browser's clock). */
+/** The last successful result, and when it arrived (ms since 1970, by the engine's clock). */
 export interface LastQueryResult<Name extends AccountQueryName> {
   readonly value: AccountQueries[Name]['value'];
   readonly at: number;
@@ -71,8 +72,10 @@ export function useAccountQueryWithLast<Name extends AccountQueryName>(
   options: AccountQueryOptions = {},
 ): { readonly answer: AccountQueryResult<Name> | null; readonly told: LastQueryResult<Name> | null } {
   const { data, dataUpdatedAt } = useAnswer(name, args, { ...options, keep: false });
+  const clockOffset = useStore(useEngine().state, (state) => state.clockOffset);
   const [lastResult, setLastResult] = useState<LastQueryResult<Name> | null>(null);
-  if (data?.ok === true && lastResult?.at !== dataUpdatedAt) setLastResult({ value: data.value, at: dataUpdatedAt });
+  const at = dataUpdatedAt + clockOffset;
+  if (data?.ok === true && lastResult?.at !== at) setLastResult({ value: data.value, at });
   return { answer: data ?? null, told: lastResult };
 }
 

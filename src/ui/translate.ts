@@ -7,14 +7,19 @@ import { formatNumber } from './locale';
 // oxlint-disable-next-line typescript/no-empty-object-type -- declaration merging needs an interface
 export interface Catalogue {}
 
+/** Where one wording cannot be true everywhere, `key_service` replaces `key` in a page that uses the Conclave service. */
+type MessageContext = 'service';
 type Plural = 'zero' | 'one' | 'two' | 'few' | 'many' | 'other';
 type WithoutPlural<Name extends string> = Name extends `${infer Stem}_${Plural}` ? Stem : Name;
+type WithoutContext<Name extends string> = Name extends `${infer Stem}_${MessageContext}` ? Stem : Name;
 type PathsOf<Part> = {
-  [Name in keyof Part & string]: Part[Name] extends string ? WithoutPlural<Name> : `${Name}.${PathsOf<Part[Name]>}`;
+  [Name in keyof Part & string]: Part[Name] extends string
+    ? WithoutContext<WithoutPlural<Name>>
+    : `${Name}.${PathsOf<Part[Name]>}`;
 }[keyof Part & string];
 
 /**
- * `namespace:path.to.message`, without the plural ending. One flat union: the types of i18next, which work out the result
+ * `namespace:path.to.message`, without its endings. One flat union: the types of i18next, which work out the result
  * of each call as well, take minutes for a thousand messages.
  */
 export type MessageKey = {
@@ -30,6 +35,13 @@ export type MessageValues = Readonly<Record<string, string | number | bigint>>;
 /** The text of a message in the language of the page. */
 export type Translate = (key: MessageKey, values?: MessageValues) => string;
 
+let context: { readonly context?: MessageContext } = {};
+
+/** Call before the first render. `null`: only the plain messages. */
+export function setMessageContext(chosen: MessageContext | null): void {
+  context = chosen === null ? {} : { context: chosen };
+}
+
 /** The same function until the language changes. */
 export function useTranslation(): { readonly t: Translate } {
   const { t } = useI18next();
@@ -43,6 +55,6 @@ export function translate(t: TFunction): Translate {
       Object.entries(values).map(([name, value]) => [name, typeof value === 'string' ? value : formatNumber(value)]),
     );
     const { count } = values;
-    return t(key, count === undefined ? { replace } : { replace, count: Number(count) });
+    return t(key, { ...context, replace, ...(count === undefined ? {} : { count: Number(count) }) });
   };
 }

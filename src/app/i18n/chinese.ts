@@ -24,6 +24,7 @@ import placement from './zh-CN/placement';
 import problems from './zh-CN/problems';
 import restore from './zh-CN/restore';
 import servers from './zh-CN/servers';
+import service from './zh-CN/service';
 import shell from './zh-CN/shell';
 import streamFields from './zh-CN/stream-fields';
 import streamRules from './zh-CN/stream-rules';
@@ -61,6 +62,7 @@ export const chinese = {
   problems,
   restore,
   servers,
+  service,
   shell,
   'stream-fields': streamFields,
   'stream-rules': streamRules,

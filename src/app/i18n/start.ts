@@ -30,7 +30,7 @@ export async function startI18n(): Promise<void> {
 export async function showLanguage(language: Language): Promise<boolean> {
   const namespaces = await loaders[language]().catch(() => null);
   if (namespaces === null) return false;
-  add(language, namespaces);
+  addMessages(language, namespaces);
   setLocale(language);
   document.documentElement.lang = language;
   await i18next.changeLanguage(language);
@@ -39,15 +39,15 @@ export async function showLanguage(language: Language): Promise<boolean> {
 
 /** Loads the English messages of the pages. Awaited before the first page renders. */
 export async function loadPageMessages(): Promise<void> {
-  add('en', (await import('./page-messages')).pageMessages);
+  addMessages('en', (await import('./page-messages')).pageMessages);
 }
 
 /** Loads the English messages of the wizards. Awaited before the first wizard renders. */
 export async function loadWizardMessages(): Promise<void> {
-  add('en', (await import('./wizard-messages')).wizardMessages);
+  addMessages('en', (await import('./wizard-messages')).wizardMessages);
 }
 
-function add(language: Language, namespaces: Namespaces): void {
+export function addMessages(language: Language, namespaces: Namespaces): void {
   for (const [namespace, messages] of Object.entries(namespaces)) {
     if (!i18next.hasResourceBundle(language, namespace)) i18next.addResourceBundle(language, namespace, messages);
   }

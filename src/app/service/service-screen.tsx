@@ -1,8 +1,91 @@
-import { useAccessDenial } from '../../state/service-access';
+import { useLocation } from '@tanstack/react-router';
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { ConnectFrame } from '../../pages/connect/connect-frame';
+import { ProblemNotice } from '../../pages/connect/problem-notice';
+import type { EngineState } from '../../state/engine-client';
+import { reloadWithInput } from '../../state/kept-input';
+import { accessDenial, type AccessDenial } from '../../state/service-access';
+import { useEngineState, useStatus } from '../../state/use-engine-state';
+import { Button } from '../../ui/button';
+import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { LanguageSwitch } from '../shell/language-switch';
+import { Brand } from '../shell/logo';
 
-/** Says why the service shows no cluster. */
+type Obstacle = AccessDenial | 'wrongBuild' | 'lost' | 'notConnected';
+
+/** Says why the service shows no cluster. The page keeps reconnecting meanwhile, so this screen ends with its cause. */
 export function ServiceScreen() {
   const { t } = useTranslation();
-  return <main data-state={useAccessDenial() ?? 'waiting'}>{t('shell:waiting')}</main>;
+  const state = useEngineState();
+  const obstacle = useStore(accessDenial) ?? obstacleOf(state);
+  const isAsked = useLocation({ select: ({ pathname }) => pathname === '/connect' });
+  useEffect(() => {
+    // The service chooses the cluster, so there is nothing to connect to.
+    if (isAsked) location.replace('#/');
+  }, [isAsked]);
+  if (obstacle === null) return <main aria-busy aria-label={t('ui:loading')} />;
+  return (
+    <div className="appear-late" data-testid="service-screen" data-state={obstacle}>
+      <ConnectFrame mark={<Brand />} settings={<LanguageSwitch />} title={t('service:title')} lead={t('service:lead')}>
+        <ObstacleNotice obstacle={obstacle} />
+      </ConnectFrame>
+    </div>
+  );
+}
+
+/** `null` during a normal start. */
+function obstacleOf({ wrongBuild, health, status }: EngineState): Obstacle | null {
+  if (wrongBuild) return 'wrongBuild';
+  if (health === 'silent' || health === 'restarting') return 'lost';
+  return status?.identity === null ? 'notConnected' : null;
+}
+
+function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
+  const { t } = useTranslation();
+  const problem = useStatus()?.problem ?? null;
+  switch (obstacle) {
+    case 'wrongBuild':
+      return (
+        <Notice
+          tone="warn"
+          announce
+          title={t('shell:banner.wrongBuild')}
+          actions={<Button onClick={reloadWithInput}>{t('shell:banner.reload')}</Button>}
+        >
+          {t('shell:banner.wrongBuildBody')}
+        </Notice>
+      );
+    case 'lost':
+      return (
+        <Notice tone="unknown" announce title={t('service:lost.title')}>
+          {t('service:lost.next')}
+        </Notice>
+      );
+    case 'notConnected':
+      return (
+        <>
+          <Notice tone="unknown" announce title={t('service:notConnected.title')}>
+            {t('service:notConnected.next')}
+          </Notice>
+          {problem !== null && <ProblemNotice problem={problem} />}
+        </>
+      );
+    case 'notSignedIn':
+    case 'codeRejected':
+    case 'signedOut':
+    case 'ended':
+      return (
+        <Notice
+          tone={obstacle === 'signedOut' ? 'ok' : 'warn'}
+          announce
+          title={t(`service:denial.${obstacle}.title`)}
+          code={{ text: 'conclave open', label: t('service:command'), copy: t('ui:copy'), copied: t('ui:copied') }}
+        >
+          <p>{t(`service:denial.${obstacle}.body`)}</p>
+          <p>{t('service:signIn')}</p>
+        </Notice>
+      );
+  }
 }

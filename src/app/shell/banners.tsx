@@ -4,47 +4,38 @@ import { useEngine } from '../../state/engine-context';
 import { installationSettings, useInstallation } from '../../state/installation';
 import { paths } from '../../state/paths';
 import { useEngineState } from '../../state/use-engine-state';
-import { useLastResponseAt } from '../../state/use-last-response';
 import { Button, ButtonLink } from '../../ui/button';
 import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
 import { formatAge } from '../../widgets/format';
 import { Banner } from './banner';
 import { ConfigBanner } from './config-banner';
+import { NewVersionBanner } from './new-version-banner';
+import { serviceParts } from './service-parts';
 import { SizeBanner } from './size-banner';
+import { useDataAge } from './use-data-age';
 
 /** Shows when and why the displayed data is stale. `controls` is off on a wall display, which has no input. */
 export function Banners({ controls }: { readonly controls: boolean }) {
+  const service = serviceParts();
   return (
     <>
-      <SessionBanner controls={controls} />
+      {service === null ? <SessionBanner controls={controls} /> : <service.Banners controls={controls} />}
       <SizeBanner controls={controls} />
     </>
   );
 }
 
-/** Shows the most severe problem with the engine, the sign-in or the connection. */
+/** Shows the most severe problem with the worker, the sign-in or the connection. */
 function SessionBanner({ controls }: { readonly controls: boolean }) {
   const { t } = useTranslation();
   const engine = useEngine();
   const { health, status, sessionLost, wrongBuild } = useEngineState();
-  const asOf = useLastResponseAt();
-  const now = useNow();
-  const age = asOf === null ? '—' : formatAge(Math.max(now - asOf, 0));
+  const knownAge = useDataAge();
+  const age = knownAge ?? '—';
   const signInLink = controls ? <ButtonLink href={paths.connect()}>{t('shell:banner.login')}</ButtonLink> : null;
 
-  if (wrongBuild) {
-    const reload = <Button onClick={() => location.reload()}>{t('shell:banner.reload')}</Button>;
-    return (
-      <Banner
-        tone="warn"
-        title={t('shell:banner.wrongBuild')}
-        body={t('shell:banner.wrongBuildBody')}
-        action={reload}
-      />
-    );
-  }
+  if (wrongBuild) return <NewVersionBanner />;
   switch (health) {
     case 'silent':
       return (
@@ -95,7 +86,7 @@ function SessionBanner({ controls }: { readonly controls: boolean }) {
     const title = unwritten > 0 ? t('shell:banner.unwritten', { count: unwritten }) : t('shell:banner.unread');
     return <Banner tone="warn" title={title} body={t('shell:banner.journalBody')} />;
   }
-  if (status === null || status.link === 'live' || asOf === null) return null;
+  if (status === null || status.link === 'live' || knownAge === null) return null;
   if (status.link === 'refused') {
     return (
       <Banner

@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from 'react';
+import { reloadWithInput } from '../../state/kept-input';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
@@ -48,7 +49,7 @@ function Failure({ text, onRetry }: { readonly text: string; readonly onRetry: (
         actions={
           // Browsers and React cache a failed import until the page is reloaded.
           isChunkLoadError ? (
-            <Button onClick={() => location.reload()}>{t('shell:banner.reload')}</Button>
+            <Button onClick={reloadWithInput}>{t('shell:banner.reload')}</Button>
           ) : (
             <Button onClick={onRetry}>{t('ui:retry')}</Button>
           )

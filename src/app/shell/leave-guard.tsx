@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect } from 'react';
+import { useEngine } from '../../state/engine-context';
 import { useEngineState } from '../../state/use-engine-state';
 import { useEvacuationRun } from '../../state/use-rows';
 import { beginWork, useWorkInProgress } from '../../state/work-in-progress';
@@ -36,15 +37,16 @@ export function LeaveGuard() {
 }
 
 /**
- * Registers an evacuation as a running task, because the engine drives it and ends with the page. Its last state stays
- * visible after the engine is lost.
+ * Registers an evacuation as a running task if the page's worker drives it. In the service it outlives the page. Its last
+ * state stays visible after the worker is lost.
  */
 function useEvacuationWork() {
+  const { home } = useEngine();
   const run = useEvacuationRun();
   const { health, sessionLost } = useEngineState();
   const isLost = sessionLost || health === 'restarting' || health === 'stopped';
   const isDriven = run?.state.kind === 'running' || run?.state.kind === 'cancelling';
-  const server = isDriven && !isLost ? run.server : null;
+  const server = home === 'worker' && isDriven && !isLost ? run.server : null;
   useEffect(
     () => (server === null ? undefined : beginWork({ kind: 'evacuation', name: server, account: null })),
     [server],

@@ -8,18 +8,22 @@ import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { Freshness } from './freshness';
 import { LanguageSwitch } from './language-switch';
+import { serviceParts } from './service-parts';
 import { useTheme } from './theme';
 
 /** Shows data freshness, the signed-in user and the connected server, with theme and sign-out buttons. */
 export function SessionPanel({ className }: { readonly className?: string }) {
+  const { t } = useTranslation();
+  const service = serviceParts();
   return (
     <div className={clsx('flex flex-col gap-1', className)}>
       <Freshness />
       <SignedInUser />
-      <div className="mt-1 flex items-center gap-1">
+      {service !== null && <p className="type-small text-text-3">{t('service:inUse')}</p>}
+      <div className="mt-1 flex flex-wrap items-center gap-1">
         <ThemeSwitch />
         <LanguageSwitch />
-        <SignOutButton />
+        {service === null ? <DisconnectButton /> : <service.SignOut />}
       </div>
     </div>
   );
@@ -60,7 +64,7 @@ function ThemeSwitch() {
   );
 }
 
-function SignOutButton() {
+function DisconnectButton() {
   const { t } = useTranslation();
   const { disconnect } = useConnect();
   return (

@@ -22,12 +22,17 @@ export function useTabStatus(): void {
   const mark = useCluster()?.summary.mark ?? 'unknown';
   const shown: HealthMark = staleness === null ? mark : 'unknown';
   const crumbs = crumbsOf(useRouteInfo(), (screen) => t(`shell:nav.${screen}`));
-  const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), t('shell:product')]);
-  useEffect(() => {
-    document.title = `${titlePrefixes[shown]}${title}`;
-    const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
-    if (icon !== null) icon.href = `./favicon-${shown}.svg`;
-  }, [shown, title]);
+  const product = t('shell:product');
+  const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), product]);
+  // After signing out, the tab must show nothing of the cluster.
+  useEffect(() => () => showInTab(product, 'unknown'), [product]);
+  useEffect(() => showInTab(`${titlePrefixes[shown]}${title}`, shown), [shown, title]);
+}
+
+function showInTab(title: string, mark: HealthMark): void {
+  document.title = title;
+  const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
+  if (icon !== null) icon.href = `./favicon-${mark}.svg`;
 }
 
 /**

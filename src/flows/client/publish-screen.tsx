@@ -27,6 +27,7 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { currentTime } from '../../ui/use-now';
 import { Age } from '../../widgets/age';
 import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
@@ -111,7 +112,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
     const result = await ask('publish', { stream, publication: publicationOf(draft) });
     setSending(false);
     setAnswers((before) =>
-      [{ number: (before[0]?.number ?? 0) + 1, at: Date.now(), result }, ...before].slice(0, maxResultsShown),
+      [{ number: (before[0]?.number ?? 0) + 1, at: currentTime(), result }, ...before].slice(0, maxResultsShown),
     );
   };
   const isRunning = bulkJob.view.state === 'running' || bulkJob.view.state === 'starting';

@@ -5,6 +5,7 @@ import { compare } from '../../domain/base/count';
 import type { ConsumerKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { useRunAccountQuery } from '../../state/use-account-query';
+import { currentTime } from '../../ui/use-now';
 import type { FetchParams } from './fetch-form';
 
 /** The acknowledgement state of a delivery in this console. */
@@ -65,7 +66,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
     [],
   );
   const renew = useCallback((id: number) => {
-    const since = Date.now();
+    const since = currentTime();
     setRows((before) => before.map((row) => (row.id === id ? { ...row, state: { kind: 'open' }, since } : row)));
   }, []);
   const fetch = useCallback(
@@ -86,7 +87,7 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
       }
       const { deliveries, end, text, pin } = answer.value;
       if (group !== null) pins.current.set(group, pin);
-      const since = Date.now();
+      const since = currentTime();
       setOutcome({ kind: 'ended', end, text, count: deliveries.length });
       const fresh = deliveries.map((delivery): DeliveryItem => {
         last.current += 1;

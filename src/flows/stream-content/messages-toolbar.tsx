@@ -4,6 +4,7 @@ import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
+import { currentTime } from '../../ui/use-now';
 import type { MessagesSearch } from './messages-search-params';
 import { positionOf } from './position';
 
@@ -85,7 +86,7 @@ function PositionForm({ search, set }: MessagesToolbarProps) {
   const [isBad, setBad] = useState(false);
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    const position = text.trim() === '' ? null : positionOf(text, Date.now());
+    const position = text.trim() === '' ? null : positionOf(text, currentTime());
     setBad(position === null && text.trim() !== '');
     if (position?.kind === 'sequence') set({ seq: String(position.seq), time: '', live: '' });
     else if (position?.kind === 'time') set({ time: new Date(position.time).toISOString(), seq: '', live: '' });

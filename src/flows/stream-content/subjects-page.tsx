@@ -17,6 +17,7 @@ import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { currentTime } from '../../ui/use-now';
 import { useThrottled } from '../../ui/use-throttled';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
@@ -69,7 +70,7 @@ export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
           ]}
           onChoose={(sort) => set({ sort })}
         />
-        <Button size="small" onClick={() => setReach({ notBefore: Date.now(), wanted: 1 })}>
+        <Button size="small" onClick={() => setReach({ notBefore: currentTime(), wanted: 1 })}>
           <RefreshCw size={14} aria-hidden />
           {t('messages:tree.refresh')}
         </Button>

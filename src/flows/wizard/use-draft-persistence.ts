@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { deepEqual } from '../../domain/base/equality';
 import { forgetDraft, saveDraft, type KeptDraft } from '../../state/saved-drafts';
+import { currentTime } from '../../ui/use-now';
 
 /**
  * Stores the draft and the time of its last edit across reloads; a `null` `typed` removes it. Writes to the first key
@@ -19,7 +20,7 @@ export function useDraftPersistence(
       return;
     }
     const isSame = last.current !== null && deepEqual(last.current.drafts, typed.drafts);
-    const at = isSame && last.current !== null ? last.current.at : Date.now();
+    const at = isSame && last.current !== null ? last.current.at : currentTime();
     last.current = { at, drafts: typed.drafts };
     saveDraft(keys[0], { at, ...typed });
   }, [keys, typed]);

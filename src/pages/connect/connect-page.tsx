@@ -2,11 +2,10 @@ import type { ReactNode } from 'react';
 import type { AuditTarget } from '../../domain/session/installation/audit-target';
 import { useTranslation } from '../../ui/translate';
 import { ConnectForm } from './connect-form';
+import { ConnectFrame, type ConnectFrameProps } from './connect-frame';
 import type { KnownServer } from './known-urls';
 
-export interface ConnectPageProps {
-  /** The product's logo and name. */
-  readonly mark: ReactNode;
+export interface ConnectPageProps extends Pick<ConnectFrameProps, 'mark' | 'settings'> {
   readonly servers: readonly KnownServer[];
   /** The prefix pattern of account imports, from the installation's settings. */
   readonly accountPrefix: string;
@@ -15,8 +14,6 @@ export interface ConnectPageProps {
   readonly readOnly?: boolean;
   /** Shown above the form for a demo cluster that was started with the page. */
   readonly offer: ReactNode;
-  /** Controls at the right end of the row with the product mark, such as the language switch. */
-  readonly settings?: ReactNode;
 }
 
 /** Asks for the servers and credentials. On failure, explains the cause and the fix. */
@@ -32,22 +29,12 @@ export function ConnectPage({
   const { t } = useTranslation();
   const hasOffer = offer !== null;
   return (
-    <div className="min-h-dvh overflow-y-auto">
-      <main className="mx-auto flex max-w-2xl flex-col gap-6 px-4 py-8 sm:py-16">
-        <header className="flex flex-col gap-1">
-          <div className="flex items-center justify-between gap-3">
-            {mark}
-            {settings}
-          </div>
-          <h1 className="type-title">{t('connect:title')}</h1>
-          <p className="text-text-2">{t('connect:lead')}</p>
-        </header>
-        {offer}
-        <section className="flex flex-col gap-4" aria-label={hasOffer ? t('connect:demo.own') : t('connect:title')}>
-          {hasOffer && <h2 className="type-label text-text-3">{t('connect:demo.own')}</h2>}
-          <ConnectForm servers={servers} accountPrefix={accountPrefix} audit={audit} readOnly={readOnly} />
-        </section>
-      </main>
-    </div>
+    <ConnectFrame mark={mark} settings={settings} title={t('connect:title')} lead={t('connect:lead')}>
+      {offer}
+      <section className="flex flex-col gap-4" aria-label={hasOffer ? t('connect:demo.own') : t('connect:title')}>
+        {hasOffer && <h2 className="type-label text-text-3">{t('connect:demo.own')}</h2>}
+        <ConnectForm servers={servers} accountPrefix={accountPrefix} audit={audit} readOnly={readOnly} />
+      </section>
+    </ConnectFrame>
   );
 }

@@ -5,12 +5,12 @@ import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { problemConfig, type PageFacts } from './problem-config';
 
-/** Explains a failed connection: what happened, why, what to do, and the configuration that fixes it. */
-export function ProblemNotice({ problem, page }: { readonly problem: ConnectProblem; readonly page: PageFacts }) {
+/** Explains a failed connection: what happened, why and what to do. With `page`, also the configuration that fixes it. */
+export function ProblemNotice({ problem, page }: { readonly problem: ConnectProblem; readonly page?: PageFacts }) {
   const { t } = useTranslation();
   const { code, detail } = problem;
-  const url = problem.url ?? page.url;
-  const config = problemConfig(code, page);
+  const url = problem.url ?? page?.url ?? '';
+  const config = page === undefined ? null : problemConfig(code, page);
   return (
     <div data-problem={code}>
       <Notice

@@ -74,10 +74,13 @@ export default {
   urlsHint: 'Leave empty to use the same servers as the current connection.',
   inboxPrefixHint: 'For users that can receive replies under only one prefix.',
   memory: 'Credentials stay in memory until you disconnect or close this tab.',
+  memory_service:
+    'Credentials stay in the memory of the Conclave service, for all its pages, until you disconnect the account or the service stops. To sign in permanently, start it with --account-context.',
   problem: {
     wrongAccount: 'This user belongs to account {{account}}. The connection was not added.',
     accountUnknown:
       'The server does not report this user’s account (requires nats-server 2.10). The connection was not added.',
     lost: 'The background worker did not accept the request. The connection was not added.',
+    lost_service: 'The Conclave service did not accept the request. The connection was not added.',
   },
 } as const;

@@ -138,6 +138,7 @@ export default {
   sending: 'Checking and sending…',
   sent: 'Sent. Verifying…',
   noPlan: 'The background worker is not responding, so the effects of this action are unknown.',
+  noPlan_service: 'The Conclave service is not responding, so the effects of this action are unknown.',
   planning: 'Reading the current state',
   verified: {
     leader: 'Done in {{took}}: {{leader}} is the leader.',
@@ -187,6 +188,8 @@ export default {
   failed: 'The server rejected the request: {{description}}',
   notSent: 'Not sent.',
   workerLost: 'The background worker stopped, so it is unknown whether the request was sent. Check before retrying.',
+  workerLost_service:
+    'The connection to the Conclave service was lost, so it is unknown whether the request was sent. Check the audit log before retrying.',
   done: {
     metaStepDown: 'Meta leader step-down',
     streamStepDown: 'Stream leader step-down',
@@ -269,6 +272,7 @@ export default {
     streamsStay: 'Some streams have no other eligible server. They would lose a replica or stay on this server.',
     streamsUnknown: 'More streams could be lost: the streams of at least one account cannot be read.',
     anotherRunning: 'Another peer change is in progress in this tab or another tab of this browser.',
+    anotherRunning_service: 'The Conclave service is already making another peer change.',
     notPermitted: 'This user is not permitted to publish to the request subject.',
     accountNotLive: 'The connection for this account is down or not responding.',
     auditNotTaken:

@@ -28,6 +28,7 @@ export default {
     unreadable: 'The response could not be parsed.',
     aborted: 'The request was cancelled.',
     lost: 'The background worker could not handle the request.',
+    lost_service: 'The Conclave service could not handle the request.',
   },
   error: {
     '10002': 'The account has reached its storage or memory limit.',

@@ -21,6 +21,7 @@ export default {
   token: 'Token',
   seed: 'User seed',
   seedHint: 'Starts with SU. The seed never leaves this browser; only a signature is sent.',
+  seedHint_service: 'Starts with SU. The seed goes to the Conclave service, which sends the cluster only a signature.',
   creds: 'Credentials',
   credsHint: 'Paste or drop a .creds file, a seed or a nats CLI context (up to {{limit}}). {{button}}',
   credsChoose: 'Choose a file',

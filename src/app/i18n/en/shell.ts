@@ -94,6 +94,8 @@ export default {
     login: 'Sign in',
     wrongBuild: 'A new version is available',
     wrongBuildBody: 'This page and its background worker are different versions. Reload the page.',
+    wrongBuildBody_service:
+      'The Conclave service now runs another version, so this page gets no updates. Reload to continue here with what you have typed.',
     reload: 'Reload',
   },
   shortcuts: {
@@ -125,6 +127,8 @@ export default {
     unloaded: {
       title: 'This page could not be loaded',
       body: 'The web server that hosts Conclave is not responding or now has a newer version. The cluster connection is not affected. Reload to get the latest version; you may have to sign in again.',
+      body_service:
+        'The Conclave service was not responding, or now runs another version. Reload once it is running. You stay signed in.',
     },
     detail: 'Error details',
   },

@@ -46,6 +46,7 @@ export default {
     nobodyListens: 'The request had no responders.',
     aborted: 'The request was cancelled.',
     engine: 'The background worker is not responding.',
+    engine_service: 'The Conclave service is not responding.',
   },
   giveAccess: 'Set up access to {{account}}…',
   group: {

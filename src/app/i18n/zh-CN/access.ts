@@ -70,9 +70,12 @@ export default {
   urlsHint: '留空则使用当前连接的服务器。',
   inboxPrefixHint: '适用于只能在特定前缀下接收回复的用户。',
   memory: '凭据仅保留在内存中，断开连接或关闭此标签页即清除。',
+  memory_service:
+    '凭据保留在 Conclave 服务的内存中，供其所有页面使用，直到断开该账户或服务停止。如需永久登录，请在启动服务时加上 --account-context。',
   problem: {
     wrongAccount: '此用户属于账户 {{account}}。未添加连接。',
     accountUnknown: '服务器未报告此用户所属的账户（需要 nats-server 2.10）。未添加连接。',
     lost: '后台工作线程未接受请求。未添加连接。',
+    lost_service: 'Conclave 服务未接受请求。未添加连接。',
   },
 } as const;

@@ -134,6 +134,7 @@ export default {
   sending: '正在检查并发送…',
   sent: '已发送，正在验证…',
   noPlan: '后台工作线程无响应，无法确定此操作的影响。',
+  noPlan_service: 'Conclave 服务无响应，无法确定此操作的影响。',
   planning: '正在读取当前状态',
   verified: {
     leader: '已完成，用时 {{took}}：{{leader}} 现为领导者。',
@@ -177,6 +178,7 @@ export default {
   failed: '服务器拒绝了请求：{{description}}',
   notSent: '未发送。',
   workerLost: '后台工作线程已停止，无法确定请求是否已发送。请先检查再重试。',
+  workerLost_service: '与 Conclave 服务的连接已断开，无法确定请求是否已发送。请先查看审计日志再重试。',
   done: {
     metaStepDown: '元组领导者让位',
     streamStepDown: '流领导者让位',
@@ -252,6 +254,7 @@ export default {
     streamsStay: '部分流找不到其他符合条件的服务器，它们会少一个副本或留在此服务器上。',
     streamsUnknown: '可能还会丢失其他流：至少有一个账户的流无法读取。',
     anotherRunning: '本标签页或此浏览器的其他标签页中正在进行另一项对等节点变更。',
+    anotherRunning_service: 'Conclave 服务正在进行另一项对等节点变更。',
     notPermitted: '当前用户无权向该请求的主题发布消息。',
     accountNotLive: '此账户的连接已断开或无响应。',
     auditNotTaken: '审计流未接受该记录，而此部署要求先写入记录才能发送请求。请检查审计流以及当前用户对其主题的权限。',

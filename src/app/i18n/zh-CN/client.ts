@@ -26,6 +26,7 @@ export default {
     unreadable: '无法解析响应。',
     aborted: '请求已取消。',
     lost: '后台工作线程未能处理该请求。',
+    lost_service: 'Conclave 服务未能处理该请求。',
   },
   error: {
     '10002': '账户已达到存储或内存上限。',

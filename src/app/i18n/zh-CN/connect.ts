@@ -20,6 +20,7 @@ export default {
   token: '令牌',
   seed: '用户种子',
   seedHint: '以 SU 开头。种子不会离开此浏览器，只发送签名。',
+  seedHint_service: '以 SU 开头。种子会交给 Conclave 服务，服务只向集群发送签名。',
   creds: '凭据',
   credsHint: '粘贴或拖入 .creds 文件、种子或 nats CLI 上下文（最大 {{limit}}）。{{button}}',
   credsChoose: '选择文件',

@@ -89,6 +89,7 @@ export default {
     login: '登录',
     wrongBuild: '有新版本可用',
     wrongBuildBody: '此页面与后台工作线程的版本不一致。请重新加载页面。',
+    wrongBuildBody_service: 'Conclave 服务已更换版本，此页面不再更新。重新加载后可在原处继续，已输入的内容会保留。',
     reload: '重新加载',
   },
   shortcuts: {
@@ -119,6 +120,7 @@ export default {
     unloaded: {
       title: '无法加载此页面',
       body: '托管 Conclave 的 Web 服务器无响应，或已更新到新版本。集群连接不受影响。重新加载可获取最新版本，之后可能需要重新登录。',
+      body_service: 'Conclave 服务刚才无响应，或已更换版本。请在服务运行后重新加载，无需重新登录。',
     },
     detail: '错误详情',
   },

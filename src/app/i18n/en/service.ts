@@ -1,0 +1,53 @@
+/** The screens and banners of a page that uses the Conclave service. */
+export default {
+  title: 'Conclave service',
+  lead: 'This page shows a cluster through the Conclave service, which holds the connection and the credentials.',
+  denial: {
+    notSignedIn: {
+      title: 'This browser is not signed in',
+      body: 'The service admits only browsers that have opened one of its one-time addresses.',
+    },
+    codeRejected: {
+      title: 'This address has been used or has expired',
+      body: 'A one-time address signs in one browser, and is valid for a day.',
+    },
+    signedOut: {
+      title: 'You have signed out',
+      body: 'All tabs of this browser are signed out. The service stays connected to the cluster.',
+    },
+    ended: {
+      title: 'This browser is no longer signed in',
+      body: 'You signed out in another tab, or the sign-in has expired.',
+    },
+  },
+  signIn:
+    'To sign in, run this command where the service runs, with the same --context, --server or --state. Open the address that it prints in any tab of this browser, and this page continues automatically.',
+  command: 'Command that prints a one-time address',
+  lost: {
+    title: 'The Conclave service is not responding',
+    next: 'Check that the service and any tunnel to it are running. This page reconnects automatically.',
+  },
+  notConnected: {
+    title: 'The Conclave service is not connected to the cluster',
+    next: 'The service keeps trying, and this page continues automatically.',
+  },
+  rejected: {
+    title: 'The cluster rejects the credentials of the Conclave service',
+    next: 'The service keeps trying, and reads its context and credentials files again each time.',
+  },
+  stale: 'Showing data from {{age}} ago. The current state is unknown.',
+  audit: {
+    unwritten_one: '{{count}} change is not yet saved to the service’s audit log',
+    unwritten_other: '{{count}} changes are not yet saved to the service’s audit log',
+    unread: 'The service’s audit log cannot be read yet, so earlier changes are unknown',
+    body: 'Check the disk space and the permissions of its state folder. The service keeps retrying. Unsaved entries are lost if it stops.',
+  },
+  clock: {
+    ahead: 'This browser’s clock is {{amount}} ahead of the service’s',
+    behind: 'This browser’s clock is {{amount}} behind the service’s',
+    body: 'Ages are corrected for the difference. Synchronise the clocks of both machines, for example with NTP.',
+  },
+  inUse: 'Through the Conclave service',
+  signOut: 'Sign out',
+  signOutFailed: 'Still signed in: the service did not respond. Try again when it is running.',
+} as const;

@@ -1,0 +1,4 @@
+import service from './en/service';
+
+/** Words about the Conclave service: loaded only by the pages that it serves. */
+export const serviceMessages = { service };

@@ -1,0 +1,87 @@
+import { useState } from 'react';
+import type { DurationMs } from '../../domain/base/time';
+import type { ConnectProblem } from '../../domain/session/access/errors';
+import { useEngineState } from '../../state/use-engine-state';
+import { Button } from '../../ui/button';
+import { joinSentences } from '../../ui/locale';
+import { useTranslation } from '../../ui/translate';
+import { formatDuration } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+import { Banner } from '../shell/banner';
+import { NewVersionBanner } from '../shell/new-version-banner';
+import { useDataAge } from '../shell/use-data-age';
+
+/** A smaller difference between the clocks is corrected without mention (ms). */
+const maxUnmentionedOffset: DurationMs = 5000;
+
+/** `controls` is off on a wall display, which has no input. */
+export function ServiceBanners({ controls }: { readonly controls: boolean }) {
+  return (
+    <>
+      <StateBanner controls={controls} />
+      <ClockBanner controls={controls} />
+    </>
+  );
+}
+
+/** Shows the most severe problem with the service, its connection to the cluster or its disk. */
+function StateBanner({ controls }: { readonly controls: boolean }) {
+  const { t } = useTranslation();
+  const { health, status, wrongBuild } = useEngineState();
+  const age = useDataAge();
+  const stale = age === null ? '' : t('service:stale', { age });
+
+  if (wrongBuild) return <NewVersionBanner />;
+  if (status === null) return null;
+  if (health !== 'answering')
+    return (
+      <Banner tone="unknown" title={t('service:lost.title')} body={joinSentences([stale, t('service:lost.next')])} />
+    );
+  if (status.link !== 'live') {
+    const cause = status.link === 'refused' ? 'rejected' : 'notConnected';
+    return (
+      <Banner
+        tone={cause === 'rejected' ? 'crit' : 'unknown'}
+        title={t(`service:${cause}.title`)}
+        body={joinSentences([stale, t(`service:${cause}.next`)])}
+      >
+        {status.problem !== null && <ProblemLine problem={status.problem} />}
+      </Banner>
+    );
+  }
+  if (!status.auditLog || !controls) return null;
+  const { unwritten } = status.auditLog;
+  const title = unwritten > 0 ? t('service:audit.unwritten', { count: unwritten }) : t('service:audit.unread');
+  return <Banner tone="warn" title={title} body={t('service:audit.body')} />;
+}
+
+function ProblemLine({ problem: { code, url } }: { readonly problem: ConnectProblem }) {
+  const { t } = useTranslation();
+  return (
+    <div className="flex basis-full flex-wrap gap-x-3 wrap-anywhere" data-problem={code}>
+      <p>{t(`problems:connect.${code}.title`, { url: literal(url ?? '') })}</p>
+      <p className="text-text-2">
+        {joinSentences([t(`problems:connect.${code}.why`), t(`problems:connect.${code}.next`)])}
+      </p>
+    </div>
+  );
+}
+
+function ClockBanner({ controls }: { readonly controls: boolean }) {
+  const { t } = useTranslation();
+  const { clockOffset } = useEngineState();
+  const [isHidden, setHidden] = useState(false);
+  const difference = Math.abs(clockOffset);
+  // On a wall display it could never be hidden, and the ages are right anyway.
+  if (!controls || isHidden || difference <= maxUnmentionedOffset) return null;
+  return (
+    <Banner
+      tone="warn"
+      title={t(clockOffset > 0 ? 'service:clock.behind' : 'service:clock.ahead', {
+        amount: formatDuration(difference),
+      })}
+      body={t('service:clock.body')}
+      action={<Button onClick={() => setHidden(true)}>{t('shell:banner.hide')}</Button>}
+    />
+  );
+}

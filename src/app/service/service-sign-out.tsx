@@ -1,0 +1,28 @@
+import { LogOut } from 'lucide-react';
+import { useState } from 'react';
+import { signOutOfService } from '../../state/service-access';
+import { confirmInterrupt } from '../../state/work-in-progress';
+import { IconButton } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
+
+/** Signs this browser out. The service stays connected to the cluster. */
+export function ServiceSignOut() {
+  const { t } = useTranslation();
+  const [hasFailed, setFailed] = useState(false);
+  const signOut = async () => {
+    setFailed(false);
+    if (await confirmInterrupt()) setFailed(!(await signOutOfService()));
+  };
+  return (
+    <>
+      <IconButton label={t('service:signOut')} onClick={() => void signOut()}>
+        <LogOut size={15} aria-hidden />
+      </IconButton>
+      {hasFailed && (
+        <p role="alert" className="type-small basis-full text-crit-ink">
+          {t('service:signOutFailed')}
+        </p>
+      )}
+    </>
+  );
+}
