@@ -1,15 +1,20 @@
 // @ts-check
-/** `npm start`: sets everything up, starts one or two real clusters with data and traffic, and serves the console. */
+/**
+ * `npm start`: sets everything up, starts one or two real clusters with data and traffic, and serves the console in both
+ * modes: as a page that connects by itself, and through the service.
+ */
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { startCluster } from './cluster/cluster.mjs';
 import { readState, stateFile } from './cluster/state.mjs';
 import { actOn, takeDemo } from './demo/control.mjs';
 import { startOptions, startUsage } from './demo/options.mjs';
 import { describeServers } from './demo/servers.mjs';
+import { DemoService } from './demo/service.mjs';
+import { pageCredentials } from './demo/users.mjs';
 import { ensureNatsServer } from './nats-server/ensure.mjs';
 import { servePages } from './serve/page-server.mjs';
+import { portOrAny } from './serve/port-or-any.mjs';
 import { demoBuild, ensureBuild } from './setup/build.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -41,7 +46,9 @@ async function startDemo() {
   undo.unshift(release);
   // The two topologies cannot share data.
   const data = `${folder}/${topology === 'super' ? 'super-cluster' : 'cluster'}`;
-  if (options.fresh) rmSync(data, { recursive: true, force: true });
+  // Apart from the servers' data, so that browsers stay signed in after a `reset`.
+  const serviceData = `${data}-service`;
+  if (options.fresh) for (const kept of [data, serviceData]) rmSync(kept, { recursive: true, force: true });
 
   await step('packages', ensureDependencies, (installed) => (installed ? 'installed' : 'up to date'));
   const binary = await step(
@@ -60,9 +67,9 @@ async function startDemo() {
   let cluster;
   const pages = await servePages({
     root: demoBuild.directory,
-    port: await pagePort(),
+    port: await portOrAny(options.port),
     wsOrigins: [],
-    demo: { code, credentials: () => credentials(cluster) },
+    demo: { code, credentials: () => pageCredentials(cluster) },
   });
   undo.unshift(pages.close);
 
@@ -89,8 +96,12 @@ async function startDemo() {
   );
   let running = await traffic?.(cluster);
   undo.unshift(() => running?.stop());
+  const service = new DemoService(serviceData, pages.port + 1);
+  undo.unshift(() => service.stop());
+  console.log(await service.start(cluster));
 
   const reset = async () => {
+    await service.stop();
     await running?.stop();
     await cluster.dispose();
     rmSync(cluster.dir, { recursive: true, force: true });
@@ -98,7 +109,7 @@ async function startDemo() {
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
     await fillDemo(cluster);
     running = await traffic?.(cluster);
-    return 'all servers were recreated; sign in again on the page';
+    return `all servers were recreated; sign in again on the demo's page\n${await service.start(cluster)}`;
   };
   perform = async ({ action, server }) => {
     if (action === 'reset') return reset();
@@ -107,18 +118,6 @@ async function startDemo() {
     return text;
   };
   console.log(`Conclave is ready: ${pages.url}/#demo=${code}`);
-}
-
-/** @param {import('./cluster/cluster.mjs').Cluster} cluster */
-function credentials(cluster) {
-  const { admin, observer } = cluster.logins;
-  // A leaf node does not import the accounts' API, see `demoAccounts`.
-  const members = cluster.servers.filter((server) => server.kind === 'member');
-  return {
-    name: cluster.clusterName,
-    urls: members.map((server) => server.wsUrl),
-    logins: { admin, observer },
-  };
 }
 
 /**
@@ -146,15 +145,6 @@ function understood(words) {
     console.error(error instanceof Error ? error.message : String(error));
     return process.exit(1);
   }
-}
-
-/** @returns {Promise<number>} 0 (any free port) if the requested one is in use */
-function pagePort() {
-  return new Promise((resolve) => {
-    const probe = createServer();
-    probe.once('error', () => resolve(0));
-    probe.listen(options.port, '127.0.0.1', () => probe.close(() => resolve(options.port)));
-  });
 }
 
 /**

@@ -13,7 +13,8 @@ import { cacheDirectory } from '../setup/run.mjs';
 /** @typedef {import('./options.mjs').Action} Action */
 /** @typedef {import('./options.mjs').Command} Command */
 
-const demoFolders = `${cacheDirectory}/demo`;
+/** The variable keeps a test's demo away from the developer's data. */
+const demoFolders = process.env['CONCLAVE_DEMOS'] ?? `${cacheDirectory}/demo`;
 
 /** The longest socket path, in bytes, that all systems accept. A longer one may be truncated without an error. */
 const longestPath = 100;

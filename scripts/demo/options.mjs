@@ -4,9 +4,9 @@ import util from 'node:util';
 
 export const startUsage = `npm start -- [--port 4173] [--super] [--fresh] [--quiet-cluster]
 
-  --port           port of the page; falls back to a free one if it is in use
+  --port           port of the page; the service takes the next. A port in use is replaced by a free one
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
-  --fresh          discard the data of the previous run
+  --fresh          discard the data of the previous run, and the service's history
   --quiet-cluster  no traffic, and no ephemeral consumers`;
 
 export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | freeze n3 | thaw n3 | start n3 | add n6 | remove n6 | reset

@@ -5,7 +5,8 @@ import { end } from '../../src/service/http/respond.mjs';
 /**
  * @typedef {object} Demo
  * @property {string} code new at each start; the printed URL carries it in its fragment, which no browser sends
- * @property {() => { name: string, urls: string[], logins: Record<string, object> }} credentials of the running cluster
+ * @property {() => { name: string, urls: string[], logins: Record<string, object>, accounts?: object[] }} credentials of
+ *   the running cluster
  */
 
 /**

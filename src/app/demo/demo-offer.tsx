@@ -1,10 +1,11 @@
 import { useTranslation } from '../../ui/translate';
+import { useEngine } from '../../state/engine-context';
 import { useConnect } from '../../state/use-connect';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import type { DemoCluster } from './demo';
-import { connectRequest, type DemoRole } from './demo-request';
+import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 
 export interface DemoOfferProps {
   readonly cluster: DemoCluster;
@@ -15,19 +16,21 @@ export interface DemoOfferProps {
 export function DemoOffer({ cluster, onRole }: DemoOfferProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
-  const open = (role: DemoRole) => {
+  const engine = useEngine();
+  const open = async (role: DemoRole) => {
     onRole(role);
-    void connect(connectRequest(cluster, role));
+    const outcome = await connect(connectRequest(cluster, role));
+    if (outcome.kind === 'connected') await signInToAccounts(engine, cluster, role);
   };
   const refused = attempt.kind === 'connecting' ? { refused: t('connect:connecting') } : {};
   return (
     <Panel title={t('connect:demo.title', { name: cluster.name })}>
       <p className="text-text-2">{t('connect:demo.body')}</p>
       <div className="mt-3 flex flex-wrap gap-2">
-        <Button look="primary" {...refused} onClick={() => open('admin')}>
+        <Button look="primary" {...refused} onClick={() => void open('admin')}>
           {t('connect:demo.asAdmin')}
         </Button>
-        <Button {...refused} onClick={() => open('observer')}>
+        <Button {...refused} onClick={() => void open('observer')}>
           {t('connect:demo.asObserver')}
         </Button>
       </div>

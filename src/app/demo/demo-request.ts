@@ -1,4 +1,5 @@
 import type { ConnectRequest } from '../../engine/protocol';
+import type { EngineClient } from '../../state/engine-client';
 import { installationSettings } from '../../state/installation';
 import type { DemoCluster } from './demo';
 
@@ -13,4 +14,22 @@ export function connectRequest(cluster: DemoCluster, role: DemoRole): ConnectReq
     inboxPrefix: role === 'observer' ? cluster.logins.observer.inboxPrefix : null,
     ...installationSettings(),
   };
+}
+
+/**
+ * Adds the accounts' own users for the admin, so that publishing, keys, objects and backups work at once. If one fails,
+ * those screens ask for credentials as on any other cluster.
+ */
+export async function signInToAccounts(client: EngineClient, cluster: DemoCluster, role: DemoRole): Promise<void> {
+  if (role !== 'admin') return;
+  await Promise.all(
+    cluster.accounts.map(({ user, password }) =>
+      client.request('connectAccount', {
+        account: null,
+        urls: [],
+        credentials: { kind: 'password', user, password },
+        inboxPrefix: null,
+      }),
+    ),
+  );
 }

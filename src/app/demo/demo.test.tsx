@@ -3,6 +3,7 @@ import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ToEngine } from '../../engine/protocol';
+import { ok } from '../../lib/result';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
 import { startI18n } from '../i18n/start';
@@ -61,6 +62,23 @@ describe('the demo', () => {
     await prepareDemo(client());
     expect(seen.find((message) => message.type === 'req')).toMatchObject(chosen);
     expect([sessionStorage, localStorage].map((kept) => JSON.stringify(kept)).join()).not.toContain('secret');
+  });
+
+  it.each([
+    ['admin', ['orders', 'app']],
+    ['observer', []],
+  ])('after a reload as %s, signs in to the accounts %j', async (role, users) => {
+    const accounts = ['orders', 'app'].map((user) => ({ user, password: 'secret' }));
+    fetched.mockImplementation(() => Promise.resolve(Response.json({ ...logins, accounts })));
+    sessionStorage.setItem('conclave.demo.code', 'abc');
+    sessionStorage.setItem('conclave.demo.role', role);
+    const engine = client();
+    const request = vi.spyOn(engine, 'request').mockResolvedValue(ok(null));
+    await prepareDemo(engine);
+    await request.mock.results[0]?.value;
+    expect(request.mock.calls.slice(1)).toMatchObject(
+      users.map((user) => ['connectAccount', { credentials: { user } }]),
+    );
   });
 
   it('shows an error when the credentials request is refused', async () => {

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { EngineClient } from '../../state/engine-client';
 import { tabStorage } from '../../state/storage';
 import { DemoFailed, DemoOffer } from './demo-offer';
-import { connectRequest, type DemoRole } from './demo-request';
+import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 
 const offerSchema = v.object({
   name: v.string(),
@@ -12,6 +12,7 @@ const offerSchema = v.object({
     admin: v.object({ user: v.string(), password: v.string() }),
     observer: v.object({ user: v.string(), password: v.string(), inboxPrefix: v.string() }),
   }),
+  accounts: v.optional(v.array(v.object({ user: v.string(), password: v.string() })), []),
 });
 export type DemoCluster = v.InferOutput<typeof offerSchema>;
 
@@ -30,11 +31,16 @@ export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
   const cluster = await fetchDemoCredentials(code);
   if (typeof cluster === 'string') return <DemoFailed reason={cluster} />;
   const last = v.parse(roleSchema, tabStorage.get(roleKey));
-  if (last !== null) void client.request('connect', connectRequest(cluster, last));
+  if (last !== null) void signInAgain(client, cluster, last);
   const onRole = (role: DemoRole) => {
     tabStorage.set(roleKey, role);
   };
   return <DemoOffer cluster={cluster} onRole={onRole} />;
+}
+
+async function signInAgain(client: EngineClient, cluster: DemoCluster, role: DemoRole) {
+  const answer = await client.request('connect', connectRequest(cluster, role));
+  if (answer.ok) await signInToAccounts(client, cluster, role);
 }
 
 /** Pasting the printed URL into this tab changes only the fragment, which does not reload the document. */
