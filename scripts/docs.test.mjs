@@ -14,3 +14,10 @@ test.each(['README.md', 'CONTRIBUTING.md', ...pages])('every path and relative l
   const links = [...text.matchAll(/\]\(([\w./-]+)(?:#[\w-]+)?\)/g)].map(([, link = '']) => join(dirname(page), link));
   expect([...paths, ...links].filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
+
+// The package is not published, so the registry would supply whatever somebody else puts there under its name.
+test.each(['README.md', 'CONTRIBUTING.md', ...pages])('%s does not get the package from the registry', (page) => {
+  const { name } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const fromRegistry = new RegExp(`\\b(npx|npm (i|install|exec))( +-[\\w-]*)* +${name}(?![\\w/-])`);
+  expect(readFileSync(join(root, page), 'utf8')).not.toMatch(fromRegistry);
+});

@@ -1,0 +1,69 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import manifest from '../package.json' with { type: 'json' };
+import { startCluster } from '../scripts/cluster/cluster.mjs';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { launchService } from '../scripts/service/process.mjs';
+import { root } from '../scripts/setup/run.mjs';
+import { serverRow } from './support/console';
+import { pack } from './support/package';
+import { expect, test } from './support/test';
+
+let copy: string;
+let paths: readonly string[];
+const read = (path: string) => readFileSync(join(copy, path), 'utf8');
+
+test.beforeAll(async () => {
+  copy = mkdtempSync(join(tmpdir(), 'conclave-package-'));
+  paths = (await pack('--dry-run')).files.map(({ path }) => path);
+  for (const path of paths) cpSync(join(root, path), join(copy, path));
+});
+test.afterAll(() => rmSync(copy, { recursive: true, force: true }));
+
+test('the package holds the program, the pages and their licenses, and depends on nothing', () => {
+  expect(paths.filter((path) => !/^dist\/(assets\/|favicon-)/.test(path)).toSorted()).toEqual([
+    'LICENSE',
+    'README.md',
+    'dist-service/conclave.js',
+    'dist-service/licenses.txt',
+    'dist/config.json',
+    'dist/embed.html',
+    'dist/index.html',
+    'dist/licenses.txt',
+    'dist/theme-init.js',
+    'dist/wall.html',
+    'package.json',
+  ]);
+  expect(Object.keys(manifest).filter((key) => /dependencies$/i.test(key))).toEqual(['devDependencies']);
+  // A library of the pages, one of their workers, a font and the styles.
+  for (const name of ['react-dom', 'nats.ws', '@fontsource/ibm-plex-mono', 'tailwindcss'] as const)
+    expect(read('dist/licenses.txt')).toContain(`${name} ${manifest.devDependencies[name]} (`);
+  expect(read('dist-service/licenses.txt')).toContain(`ws ${manifest.devDependencies.ws} (MIT)\n\nCopyright`);
+  expect(read(manifest.bin.conclave).split('\n', 1)).toEqual(['#!/usr/bin/env node']);
+  // The program imports its name and version, and must not take the rest of package.json along.
+  expect(read(manifest.bin.conclave).includes('devDependencies')).toBe(false);
+});
+
+test('the program runs from the packed files alone', async ({ page }) => {
+  const { path: binary } = await ensureNatsServer({ line: newestLine });
+  const cluster = await startCluster({ binary, names: ['n1', 'n2', 'n3'], websocket: false });
+  try {
+    await cluster.waitUntilHealthy();
+    const { user, password } = cluster.logins.admin;
+    const server = `nats://127.0.0.1:${String(cluster.server('n1').clientPort)}`;
+    const service = await launchService(
+      ['--server', server, '--user', user, '--port', '0', '--state', join(copy, 'state')],
+      { program: join(copy, manifest.bin.conclave), env: { NATS_PASSWORD: password, XDG_CONFIG_HOME: copy } },
+    );
+    try {
+      await page.goto(service.oneTimeAddress);
+      await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'answering');
+    } finally {
+      await service.stop();
+    }
+  } finally {
+    await cluster.dispose();
+  }
+});
