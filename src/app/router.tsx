@@ -6,7 +6,7 @@ import {
   useParams,
   useSearch,
 } from '@tanstack/react-router';
-import { lazy, useEffect, type PropsWithChildren, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import {
   accountId,
   consumerKey,
@@ -24,35 +24,23 @@ import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
-import { loadPageMessages } from './i18n/start';
-
-const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
-const ActivityPage = screen(async () => (await import('../pages/activity/activity-page')).ActivityPage);
-const OverviewPage = screen(async () => (await import('../pages/overview/overview-page')).OverviewPage);
-const MetaPage = screen(async () => (await import('../pages/meta/meta-page')).MetaPage);
-const ServersPage = screen(async () => (await import('../pages/servers/servers-page')).ServersPage);
-const ServerPage = screen(async () => (await import('../pages/servers/server-page')).ServerPage);
-const PlacementPage = screen(async () => (await import('../pages/placement/placement-page')).PlacementPage);
-const TopologyPage = screen(async () => (await import('../pages/topology/topology-page')).TopologyPage);
-const FailureImpactPage = screen(
-  async () => (await import('../pages/failure-impact/failure-impact-page')).FailureImpactPage,
-);
-const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
-const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
-const StreamContentPage = screen(async () => (await import('../pages/streams/stream-content-page')).StreamContentPage);
-const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
-const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
-
-/** Loads the screen translations for screens that flows provide. */
-const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
-
-/** Lazily loads a screen together with its translations. */
-function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
-  return lazy(async () => {
-    const [component] = await Promise.all([load(), loadPageMessages()]);
-    return { default: component };
-  });
-}
+import {
+  AccessPage,
+  ActivityPage,
+  ConsumerPage,
+  FailureImpactPage,
+  LagPage,
+  MetaPage,
+  OverviewPage,
+  PlacementPage,
+  ServerPage,
+  ServersPage,
+  StreamContentPage,
+  StreamPage,
+  StreamsPage,
+  TopologyPage,
+  WithTranslations,
+} from './screens';
 
 /**
  * All three documents share these routes. Search parameters stay plain strings so that URLs can be written by hand;

@@ -13,6 +13,7 @@ import { Gate } from './gate';
 import { preferredLanguage } from './i18n/language';
 import { showLanguage, startI18n } from './i18n/start';
 import { makeRouter } from './router';
+import { preloadFirstScreen } from './screens';
 import { ConfigBanner } from './shell/config-banner';
 import { LanguageSwitch } from './shell/language-switch';
 import { LeaveGuard } from './shell/leave-guard';
@@ -27,11 +28,10 @@ declare const __BUILD__: string;
 export async function start(engineUrl: string, shell: ReactNode): Promise<void> {
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
+  const messages = startI18n().then(() => showLanguage(preferredLanguage()));
   const [{ client, connect }] = await Promise.all([
-    engineHome() === 'service'
-      ? import('./service/start').then(({ joinService }) => joinService(__BUILD__))
-      : startWorker(engineUrl),
-    startI18n().then(() => showLanguage(preferredLanguage())),
+    engineHome() === 'service' ? startWithService(messages) : startWithWorker(engineUrl),
+    messages,
   ]);
   const router = makeRouter(() => (
     <>
@@ -48,8 +48,20 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   );
 }
 
+interface StartedEngine {
+  readonly client: EngineClient;
+  /** Shown until there is a cluster to show. */
+  readonly connect: ReactNode;
+}
+
+/** There is no sign-in to wait for, so the first screen is loaded with the page. */
+async function startWithService(messages: Promise<unknown>): Promise<StartedEngine> {
+  const [{ joinService }] = await Promise.all([import('./service/start'), preloadFirstScreen(), messages]);
+  return joinService(__BUILD__);
+}
+
 /** Starts the page's own engine, which the user signs in on the connect screen. */
-async function startWorker(engineUrl: string): Promise<{ readonly client: EngineClient; readonly connect: ReactNode }> {
+async function startWithWorker(engineUrl: string): Promise<StartedEngine> {
   const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
   await readInstallation(client);
   return { client, connect: <Connect offer={await loadDemo(client)} /> };

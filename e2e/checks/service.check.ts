@@ -1,0 +1,104 @@
+import { execFileSync } from 'node:child_process';
+import { setTimeout as measureFor } from 'node:timers/promises';
+import type { BrowserContext, Page } from '@playwright/test';
+import { expect, test } from '../support/test';
+import { signedInBrowser, timeFirstView } from './service/first-view';
+import { largeSubject, realSubject, type Subject } from './service/subjects';
+
+const soakMinutes = Number(process.env['CONCLAVE_SOAK_MINUTES'] ?? 20);
+const maxFirstViewMs = 300;
+const maxResidentMiB = 400;
+const minute = 60_000;
+
+const subjects: Subject[] = [];
+test.afterEach(() => Promise.all(subjects.splice(0).map((subject) => subject.dispose())));
+
+for (const [size, start] of [
+  ['30', realSubject],
+  ['10,000', largeSubject],
+] as const) {
+  test(`first view, ${size} streams`, async ({ browser }) => {
+    const subject = await start();
+    subjects.push(subject);
+    // Returns once the service has read the whole cluster.
+    await timeFirstView(browser, subject, 'overview');
+    for (const screen of ['overview', 'streams'] as const) {
+      const views = [];
+      for (let n = 0; n < 15; n += 1) views.push(await timeFirstView(browser, subject, screen));
+      const times = views.map(({ sinceSocket }) => sinceSocket);
+      const whole = median(views.map(({ sinceNavigation }) => sinceNavigation));
+      console.log(
+        `${screen}, ${size} streams, ms after the socket: median ${median(times).toFixed(0)}, ` +
+          `max ${Math.max(...times).toFixed(0)}; after navigation: median ${whole.toFixed(0)}`,
+      );
+      expect.soft(median(times)).toBeLessThanOrEqual(maxFirstViewMs);
+    }
+  });
+}
+
+// The consumer page also polls a query of its own.
+for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
+  test(`requests with 1, 10 and 50 pages on ${path}`, async ({ browser }) => {
+    const subject = await realSubject();
+    subjects.push(subject);
+    const context = await signedInBrowser(browser, subject);
+    const rates = [];
+    for (const pages of [1, 10, 50]) {
+      while (context.pages().length < pages) await open(context, subject, path);
+      // What pages request once, when they open, is not part of the rate.
+      await measureFor(10_000);
+      const before = await subject.requests();
+      await measureFor(minute);
+      rates.push((await subject.requests()) - before);
+    }
+    console.log(`requests a minute with 1, 10 and 50 pages on ${path}: ${rates.join(', ')}`);
+    expect(Math.max(...rates)).toBeLessThanOrEqual(1.15 * rates[0]!);
+    await context.close();
+  });
+}
+
+test(`memory over ${soakMinutes} minutes`, async ({ browser }) => {
+  test.setTimeout((soakMinutes + 5) * minute);
+  subjects.push(await realSubject(), await largeSubject());
+  const contexts = await Promise.all(subjects.map((subject) => signedInBrowser(browser, subject)));
+  for (const [index, subject] of subjects.entries())
+    for (const path of ['overview', 'streams']) await open(contexts[index]!, subject, path);
+  const peaks = subjects.map((): number[] => []);
+  console.log('minute, then the peak resident MiB in it with 30 and with 10,000 streams');
+  for (let elapsed = 1; elapsed <= soakMinutes; elapsed += 1) {
+    // A page also comes and goes every minute.
+    const visitors = await Promise.all(subjects.map((subject, index) => open(contexts[index]!, subject, 'streams')));
+    const samples = subjects.map((): number[] => []);
+    for (let second = 0; second < 60; second += 1) {
+      subjects.forEach(({ service }, index) => samples[index]!.push(residentMiB(service.pid)));
+      await measureFor(1000);
+    }
+    await Promise.all(visitors.map((page) => page.close()));
+    samples.forEach((values, index) => peaks[index]!.push(Math.max(...values)));
+    console.log([elapsed, ...peaks.map((values) => values.at(-1)!)].map((n) => n.toFixed(0).padStart(6)).join(''));
+  }
+  for (const [index, values] of peaks.entries()) {
+    const quarter = Math.ceil(values.length / 4);
+    expect.soft(Math.max(...values)).toBeLessThanOrEqual(maxResidentMiB);
+    // Steady: buffers have filled by half-time, so the last quarter needs no more than the one before.
+    const [earlier, last] = [values.slice(-2 * quarter, -quarter), values.slice(-quarter)];
+    expect.soft(median(last)).toBeLessThanOrEqual(1.05 * median(earlier));
+    expect.soft(subjects[index]!.service.output()).not.toContain('Internal error');
+  }
+  await Promise.all(contexts.map((context) => context.close()));
+});
+
+async function open(context: BrowserContext, { service }: Subject, path: string): Promise<Page> {
+  const page = await context.newPage();
+  await page.goto(`${service.url}/#/c/C1/${path}`);
+  await expect(page.locator('[data-state="live"][data-as-of]').first()).toBeVisible({ timeout: minute });
+  return page;
+}
+
+function residentMiB(pid: number): number {
+  return Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' })) / 1024;
+}
+
+function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
+}

@@ -1,0 +1,53 @@
+import { lazy, useState, type PropsWithChildren, type ReactNode } from 'react';
+import { loadPageMessages } from './i18n/start';
+import { parseRoute } from './shell/route-info';
+
+export const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
+export const ActivityPage = screen(async () => (await import('../pages/activity/activity-page')).ActivityPage);
+export const OverviewPage = screen(async () => (await import('../pages/overview/overview-page')).OverviewPage);
+export const MetaPage = screen(async () => (await import('../pages/meta/meta-page')).MetaPage);
+export const ServersPage = screen(async () => (await import('../pages/servers/servers-page')).ServersPage);
+export const ServerPage = screen(async () => (await import('../pages/servers/server-page')).ServerPage);
+export const PlacementPage = screen(async () => (await import('../pages/placement/placement-page')).PlacementPage);
+export const TopologyPage = screen(async () => (await import('../pages/topology/topology-page')).TopologyPage);
+export const FailureImpactPage = screen(
+  async () => (await import('../pages/failure-impact/failure-impact-page')).FailureImpactPage,
+);
+export const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
+export const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
+export const StreamContentPage = screen(
+  async () => (await import('../pages/streams/stream-content-page')).StreamContentPage,
+);
+export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
+export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
+
+/** Loads the screen translations for screens that flows provide. */
+export const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
+
+/**
+ * Loads the overview or the stream list in advance if the page opens on it. A screen that is loaded on demand appears
+ * at least 300 ms after its placeholder, because React spaces them out.
+ */
+export async function preloadFirstScreen(): Promise<void> {
+  const { screen: first, rest, part } = parseRoute(location.hash.slice(1).replace(/\?.*/su, ''));
+  if (rest.length > 0 || part !== null) return;
+  const Screen = first === 'streams' ? StreamsPage : first === null || first === 'overview' ? OverviewPage : null;
+  // A failure is reported when the screen is rendered.
+  await Screen?.preload().catch(() => undefined);
+}
+
+/** Lazily loads a screen together with its translations. */
+function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
+  const loaded: { component?: (props: Props) => ReactNode } = {};
+  const preload = async () => {
+    [loaded.component] = await Promise.all([load(), loadPageMessages()]);
+    return { default: loaded.component };
+  };
+  const OnDemand = lazy(preload);
+  function Screen(props: Props) {
+    // Chosen once, because a different component would lose its state.
+    const [Component] = useState(() => loaded.component ?? OnDemand);
+    return <Component {...props} />;
+  }
+  return Object.assign(Screen, { preload });
+}
