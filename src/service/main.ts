@@ -6,6 +6,7 @@ import { ok, type Result } from '../lib/result';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import { readCommandLine, usage, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
+import { keepHeapSmall } from './memory';
 import { openAddress, openCommand } from './open-address';
 import { readSetup } from './read-setup';
 import { startService, type RunningService } from './start-service';
@@ -35,6 +36,7 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
 async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
   // Dozens of requests may wait on one abort signal, which Node would report as a leak.
   setMaxListeners(0);
+  keepHeapSmall();
   const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
   const setup = readSetup(line, process.env, { build: __BUILD__, pagesFolder }, terminal);
   if (!setup.ok) return setup;

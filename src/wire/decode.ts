@@ -81,13 +81,14 @@ export function list<T>(decoder: Decoder<T>): Decoder<readonly T[]> {
 function listOf<T>(decoder: Decoder<T>, value: unknown): readonly T[] {
   if (!Array.isArray(value)) throw new Mismatch('not a list');
   if (value.length > maxRows) throw new Mismatch(`more than ${maxRows} rows`);
-  const read: T[] = [];
-  try {
-    for (const item of value) read.push(decoder(item));
-  } catch (error) {
-    throw within(`[${read.length}]`, error);
-  }
-  return read;
+  // Not `push`, which reserves 17 slots for each of the many short lists that the model keeps.
+  return value.map((item: unknown, index) => {
+    try {
+      return decoder(item);
+    } catch (error) {
+      throw within(`[${index}]`, error);
+    }
+  });
 }
 
 /** Decodes the entries of an object whose keys come from the cluster. */
