@@ -3,6 +3,7 @@ import { useCluster } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
 import { Banners } from './banners';
 import { Content } from './content';
+import { ErrorBoundary } from './error-boundary';
 import { BottomBar, Sidebar } from './navigation';
 import { useRouteInfo } from './route-info';
 import { useShortcuts } from './shortcuts';
@@ -59,11 +60,13 @@ export function ConsoleShell() {
         <BottomBar cluster={cluster} onMenu={() => setOverlay('menu')} />
       </div>
       <div id="announcer" aria-live="polite" className="sr-only" />
-      <Suspense>
-        {overlay === 'palette' && <Palette cluster={cluster} typed={typed} onClose={close} />}
-        {overlay === 'menu' && <PhoneMenu onClose={close} onJump={onPalette} />}
-        {overlay === 'help' && <ShortcutList onClose={close} />}
-      </Suspense>
+      <ErrorBoundary place={overlay ?? ''} onClose={close}>
+        <Suspense>
+          {overlay === 'palette' && <Palette cluster={cluster} typed={typed} onClose={close} />}
+          {overlay === 'menu' && <PhoneMenu onClose={close} onJump={onPalette} />}
+          {overlay === 'help' && <ShortcutList onClose={close} />}
+        </Suspense>
+      </ErrorBoundary>
     </div>
   );
 }

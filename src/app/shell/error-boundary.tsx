@@ -1,12 +1,15 @@
 import { Component, type ReactNode } from 'react';
 import { reloadWithInput } from '../../state/kept-input';
 import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 
 interface Props {
   /** The error is cleared when this value changes. */
   readonly place: string;
+  /** For children that are a dialog: the error is then shown as one. */
+  readonly onClose?: () => void;
   readonly children: ReactNode;
 }
 
@@ -28,8 +31,19 @@ export class ErrorBoundary extends Component<Props, ErrorBoundaryState> {
 
   override render() {
     if (this.state.failed === null) return this.props.children;
-    return <Failure {...this.state.failed} onRetry={() => this.setState({ failed: null })} />;
+    const { onClose } = this.props;
+    const failure = <Failure {...this.state.failed} onRetry={() => this.setState({ failed: null })} />;
+    return onClose === undefined ? failure : <FailureDialog onClose={onClose}>{failure}</FailureDialog>;
   }
+}
+
+function FailureDialog({ onClose, children }: { readonly onClose: () => void; readonly children: ReactNode }) {
+  const { t } = useTranslation();
+  return (
+    <Dialog title={t('shell:product')} closeLabel={t('ui:close')} onClose={onClose}>
+      {children}
+    </Dialog>
+  );
 }
 
 /** Matches the errors that Chromium, Firefox and WebKit throw when a chunk fails to load. */

@@ -1,8 +1,10 @@
 import { useState } from 'react';
+import * as v from 'valibot';
 import { previewOf } from '../../domain/account/bodies/preview';
 import type { KeyEntry } from '../../domain/account/queries/buckets';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
+import { useKeptState } from '../../state/kept-input';
 import { invalidateAccountQuery, useAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
@@ -32,12 +34,11 @@ export interface KeyPanelProps {
 /** In ms. A key may change a thousand times a second. */
 const refetchThrottleMs = 2000;
 
-type Open = 'write' | 'delete' | 'purge' | null;
-
 /** Shows a key's value, history and actions. */
 export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const { t } = useTranslation();
-  const [open, setOpen] = useState<Open>(null);
+  const [isWriting, setWriting] = useKeptState(`write key\n${stream}\n${name}`, v.boolean(), () => false);
+  const [removal, setRemoval] = useState<'delete' | 'purge' | null>(null);
   // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
   // consumer.
   const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
@@ -46,7 +47,8 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
   const newest = entries?.[0];
   const keyExists = newest !== undefined && newest.operation === 'put';
   const close = () => {
-    setOpen(null);
+    setWriting(false);
+    setRemoval(null);
     // For a key outside the watch pattern, nothing else signals the write.
     invalidateAccountQuery('keyHistory');
   };
@@ -82,7 +84,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
             </>
           )}
           <div className="flex flex-wrap gap-2">
-            <Button refused={refused} onClick={() => setOpen('write')}>
+            <Button refused={refused} onClick={() => setWriting(true)}>
               {t('buckets:keys.edit')}
             </Button>
             {keyExists && (
@@ -92,8 +94,8 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
             )}
             {newest !== undefined && canWrite && (
               <>
-                {keyExists && <Button onClick={() => setOpen('delete')}>{t('buckets:keys.delete')}</Button>}
-                <Button onClick={() => setOpen('purge')}>{t('buckets:keys.purge')}</Button>
+                {keyExists && <Button onClick={() => setRemoval('delete')}>{t('buckets:keys.delete')}</Button>}
+                <Button onClick={() => setRemoval('purge')}>{t('buckets:keys.purge')}</Button>
               </>
             )}
           </div>
@@ -102,7 +104,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
       <Panel title={t('buckets:keys.history')} meta={formatCount(entries?.length ?? null)} padding="none">
         {entries === null ? <EmptyState title={t('buckets:keys.historyUnknown')} /> : <History entries={entries} />}
       </Panel>
-      {open === 'write' && (
+      {isWriting && (
         <KeyWriteDialog
           stream={stream}
           name={name}
@@ -111,8 +113,8 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
           onClose={close}
         />
       )}
-      {(open === 'delete' || open === 'purge') && newest !== undefined && (
-        <KeyRemoveDialog stream={stream} name={name} kind={open} revision={newest.revision} onClose={close} />
+      {removal !== null && newest !== undefined && (
+        <KeyRemoveDialog stream={stream} name={name} kind={removal} revision={newest.revision} onClose={close} />
       )}
     </div>
   );

@@ -1,22 +1,35 @@
 import { useId, useState } from 'react';
+import * as v from 'valibot';
 import { textOf } from '../../domain/account/bodies/utf8';
-import { bodyOf, lacksContent, type BodyFile } from '../../domain/account/queries/body-file';
+import { bodyOf, lacksContent } from '../../domain/account/queries/body-file';
 import { isKey } from '../../domain/account/queries/buckets';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
+import { useKeptState } from '../../state/kept-input';
 import { useRunAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { NewVersionNotice } from '../new-version-notice';
 import { BodyFileField } from './body-file-field';
 import { describeQueryFailure } from './failure-text';
+import { keptFile } from './kept-file';
 
 /** Maximum bytes shown in the text field. More would freeze the page. */
 const maxTextBytes = 256 * 1024;
+
+/** `isTextMissing`: the current value cannot be shown as text. `expected`: the revision that the input is based on. */
+const keyInput = v.object({
+  key: v.string(),
+  value: v.string(),
+  isTextMissing: v.boolean(),
+  file: keptFile,
+  expected: v.string(),
+});
 
 export interface KeyWriteDialogProps {
   readonly stream: StreamKey;
@@ -34,11 +47,13 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const { t } = useTranslation();
   const form = useId();
   const ask = useRunAccountQuery();
-  const [key, setKey] = useState(name);
-  const [initial] = useState(() => (current === null || current.length > maxTextBytes ? null : textOf(current)));
-  const [value, setValue] = useState(initial ?? '');
-  const [file, setFile] = useState<BodyFile | null>(null);
-  const [expected, setExpected] = useState(String(revision));
+  const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => {
+    const text = current === null || current.length > maxTextBytes ? null : textOf(current);
+    const isTextMissing = current !== null && text === null;
+    return { key: name, value: text ?? '', isTextMissing, file: null, expected: String(revision) };
+  });
+  const change = (part: Partial<typeof input>) => setInput((before) => ({ ...before, ...part }));
+  const { key, value, isTextMissing, file, expected } = input;
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
@@ -81,6 +96,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           if (refused === undefined && !busy) void write();
         }}
       >
+        <NewVersionNotice />
         {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <TextField
           label={t('buckets:keys.key')}
@@ -88,7 +104,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           value={key}
           readOnly={name !== ''}
           error={key === '' || isKey(key) ? undefined : t('buckets:keys.keyInvalid')}
-          onChange={(event) => setKey(event.target.value)}
+          onChange={(event) => change({ key: event.target.value })}
         />
         <TextArea
           label={t('buckets:keys.text')}
@@ -96,17 +112,17 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           rows={8}
           value={value}
           disabled={file !== null}
-          {...(current !== null && initial === null ? { hint: t('buckets:keys.notText') } : {})}
-          onChange={(event) => setValue(event.target.value)}
+          {...(isTextMissing ? { hint: t('buckets:keys.notText') } : {})}
+          onChange={(event) => change({ value: event.target.value })}
         />
-        <BodyFileField label={t('buckets:keys.file')} file={file} onFile={setFile} />
+        <BodyFileField label={t('buckets:keys.file')} file={file} onFile={(chosen) => change({ file: chosen })} />
         <TextField
           label={t('buckets:keys.expected')}
           inputMode="numeric"
           hint={t('buckets:keys.expectedHint')}
           value={expected}
           error={isNumber ? undefined : t('client:publish.numberInvalid')}
-          onChange={(event) => setExpected(event.target.value)}
+          onChange={(event) => change({ expected: event.target.value })}
         />
       </form>
     </Dialog>

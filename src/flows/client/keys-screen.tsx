@@ -4,6 +4,7 @@ import { isKeyFilter, maxKeys, type KeyRow } from '../../domain/account/queries/
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
+import { useKeptState } from '../../state/kept-input';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
 import { useKeys } from '../../state/use-keys';
@@ -44,7 +45,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const { own, name: accountName } = useOwnConnection(place.account);
   const [at, set] = usePageSearch(search);
   const [pattern, setPattern] = useState(at.watch);
-  const [isNew, setNew] = useState(false);
+  const [isNew, setNew] = useKeptState(`new key\n${stream}`, v.boolean(), () => false);
   const keys = useKeys(stream, at.watch, own === 'live', useIncarnation(stream));
   const columns = useMemo(() => keyColumns(t), [t]);
   const shown = useMemo(

@@ -1,13 +1,11 @@
 import { useState } from 'react';
 import type { PublishAck } from '../../domain/account/queries/publish';
 import {
-  emptyDraft,
   faultsOf,
   isFaultless,
   publicationOf,
   publishManyArgsOf,
   type DraftFaults,
-  type PublishDraft,
 } from '../../domain/account/queries/publish-draft';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
@@ -36,9 +34,7 @@ import { ConnectionNotice } from './connection-notice';
 import { describeQueryFailure } from './failure-text';
 import { PublishForm } from './publish-form';
 import { PublishProgress } from './publish-progress';
-
-/** Drafts survive navigation. They are keyed by cluster too, because clusters may share a stream name. */
-const drafts = new Map<string, PublishDraft>();
+import { usePublishDraft } from './use-publish-draft';
 
 /** Maximum results kept on screen. */
 const maxResultsShown = 50;
@@ -97,16 +93,10 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const bulkJob = useJob('publishMany', stream);
-  const [draft, setDraft] = useState(() => drafts.get(draftKey) ?? firstDraft(model));
+  const [draft, change] = usePublishDraft(draftKey, model);
   const [answers, setAnswers] = useState<readonly PublishResultEntry[]>([]);
   const [sending, setSending] = useState(false);
   const faults = faultsOf(draft);
-  const change = (part: Partial<PublishDraft>) => {
-    // A file loads asynchronously; keep what was typed in the meantime.
-    const next = { ...(drafts.get(draftKey) ?? draft), ...part };
-    drafts.set(draftKey, next);
-    setDraft(next);
-  };
   const send = async () => {
     setSending(true);
     const result = await ask('publish', { stream, publication: publicationOf(draft) });
@@ -199,10 +189,4 @@ function describePublishResult(t: Translate, result: PublishResultEntry['result'
   const { stream, sequence, duplicate } = result.value;
   const values = { stream: literal(stream), sequence: formatCount(sequence) };
   return t(duplicate ? 'client:publish.duplicate' : 'client:publish.stored', values);
-}
-
-/** Starts with the stream's first subject without wildcards. */
-function firstDraft(model: StreamModel | null): PublishDraft {
-  const literalSubject = model?.config?.subjects.find((subject) => !/(^|\.)[*>](\.|$)/.test(subject));
-  return { ...emptyDraft, subject: literalSubject ?? '' };
 }

@@ -1,4 +1,5 @@
 import { useState, type ClipboardEvent, type DragEvent } from 'react';
+import * as v from 'valibot';
 import {
   importConfig,
   type Asset,
@@ -9,6 +10,7 @@ import {
 import { maxConfigTextLength } from '../../domain/config/schema/json-text';
 import { err, ok, type Result } from '../../lib/result';
 import { unicodeText } from '../../lib/unicode-text';
+import { useKeptState } from '../../state/kept-input';
 import { Button } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
 import { TextArea } from '../../ui/field';
@@ -27,7 +29,7 @@ interface PastePanelProps<What extends Asset> {
 /** Accepts pasted, dropped or opened JSON. It is parsed locally and not sent anywhere. */
 export function PastePanel<What extends Asset>({ what, nameOf, onUse }: PastePanelProps<What>) {
   const { t } = useTranslation();
-  const [text, setText] = useState('');
+  const [text, setText] = useKeptState(`pasted ${what}`, v.string(), () => '');
   const [fault, setFault] = useState<ImportFault | null>(null);
   const [isOver, setOver] = useState(false);
   const [isKept, setKept] = useState(false);

@@ -69,7 +69,8 @@ export default {
     reading: 'Reading {{name}}…',
     chosen: '{{name}}, {{size}}',
     tooLarge: '{{name}} is {{size}}, over the {{limit}} limit for a message. Use an object store instead.',
-    unreadable: '{{name}} cannot be read: it is a folder, or it was moved or changed. Remove it and choose it again.',
+    unreadable:
+      '{{name}} cannot be read: it is a folder, it was moved or changed, or the page was reloaded. Remove it and choose it again.',
     lacking: 'The file has not been read',
   },
   publish: {

@@ -3,8 +3,11 @@ export default {
   connect: {
     invalidUrl: {
       title: 'This is not a NATS WebSocket URL',
+      title_service: 'This is not the URL of a NATS server',
       why: 'The URL must start with ws:// or wss:// and contain no user or password, for example wss://nats.example.com:443.',
+      why_service: 'The URL must start with nats://, tls://, ws:// or wss://.',
       next: 'Correct the URL. Use the port from the websocket block, not 4222.',
+      next_service: 'Correct it and restart the service.',
     },
     mixedContent: {
       title: 'The browser blocks unencrypted connections from this page',
@@ -19,57 +22,76 @@ export default {
     unreachable: {
       title: 'Could not connect to {{url}}',
       why: 'The browser does not report the reason. Common causes: no websocket block in the server configuration, a wrong port, a firewall, an untrusted certificate, or a server that does not allow this page’s origin.',
+      why_service: 'The connection could not be opened, or it was closed.',
       next: 'Check the host and port. For wss://, open the same address with https:// in a new tab to check the certificate. Allow this page in the server configuration:',
+      next_service: 'Check the server and the network between it and the service.',
     },
     wrongPassword: {
       title: 'Authentication failed',
       why: 'The user, password, token or key is incorrect, or the user is not allowed to use WebSocket connections (allowed_connection_types).',
+      why_service:
+        'The user, password, token or key is incorrect, or the user may not use this type of connection (allowed_connection_types).',
       next: 'Check the credentials. A system account user is defined like this:',
+      next_service: 'Correct the service’s context or credentials file.',
     },
     badCredentials: {
       title: 'These credentials cannot be read',
       why: 'A credentials file contains a JWT block and a seed block. A user seed starts with SU.',
       next: 'Paste the entire file exactly as nsc or nk wrote it.',
+      next_service: 'Replace the file with one exactly as nsc or nk wrote it.',
     },
     expiredCredentials: {
       title: 'These credentials have expired',
       why: 'The user JWT is past its expiry time.',
       next: 'Issue a new one, for example:',
+      next_service: 'Issue a new one and replace the service’s credentials file.',
     },
     notSystemAccount: {
       title: 'This user is not in the system account',
       why: 'The connection works, but servers respond to monitoring requests only from the system account or an account that imports them.',
       next: 'Sign in as a system account user:',
+      next_service: 'Give the service the credentials of a system account user.',
     },
     permissionsMissing: {
       title: 'This user lacks the required permissions',
       why: 'The server denied Conclave’s requests or the replies to them.',
       next: 'Allow the user at least these subjects, with the inbox prefix set on this page:',
+      next_service:
+        'Allow the user to publish to $SYS.REQ.> and to subscribe to its inbox, $SYS.SERVER.> and $JS.EVENT.ADVISORY.>.',
     },
     inboxRefused: {
       title: 'This user needs a custom inbox prefix: enter it under Advanced',
+      title_service: 'This user needs a custom inbox prefix',
       why: 'The server denied replies to the current inbox prefix. This user can receive them only under a different one.',
       next: 'Find the prefix in the user’s subscribe permissions. For _INBOX_ada.>, enter _INBOX_ada.',
+      next_service:
+        'Find the prefix in the user’s subscribe permissions, and restart the service with it as --inbox-prefix.',
     },
     jetstreamDisabled: {
       title: 'No server has JetStream enabled',
       why: 'The servers are responding, but none of them is in a JetStream meta group.',
       next: 'Enable JetStream in the server configuration:',
+      next_service: 'Enable JetStream in the server configuration.',
     },
     unreadable: {
       title: 'The server responses cannot be read',
       why: 'Authentication succeeded, but no JetStream response has a format that Conclave recognises. The servers may be much newer than Conclave, or a proxy may be altering the responses.',
       next: 'Check for a newer version of Conclave, and report the details above along with the server version.',
+      next_service:
+        'Check for a newer version of Conclave, and report the service’s output along with the server version.',
     },
     connectionLimit: {
       title: 'Connection limit reached',
       why: 'The server, account or user has reached its maximum number of connections.',
       next: 'Close this user’s other connections, or raise the limit:',
+      next_service: 'Close this user’s other connections, or raise the limit.',
     },
     noReply: {
       title: 'Connected, but no server is responding',
       why: 'Authentication succeeded, but Conclave’s requests timed out.',
       next: 'If the server is busy or still starting, try again. Otherwise, the user lacks access to the system account:',
+      next_service:
+        'Wait if the servers are busy or still starting. Otherwise, check that the user has access to the system account.',
     },
     engineLost: {
       title: 'The background worker did not respond',
@@ -149,7 +171,9 @@ export default {
     unknown: {
       title: 'The connection failed',
       why: 'Conclave does not recognise the error from the server or the browser.',
+      why_service: 'Conclave does not recognise the error.',
       next: 'Check any details above and the server log, then try again.',
+      next_service: 'Check the service’s output and the server log.',
     },
   },
 } as const;

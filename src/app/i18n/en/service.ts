@@ -40,7 +40,7 @@ export default {
     unwritten_one: '{{count}} change is not yet saved to the service’s audit log',
     unwritten_other: '{{count}} changes are not yet saved to the service’s audit log',
     unread: 'The service’s audit log cannot be read yet, so earlier changes are unknown',
-    body: 'Check the disk space and the permissions of its state folder. The service keeps retrying. Unsaved entries are lost if it stops.',
+    body: 'Check the disk space and the permissions of its state folder. The service keeps retrying, and sends no action that it cannot log. Unsaved entries are lost if it stops.',
   },
   clock: {
     ahead: 'This browser’s clock is {{amount}} ahead of the service’s',

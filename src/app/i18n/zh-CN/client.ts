@@ -67,7 +67,7 @@ export default {
     reading: '正在读取 {{name}}…',
     chosen: '{{name}}，{{size}}',
     tooLarge: '{{name}} 大小为 {{size}}，超过了单条消息 {{limit}} 的上限。请改用对象存储。',
-    unreadable: '无法读取 {{name}}：它是文件夹，或已被移动或修改。请移除后重新选择。',
+    unreadable: '无法读取 {{name}}：它是文件夹、已被移动或修改，或页面已重新加载。请移除后重新选择。',
     lacking: '文件尚未读取',
   },
   publish: {

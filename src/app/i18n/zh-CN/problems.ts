@@ -2,8 +2,11 @@ export default {
   connect: {
     invalidUrl: {
       title: '这不是 NATS WebSocket URL',
+      title_service: '这不是 NATS 服务器的 URL',
       why: 'URL 必须以 ws:// 或 wss:// 开头，且不含用户名或密码，例如 wss://nats.example.com:443。',
+      why_service: 'URL 必须以 nats://、tls://、ws:// 或 wss:// 开头。',
       next: '请更正 URL。应使用 websocket 配置块中的端口，而不是 4222。',
+      next_service: '请更正后重启服务。',
     },
     mixedContent: {
       title: '浏览器阻止了此页面的未加密连接',
@@ -18,57 +21,71 @@ export default {
     unreachable: {
       title: '无法连接到 {{url}}',
       why: '浏览器不会报告原因。常见原因：服务器配置中没有 websocket 配置块、端口错误、防火墙拦截、证书不受信任，或服务器不允许此页面的来源。',
+      why_service: '连接无法建立，或已被关闭。',
       next: '请检查主机和端口。对于 wss://，可在新标签页中用 https:// 打开同一地址以检查证书。另请在服务器配置中允许此页面：',
+      next_service: '请检查服务器及其与服务之间的网络。',
     },
     wrongPassword: {
       title: '认证失败',
       why: '用户名、密码、令牌或密钥不正确，或该用户无权使用 WebSocket 连接（allowed_connection_types）。',
+      why_service: '用户名、密码、令牌或密钥不正确，或该用户无权使用此类连接（allowed_connection_types）。',
       next: '请检查凭据。系统账户的用户定义如下：',
+      next_service: '请更正服务的上下文或凭据文件。',
     },
     badCredentials: {
       title: '无法解析凭据',
       why: '凭据文件应包含 JWT 块和种子块。用户种子以 SU 开头。',
       next: '请原样粘贴 nsc 或 nk 生成的完整文件。',
+      next_service: '请换用 nsc 或 nk 生成的原始文件。',
     },
     expiredCredentials: {
       title: '凭据已过期',
       why: '用户 JWT 已超过有效期。',
       next: '请重新签发，例如：',
+      next_service: '请重新签发，并替换服务的凭据文件。',
     },
     notSystemAccount: {
       title: '此用户不属于系统账户',
       why: '连接正常，但服务器只响应系统账户的监控请求，或已导入这些监控服务的账户的请求。',
       next: '请以系统账户的用户登录：',
+      next_service: '请为服务提供系统账户用户的凭据。',
     },
     permissionsMissing: {
       title: '此用户缺少所需权限',
       why: '服务器拒绝了 Conclave 的请求或对这些请求的回复。',
       next: '请至少为该用户开放以下主题，并使用此页面设置的收件箱前缀：',
+      next_service: '请允许该用户向 $SYS.REQ.> 发布，并订阅其收件箱、$SYS.SERVER.> 和 $JS.EVENT.ADVISORY.>。',
     },
     inboxRefused: {
       title: '此用户需要自定义收件箱前缀：请在“高级”中输入',
+      title_service: '此用户需要自定义收件箱前缀',
       why: '服务器拒绝向当前收件箱前缀发送回复。此用户只能在其他前缀下接收回复。',
       next: '请在该用户的订阅权限中查找前缀。例如权限为 _INBOX_ada.> 时，输入 _INBOX_ada。',
+      next_service: '请在该用户的订阅权限中查找前缀，并通过 --inbox-prefix 指定后重启服务。',
     },
     jetstreamDisabled: {
       title: '没有服务器启用 JetStream',
       why: '服务器有响应，但都不在 JetStream 元组中。',
       next: '请在服务器配置中启用 JetStream：',
+      next_service: '请在服务器配置中启用 JetStream。',
     },
     unreadable: {
       title: '无法解析服务器的响应',
       why: '认证成功，但 Conclave 无法识别任何 JetStream 响应的格式。可能是服务器版本远新于 Conclave，或代理修改了响应。',
       next: '请检查 Conclave 是否有新版本，并反馈上述详情及服务器版本。',
+      next_service: '请检查 Conclave 是否有新版本，并反馈服务的输出及服务器版本。',
     },
     connectionLimit: {
       title: '已达到连接数上限',
       why: '服务器、账户或用户的连接数已达上限。',
       next: '请关闭此用户的其他连接，或提高上限：',
+      next_service: '请关闭此用户的其他连接，或提高上限。',
     },
     noReply: {
       title: '已连接，但没有服务器响应',
       why: '认证成功，但 Conclave 的请求超时。',
       next: '如果服务器繁忙或正在启动，请重试。否则说明该用户无权访问系统账户：',
+      next_service: '如果服务器繁忙或正在启动，请稍候。否则请确认该用户有权访问系统账户。',
     },
     engineLost: {
       title: '后台工作线程无响应',
@@ -148,7 +165,9 @@ export default {
     unknown: {
       title: '连接失败',
       why: 'Conclave 无法识别服务器或浏览器返回的错误。',
+      why_service: 'Conclave 无法识别该错误。',
       next: '请查看上方详情（如有）和服务器日志，然后重试。',
+      next_service: '请查看服务的输出和服务器日志。',
     },
   },
 } as const;

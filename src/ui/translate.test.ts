@@ -1,0 +1,13 @@
+import { afterEach, expect, it } from 'vitest';
+import { englishTranslator } from '../testing/messages';
+import { setMessageContext } from './translate';
+
+afterEach(() => setMessageContext(null));
+
+it('uses the wording for the service where there is one, and otherwise the plain message', async () => {
+  const t = await englishTranslator();
+  expect(t('actions:noPlan')).toContain('background worker');
+  setMessageContext('service');
+  expect(t('actions:noPlan')).toContain('Conclave service');
+  expect(t('shell:unread', { count: 1 })).toBe('1 unreadable response');
+});
