@@ -1,0 +1,78 @@
+// @ts-check
+/** The examples of docs/deploy.md repeat what the code defines, and nothing else would notice if they fell behind. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { name, version } from '../package.json';
+import { readConfig } from '../src/domain/session/installation/config';
+import { readCommandLine } from '../src/service/command-line';
+import { securityHeaders } from '../src/service/http/headers.mjs';
+import { demoAccounts } from './cluster/accounts.mjs';
+import { root } from './setup/run.mjs';
+
+const manual = readFileSync(`${root}/docs/deploy.md`, 'utf8');
+const examples = readdirSync(`${root}/docs/deploy`);
+const everything = [manual, ...examples.map(example)].join('\n');
+const { config, faults } = readConfig(Buffer.from(example('config.json')));
+
+test('the manual links to every example', () => {
+  expect(examples.filter((file) => !manual.includes(`](deploy/${file})`))).toEqual([]);
+});
+
+test('config.json is valid', () => {
+  expect(faults).toEqual([]);
+});
+
+test.each([
+  ['nginx.conf', /^ +add_header ([\w-]+) "(.*)" always;$/gm],
+  ['Caddyfile', /^\t\t([A-Z][\w-]+) "(.*)"$/gm],
+])('%s sends the security headers for the servers of config.json', (file, line) => {
+  const headers = [...example(file).matchAll(line)].map(([, header, value]) => [header, value]);
+  const wsOrigins = config.servers.flatMap(({ urls }) => urls);
+  expect(headers).toEqual(Object.entries(securityHeaders({ wsOrigins })));
+});
+
+test.each([
+  ['the commands of the manual', manual, /(?:^ +conclave|conclave:[\d.]+) (--.*)$/gm],
+  ['the text of the manual', manual, /`(--[\w-]+ [A-Z]+)`/g],
+  ['conclave.service', example('conclave.service'), /^ExecStart=.* conclave (.*)$/gm],
+  ['kubernetes.yaml', example('kubernetes.yaml'), /args: \[(.*)\]$/gm],
+])('the options in %s exist', (_, text, pattern) => {
+  const lines = found(text, pattern);
+  expect(lines).not.toEqual([]);
+  expect(lines.filter((line) => !readCommandLine(line.split(/,? /)).ok)).toEqual([]);
+});
+
+test('tunnels and probes use the default port', () => {
+  const line = readCommandLine([]);
+  const ports = [/127\.0\.0\.1:(\d+)/g, /-L (\d+):/g, /port-forward \S+ (\d+):/g, /port-forward \S+ \d+:(\d+)/g];
+  for (const pattern of ports) expect(found(everything, pattern).map(Number)).toEqual([line.ok && line.value.port]);
+});
+
+test('the packed file and the image are named after this version', () => {
+  expect(found(everything, /([\w-]+-[\d.]+)\.tgz/g)).toEqual([`${name}-${version}`]);
+  expect(found(everything, /localhost\/conclave:([\d.]+)/g)).toEqual([version]);
+});
+
+test("observers get the same subjects as the demo's", () => {
+  const exported = /"(\S+)",(?: response_type: stream,)? accounts: \[MON\]/g;
+  const subjects = found(demoAccounts('2.15.0').text, exported);
+  expect(subjects).not.toEqual([]);
+  expect(found(example('accounts.conf'), exported)).toEqual(subjects);
+  expect(found(example('accounts.conf'), /account: SYS, subject: "(\S+)"/g)).toEqual(subjects);
+  const loops = found(example('accounts.sh'), /^ +for \w+ in ([^;]+); do$/gm).join(' ');
+  expect(found(loops, /'(\S+)'/g)).toEqual(subjects);
+});
+
+/** @param {string} file */
+function example(file) {
+  return readFileSync(`${root}/docs/deploy/${file}`, 'utf8');
+}
+
+/**
+ * The first group of each match, sorted and without duplicates.
+ * @param {string} text
+ * @param {RegExp} pattern
+ */
+function found(text, pattern) {
+  return [...new Set([...text.matchAll(pattern)].map(([, group = '']) => group))].toSorted();
+}
