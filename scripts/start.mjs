@@ -6,6 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { startCluster } from './cluster/cluster.mjs';
+import { choosePort, isFree } from './cluster/ports.mjs';
 import { readState, stateFile } from './cluster/state.mjs';
 import { actOn, takeDemo } from './demo/control.mjs';
 import { startOptions, startUsage } from './demo/options.mjs';
@@ -14,7 +15,6 @@ import { DemoService } from './demo/service.mjs';
 import { pageCredentials } from './demo/users.mjs';
 import { ensureNatsServer } from './nats-server/ensure.mjs';
 import { servePages } from './serve/page-server.mjs';
-import { portOrAny } from './serve/port-or-any.mjs';
 import { demoBuild, ensureBuild } from './setup/build.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -67,7 +67,7 @@ async function startDemo() {
   let cluster;
   const pages = await servePages({
     root: demoBuild.directory,
-    port: await portOrAny(options.port),
+    port: (await isFree(options.port)) ? options.port : 0,
     wsOrigins: [],
     demo: { code, credentials: () => pageCredentials(cluster) },
   });
@@ -96,7 +96,7 @@ async function startDemo() {
   );
   let running = await traffic?.(cluster);
   undo.unshift(() => running?.stop());
-  const service = new DemoService(serviceData, pages.port + 1);
+  const service = new DemoService(serviceData, await servicePort(pages.port));
   undo.unshift(() => service.stop());
   console.log(await service.start(cluster));
 
@@ -118,6 +118,15 @@ async function startDemo() {
     return text;
   };
   console.log(`Conclave is ready: ${pages.url}/#demo=${code}`);
+}
+
+/**
+ * The port after the page's, unless the system chose that one: in its range, any connection could take the service's
+ * port during a `reset`.
+ * @param {number} pagePort
+ */
+function servicePort(pagePort) {
+  return choosePort(pagePort === options.port && pagePort < 65_535 ? pagePort + 1 : undefined);
 }
 
 /**

@@ -1,6 +1,5 @@
 // @ts-check
 import { randomBytes } from 'node:crypto';
-import { portOrAny } from '../serve/port-or-any.mjs';
 import { serveCluster } from '../service/for-cluster.mjs';
 import { demoBuild, ensureBuild, serviceBuild } from '../setup/build.mjs';
 import { accountUsersOf, membersOf } from './users.mjs';
@@ -17,7 +16,7 @@ export class DemoService {
 
   /**
    * @param {string} folder for its contexts and state
-   * @param {number} port used if it is free
+   * @param {number} port
    */
   constructor(folder, port) {
     this.#folder = folder;
@@ -39,10 +38,9 @@ export class DemoService {
         login: cluster.logins.admin,
         accounts: accountUsersOf(cluster),
         pages: demoBuild.directory,
-        port: await portOrAny(this.#port),
+        port: this.#port,
         code: this.#code,
       });
-      this.#port = Number(new URL(this.#running.url).port);
       return `Service: ${this.#running.address}`;
     } catch (error) {
       return `The demo runs without the service. ${error instanceof Error ? error.message : String(error)}`;
