@@ -127,8 +127,10 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
 
 function describeConnectError(t: Translate, error: OpError): string {
   switch (error.code) {
-    case 'connect':
-      return t(`problems:connect.${error.problem.code}.title`, { url: literal(error.problem.url ?? '') });
+    case 'connect': {
+      const { code, cause = code, url } = error.problem;
+      return t(`problems:connect.${cause}.title`, { url: literal(url ?? '') });
+    }
     case 'wrongAccount':
       return error.account === null
         ? t('access:problem.accountUnknown')

@@ -75,6 +75,8 @@ describe('a page of the service', () => {
     lose();
     hello();
     socket().message({ type: 'status', status: { ...live, link: 'closed', identity: null, problem } });
+    // The next attempt.
+    socket().message({ type: 'status', status: { ...live, identity: null } });
     expect(state()).toMatchObject({ sessionLost: true, status: { link: 'reconnecting', identity, problem } });
     expect(rows()).toEqual([{ name: 'n1' }]);
     socket().message({ type: 'status', status: live });

@@ -202,9 +202,15 @@ export class EngineClient {
     const { status: last, sessionLost } = this.state.getState();
     if (this.home === 'worker') {
       if (status.link !== 'closed' || !(this.#recovering || sessionLost)) this.state.setState({ status });
-    } else if (status.identity === null && last !== null && this.#wasLoggedIn()) {
-      const lost = { ...last, link: 'reconnecting', connectedTo: null, problem: status.problem } as const;
-      this.state.setState({ status: lost, sessionLost: true });
+    } else if (status.identity === null) {
+      // The service reports no problem during an attempt, so the reason would come and go.
+      const problem = status.problem ?? last?.problem ?? null;
+      if (last === null || !this.#wasLoggedIn()) this.state.setState({ status: { ...status, problem } });
+      else
+        this.state.setState({
+          status: { ...last, link: 'reconnecting', connectedTo: null, problem },
+          sessionLost: true,
+        });
     } else this.state.setState({ status, sessionLost: false });
   }
 

@@ -38,12 +38,12 @@ function StateBanner({ controls }: { readonly controls: boolean }) {
       <Banner tone="unknown" title={t('service:lost.title')} body={joinSentences([stale, t('service:lost.next')])} />
     );
   if (status.link !== 'live') {
-    const cause = status.link === 'refused' ? 'rejected' : 'notConnected';
+    const state = status.link === 'refused' ? 'rejected' : 'notConnected';
     return (
       <Banner
-        tone={cause === 'rejected' ? 'crit' : 'unknown'}
-        title={t(`service:${cause}.title`)}
-        body={joinSentences([stale, t(`service:${cause}.next`)])}
+        tone={state === 'rejected' ? 'crit' : 'unknown'}
+        title={t(`service:${state}.title`)}
+        body={joinSentences([stale, t(`service:${state}.next`)])}
       >
         {status.problem !== null && <ProblemLine problem={status.problem} />}
       </Banner>
@@ -55,13 +55,13 @@ function StateBanner({ controls }: { readonly controls: boolean }) {
   return <Banner tone="warn" title={title} body={t('service:audit.body')} />;
 }
 
-function ProblemLine({ problem: { code, url } }: { readonly problem: ConnectProblem }) {
+function ProblemLine({ problem: { code, cause = code, url } }: { readonly problem: ConnectProblem }) {
   const { t } = useTranslation();
   return (
     <div className="flex basis-full flex-wrap gap-x-3 wrap-anywhere" data-problem={code}>
-      <p>{t(`problems:connect.${code}.title`, { url: literal(url ?? '') })}</p>
+      <p>{t(`problems:connect.${cause}.title`, { url: literal(url ?? '') })}</p>
       <p className="text-text-2">
-        {joinSentences([t(`problems:connect.${code}.why`), t(`problems:connect.${code}.next`)])}
+        {joinSentences([t(`problems:connect.${cause}.why`), t(`problems:connect.${cause}.next`)])}
       </p>
     </div>
   );

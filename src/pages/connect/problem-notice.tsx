@@ -8,7 +8,7 @@ import { problemConfig, type PageFacts } from './problem-config';
 /** Explains a failed connection: what happened, why and what to do. With `page`, also the configuration that fixes it. */
 export function ProblemNotice({ problem, page }: { readonly problem: ConnectProblem; readonly page?: PageFacts }) {
   const { t } = useTranslation();
-  const { code, detail } = problem;
+  const { code, cause = code, detail } = problem;
   const url = problem.url ?? page?.url ?? '';
   const config = page === undefined ? null : problemConfig(code, page);
   return (
@@ -16,14 +16,14 @@ export function ProblemNotice({ problem, page }: { readonly problem: ConnectProb
       <Notice
         tone="crit"
         announce
-        title={t(`problems:connect.${code}.title`, { url })}
+        title={t(`problems:connect.${cause}.title`, { url })}
         {...(config === null
           ? {}
           : {
               code: { text: config, label: t('connect:config'), copy: t('ui:copy'), copied: t('ui:copied') },
             })}
       >
-        <p>{t(`problems:connect.${code}.why`)}</p>
+        <p>{t(`problems:connect.${cause}.why`)}</p>
         {detail !== null && detail !== '' && (
           <p className="text-text-3">
             <Message
@@ -32,7 +32,7 @@ export function ProblemNotice({ problem, page }: { readonly problem: ConnectProb
             />
           </p>
         )}
-        <p>{t(`problems:connect.${code}.next`)}</p>
+        <p>{t(`problems:connect.${cause}.next`)}</p>
       </Notice>
     </div>
   );

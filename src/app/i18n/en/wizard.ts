@@ -46,7 +46,7 @@ export default {
     nobodyListens: 'The request had no responders.',
     aborted: 'The request was cancelled.',
     engine: 'The background worker is not responding.',
-    engine_service: 'The Conclave service is not responding.',
+    engine_service: 'This page gets no data from the Conclave service.',
   },
   giveAccess: 'Set up access to {{account}}…',
   group: {

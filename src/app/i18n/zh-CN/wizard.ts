@@ -45,7 +45,7 @@ export default {
     nobodyListens: '该请求没有响应者。',
     aborted: '请求已取消。',
     engine: '后台工作线程无响应。',
-    engine_service: 'Conclave 服务无响应。',
+    engine_service: '此页面未收到来自 Conclave 服务的数据。',
   },
   giveAccess: '设置对 {{account}} 的访问…',
   group: {
