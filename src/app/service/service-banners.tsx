@@ -55,13 +55,14 @@ function StateBanner({ controls }: { readonly controls: boolean }) {
   return <Banner tone="warn" title={title} body={t('service:audit.body')} />;
 }
 
-function ProblemLine({ problem: { code, cause = code, url } }: { readonly problem: ConnectProblem }) {
+function ProblemLine({ problem: { code, cause, url } }: { readonly problem: ConnectProblem }) {
   const { t } = useTranslation();
+  const reason = cause ?? code;
   return (
     <div className="flex basis-full flex-wrap gap-x-3 wrap-anywhere" data-problem={code}>
-      <p>{t(`problems:connect.${cause}.title`, { url: literal(url ?? '') })}</p>
+      <p>{t(`problems:connect.${reason}.title`, { url: literal(url ?? '') })}</p>
       <p className="text-text-2">
-        {joinSentences([t(`problems:connect.${cause}.why`), t(`problems:connect.${cause}.next`)])}
+        {joinSentences([t(`problems:connect.${reason}.why`), t(`problems:connect.${reason}.next`)])}
       </p>
     </div>
   );

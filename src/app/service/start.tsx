@@ -32,5 +32,5 @@ export function joinService(build: string): { readonly client: EngineClient; rea
 
 /** Finds out why a socket was lost first, so that a refusal never shows as a service that is not responding. */
 function withAccessCheck(spawn: SpawnEngine): SpawnEngine {
-  return (listener) => spawn({ ...listener, error: () => void checkAccess().then(listener.error) });
+  return (listener) => spawn({ ...listener, error: () => void checkAccess().then(() => listener.error()) });
 }
