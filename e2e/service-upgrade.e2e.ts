@@ -34,7 +34,7 @@ async function reload(page: Page, within: Page | Locator = page) {
     page.waitForEvent('load', reconnected),
     within.getByRole('button', { name: 'Reload' }).click(reconnected),
   ]);
-  await expect(page.locator('[data-as-of]').first()).toHaveAttribute('data-state', 'live');
+  await expect(page.locator('p[data-as-of]').first()).toHaveAttribute('data-state', 'live');
   await expect(page).toHaveURL(address);
   expect(await page.evaluate(() => sessionStorage.getItem('conclave.input'))).toBeNull();
 }

@@ -61,6 +61,8 @@ export default {
   state: {
     plan: 'Not started',
     found: 'Moves off this server are in progress, but they were not started in this tab. Resume to move the rest.',
+    found_service:
+      'Moves off this server are in progress, but not as part of an evacuation in the Conclave service. Resume to move the rest.',
     running: 'Running',
     paused: 'Paused: running moves continue, and no new ones start',
     stopped: 'Stopped automatically',
@@ -111,6 +113,8 @@ export default {
     requestFailed: 'A request to the cluster did not complete.',
     readOnly: 'This user has read-only access.',
     anotherRunning: 'Another peer change is in progress in this tab or another tab of this browser.',
+    anotherRunning_service: 'The Conclave service is already making another peer change.',
     notAvailable: 'The background worker is not responding.',
+    notAvailable_service: 'The Conclave service is not responding.',
   },
 } as const;

@@ -15,6 +15,7 @@ export default {
     lost: {
       link: 'Disconnected from the cluster. Its current state is unknown.',
       engine: 'The background worker is not responding. The cluster’s current state is unknown.',
+      engine_service: 'This page gets no data from the Conclave service. The cluster’s current state is unknown.',
       rest: 'Showing the last known data.',
     },
     noServers: 'No server has responded yet.',

@@ -49,6 +49,7 @@ export default {
   state: {
     plan: '未开始',
     found: '此服务器上有副本正在迁出，但不是从本标签页发起的。点击“继续”可迁移其余副本。',
+    found_service: '此服务器上有副本正在迁出，但不属于 Conclave 服务中的迁空。点击“继续”可迁移其余副本。',
     running: '进行中',
     paused: '已暂停：进行中的迁移会继续，不再开始新的迁移',
     stopped: '已自动停止',
@@ -97,6 +98,8 @@ export default {
     requestFailed: '向集群发起的请求未能完成。',
     readOnly: '当前用户只有只读权限。',
     anotherRunning: '本标签页或此浏览器的其他标签页中正在进行另一项对等节点变更。',
+    anotherRunning_service: 'Conclave 服务正在进行另一项对等节点变更。',
     notAvailable: '后台工作线程无响应。',
+    notAvailable_service: 'Conclave 服务无响应。',
   },
 } as const;

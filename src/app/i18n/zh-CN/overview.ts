@@ -13,6 +13,7 @@ export default {
     lost: {
       link: '与集群的连接已断开，集群现状未知。',
       engine: '后台工作线程无响应，集群现状未知。',
+      engine_service: '此页面未收到来自 Conclave 服务的数据，集群现状未知。',
       rest: '当前显示的是最后已知的数据。',
     },
     noServers: '尚无服务器响应。',
