@@ -14,10 +14,11 @@ const dist = productionBuild.directory;
 const budgets = {
   firstLoad: 180,
   styles: 20,
-  engine: 115,
+  engine: 117,
   topology: 8,
   raftLog: 5,
-  lag: 8,
+  lag: 9,
+  incidents: 5,
   clusterStorage: 7,
   commands: 24,
   evacuation: 4,
@@ -51,6 +52,7 @@ budget('topology, both engines', startingWith('topology-view-'), budgets.topolog
 budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLog);
 // Loaded right after the first model is built.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
+budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
 budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
 // Loaded by the full engine when the first plan is requested.
 budget('commands', startingWith('create-commands-'), budgets.commands);
@@ -114,7 +116,7 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag)-view|seal|cluster-storage)-/.test(file);
+  return /(^|\/)((topology|raft-log|lag|incident)-view|seal|cluster-storage)-/.test(file);
 }
 
 /**

@@ -1,7 +1,5 @@
 import type { IntakeEntry } from './intake';
 
-/** Maximum payload bytes kept. The oldest entries are dropped first. */
-const maxBytes = 16 * 1024 * 1024;
 const maxEntries = 50_000;
 /** Approximate bytes per entry on top of its payload. */
 const overhead = 200;
@@ -13,10 +11,13 @@ export class IntakeRecording {
   #start = 0;
   #bytes = 0;
 
+  /** `maxBytes`: of payloads. The oldest entries are dropped first. */
+  constructor(private readonly maxBytes = 16 * 1024 * 1024) {}
+
   add(entry: IntakeEntry): void {
     this.#entries.push(entry);
     this.#bytes += sizeOf(entry);
-    while (this.#bytes > maxBytes || this.#entries.length - this.#start > maxEntries) this.#drop();
+    while (this.#bytes > this.maxBytes || this.#entries.length - this.#start > maxEntries) this.#drop();
   }
 
   /** Exports the entries as JSON lines, oldest first. */

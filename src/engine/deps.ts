@@ -24,6 +24,8 @@ export interface EngineDeps {
   readonly entry: EngineEntry;
   readonly build: string;
   readonly clock: Clock;
+  /** Memory for the most recent responses, if less than the default. */
+  readonly maxRecordingBytes?: number;
   readonly connectTransport: (
     options: ConnectOptions,
     clock: Clock,

@@ -42,7 +42,7 @@ const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 /** One session with one cluster: its transport, polls, model and timeline. */
 export class EngineSession {
   readonly #deps: SessionDeps;
-  readonly #recording = new IntakeRecording();
+  readonly #recording: IntakeRecording;
   readonly #history: SessionHistory;
   readonly #collector: Collector;
   readonly #host: ModelHost;
@@ -59,6 +59,7 @@ export class EngineSession {
   constructor(deps: SessionDeps) {
     const { engine, transport, onError } = deps;
     this.#deps = deps;
+    this.#recording = new IntakeRecording(engine.maxRecordingBytes);
     this.#exclusively = exclusiveRunner(engine.locks, () => `conclave-change-${this.#row?.key ?? ''}`);
     this.#host = new ModelHost({
       clock: engine.clock,

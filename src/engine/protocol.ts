@@ -34,13 +34,22 @@ export const protocolVersion = 1;
 
 /** Messages from the page. All are structured-clonable. */
 export type ToEngine =
-  | { readonly type: 'req'; readonly id: number; readonly op: OpName; readonly args: unknown }
+  | RequestMessage
   | { readonly type: 'abort'; readonly id: number }
   | { readonly type: 'watch'; readonly id: number; readonly topic: TopicName; readonly filter: TopicFilter }
   | { readonly type: 'unwatch'; readonly id: number }
   | { readonly type: 'visible'; readonly on: boolean }
   /** The page has applied `n` patches. At most two are ever unacknowledged. */
   | { readonly type: 'credit'; readonly n: number };
+
+export interface RequestMessage {
+  readonly type: 'req';
+  readonly id: number;
+  readonly op: OpName;
+  readonly args: unknown;
+  /** Set on a read that the page repeats at this interval. Pages that repeat the same read share one request. */
+  readonly every?: DurationMs;
+}
 
 /** Messages from the engine. Any message counts as a sign of life. */
 export type FromEngine =
@@ -76,6 +85,8 @@ export interface Topics {
   readonly cluster: ClusterRow;
   readonly servers: ServerModel;
   readonly streams: StreamModel;
+  /** The first screenful of the stream list, which is shown while a long list is still on its way. */
+  readonly firstStreams: StreamModel;
   /**
    * The consumers of the stream in the filter, or of all streams. While watched, the engine polls their accounts'
    * details.
@@ -84,7 +95,7 @@ export interface Topics {
   readonly activity: ActivityRow;
   /** The latest outages, and times in which a server was down. */
   readonly incidents: Incident;
-  /** Actions requested from this browser, and their outcomes. */
+  /** Actions requested from this browser or through this service, and their outcomes. */
   readonly audit: AuditEntry;
   /** The leader history of each meta group. */
   readonly leaderships: LeaderHistory;

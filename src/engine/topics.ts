@@ -7,6 +7,7 @@ import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentServers } from '../domain/cluster/model/deployment-name';
+import { firstStreams } from '../domain/cluster/model/stream-order';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
@@ -29,6 +30,9 @@ export interface EngineView {
 
 export type TopicRows = ReadonlyMap<string, unknown>;
 
+/** Rows of the stream list that fill a tall screen. */
+const screenful = 70;
+
 const noRows: TopicRows = new Map();
 
 /** A topic's rows by stable key. Unchanged rows keep their identity from one view to the next. */
@@ -46,6 +50,8 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
       return view.model.servers;
     case 'streams':
       return filter.stream === undefined ? view.model.streams : only(view.model.streams, filter.stream);
+    case 'firstStreams':
+      return new Map(firstStreams(view.model.streams.values(), screenful).map((stream) => [stream.key, stream]));
     case 'consumers':
       return filter.stream === undefined ? view.model.consumers : consumersOf(view.model, filter.stream);
     case 'topology':

@@ -12,6 +12,7 @@ const maxUnacknowledged = 2;
 const order: readonly TopicName[] = [
   'cluster',
   'servers',
+  'firstStreams',
   'incidents',
   'activity',
   'audit',

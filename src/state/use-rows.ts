@@ -102,6 +102,18 @@ export function useStreams(): TopicListing<StreamModel> {
   return useStaleIfEngineLost(useSelected('streams', undefined, whole), toStaleStreams);
 }
 
+/**
+ * The streams for the list, and until they are loaded its first screenful, or `null` if that is not there yet either.
+ * The rest is requested afterwards, so that it does not delay the first.
+ */
+export function useStreamList(): TopicListing<StreamModel> & { readonly first: readonly StreamModel[] | null } {
+  const [wantsAll, setWantsAll] = useState(useEngine().rows('streams').listing.getState().loaded);
+  const all = useStaleIfEngineLost(useSelected('streams', wantsAll ? undefined : null, whole), toStaleStreams);
+  const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : undefined, whole), toStaleStreams);
+  if (first.loaded && !wantsAll) setWantsAll(true);
+  return { ...all, first: first.loaded ? first.rows : null };
+}
+
 const noMetas: readonly MetaGroup[] = [];
 
 /**

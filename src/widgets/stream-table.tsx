@@ -2,6 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import { compare, type Count } from '../domain/base/count';
 import type { HealthMark, StreamModel } from '../domain/cluster/model/cluster-model';
 import { conditionOf } from '../domain/cluster/model/health';
+import { compareStreams } from '../domain/cluster/model/stream-order';
 import { compareNames } from '../lib/compare-names';
 import type { Column, Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
@@ -37,7 +38,7 @@ export function StreamTable({
 }: StreamTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => streamColumns(t), [t]);
-  const rows = useMemo(() => streams.toSorted(byName), [streams]);
+  const rows = useMemo(() => streams.toSorted(compareStreams), [streams]);
   return (
     <DataTable
       label={t('streams:title')}
@@ -57,8 +58,6 @@ export function StreamTable({
   );
 }
 
-const byName = (a: StreamModel, b: StreamModel) =>
-  compareNames(a.accountName, b.accountName) || compareNames(a.name, b.name) || compareNames(a.domain, b.domain);
 const filterText = (stream: StreamModel) =>
   `${stream.accountName} ${stream.name} ${stream.domain} ${leaderOf(stream)} ${stream.config?.subjects.join(' ') ?? ''}`;
 
@@ -145,7 +144,7 @@ function streamColumns(t: Translate): readonly Column<StreamModel>[] {
       header: t('streams:account'),
       width: 'minmax(5rem, 1fr)',
       priority: 3,
-      compare: byName,
+      compare: compareStreams,
       cell: (stream) => <Name text={stream.accountName} className="text-text-2" />,
     },
     {

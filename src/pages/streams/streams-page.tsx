@@ -4,7 +4,7 @@ import { conditionOf, conditions } from '../../domain/cluster/model/health';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useStreams } from '../../state/use-rows';
+import { useCluster, useStreamList } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { EmptyState } from '../../ui/empty-state';
@@ -32,7 +32,7 @@ export function StreamsPage() {
   const key = useClusterKey();
   const cluster = useCluster();
   const { CreateStream, RestoreStream } = useFlows();
-  const streams = useStreams();
+  const streams = useStreamList();
   const [{ filter, sort, account, health }, set] = usePageSearch(search);
   const rows = useMemo(
     () =>
@@ -46,6 +46,8 @@ export function StreamsPage() {
   const unseen = cluster?.summary.unseenAccounts ?? [];
   const isReading = cluster !== null && cluster.summary.reading !== null;
   const filtered = filter !== '' || account !== '' || health !== '';
+  // The first screenful is only the start of the unfiltered list in its default order.
+  const shown = streams.loaded ? rows : filtered || sort !== '' ? null : streams.first;
   return (
     <Page
       fill
@@ -92,12 +94,12 @@ export function StreamsPage() {
         <Notice tone="unknown" title={t('streams:unseen', { accounts: formatList(unseen.map(literal)) })} />
       )}
       <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
-        {!streams.loaded ? (
+        {shown === null ? (
           <Skeleton label={t('model:loading')} lines={12} />
         ) : (
           <StreamTable
             fill
-            streams={rows}
+            streams={shown}
             hrefOf={(stream) => paths.stream(key, stream)}
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
