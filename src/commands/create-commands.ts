@@ -1,4 +1,5 @@
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
+import type { QueryingPage } from '../domain/account/queries/querying-page';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
@@ -21,6 +22,7 @@ type AccountPort = {
   readonly accountQuery: (
     request: AccountQueryRequest,
     signal: AbortSignal,
+    page: QueryingPage,
   ) => Promise<Result<unknown, AccountQueryFailure>>;
 } & Pick<AccountConnections, 'connections' | 'stop'>;
 
@@ -49,8 +51,8 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     connections: () => senders.connections(),
     clients: (server) => clientsOf(deps, server),
     // Loaded on the first query, because most sessions only view the model.
-    accountQuery: async (request, signal) =>
-      (await import('./account/run-query')).runAccountQuery(deps, request, signal),
+    accountQuery: async (request, signal, page) =>
+      (await import('./account/run-query')).runAccountQuery(deps, request, signal, page),
     stop: () => {
       state.stopped = true;
       state.driver?.stop();

@@ -127,7 +127,7 @@ describeLines('2.12')('%s servers without a meta group', (line) => {
         args: { stream: key, consumers: true, check: true },
       });
       const { report: saved } = await follow(client.value, saving, ended);
-      if (saved.kind !== 'backup' || saved.content === null) throw new Error('no backup');
+      if (saved.kind !== 'backup' || !(saved.content instanceof Blob)) throw new Error('no backup');
       expect(await run(page, { kind: 'streamDelete', stream: key })).toMatchObject({ kind: 'verified' });
 
       const files = [{ name: saved.name, content: saved.content }];

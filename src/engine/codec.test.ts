@@ -40,6 +40,27 @@ describe('the codec', () => {
     expect([carried({ row }), carried([row])]).toStrictEqual([{ row: { messages: 5n } }, [{ messages: 5n }]]);
   });
 
+  it('carries a file as a reference', () => {
+    const range = { file: 7, start: 512, end: 5 * 1024 ** 3 };
+    const withFiles = new Codec({
+      rangeOf: (value) => (value instanceof Blob ? range : null),
+      fileAt: (at) => ({ at }),
+    });
+    const bytes = withFiles.encode({ files: [new Blob(['x'])] });
+    expect(withFiles.decode(bytes)).toStrictEqual({ files: [{ at: range }] });
+    expect(() => codec.decode(bytes)).toThrow('expected a file');
+    expect(() => withFiles.encode(new Date(0))).toThrow('cannot encode');
+  });
+
+  it.each([
+    { file: 1, start: -1, end: 1 },
+    { file: 1, start: 2, end: 1 },
+    { file: 1, start: 0, end: Number.POSITIVE_INFINITY },
+  ])('refuses a reference to %o', (range) => {
+    const withFiles = new Codec({ rangeOf: () => range, fileAt: (at) => at });
+    expect(() => withFiles.decode(withFiles.encode(new Blob([])))).toThrow('expected a file');
+  });
+
   it.each([new Blob(['x']), new Error('x'), new Date(0), new Int32Array(1)])('refuses %o', (value) => {
     expect(() => codec.encode({ value })).toThrow('cannot encode');
   });

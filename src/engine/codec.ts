@@ -1,19 +1,22 @@
 import { Decoder, Encoder, ExtData, ExtensionCodec } from '@msgpack/msgpack';
+import type { FileReferences } from './file-messages';
 
 /** The MessagePack extension types, for what the format or its library cannot carry unchanged. */
-const extension = { bigint: 0, floats: 1, text: 2, entries: 3, map: 4, set: 5, nested: 6 } as const;
+const extension = { bigint: 0, floats: 1, text: 2, entries: 3, map: 4, set: 5, nested: 6, file: 7 } as const;
 /** The library's text decoder drops this character from the start of a long string. */
 const byteOrderMark = '\uFEFF';
 
 /**
  * Converts the messages between a page and the service to bytes and back. Values arrive as they would from a worker,
- * except that properties set to `undefined` are omitted. Any other type is an error, never an empty object.
+ * except that properties set to `undefined` are omitted and files travel as references. Any other type is an error,
+ * never an empty object.
  */
 export class Codec {
   readonly #encoder = new Encoder({ ignoreUndefined: true, maxDepth: 1000 });
   readonly #decoder: Decoder;
 
-  constructor() {
+  /** Without `files`, a file is an error too. */
+  constructor(private readonly files: FileReferences | null = null) {
     const extensionCodec = new ExtensionCodec();
     const decoders: Record<keyof typeof extension, (bytes: Uint8Array) => unknown> = {
       bigint: (bytes) => BigInt(String(this.decode(bytes))),
@@ -24,6 +27,7 @@ export class Codec {
       map: (bytes) => new Map(this.#pairs(bytes)),
       set: (bytes) => new Set(listOf(this.decode(bytes))),
       nested: (bytes) => this.decode(bytes),
+      file: (bytes) => this.#file(bytes),
     };
     const types: Readonly<Record<string, number>> = extension;
     for (const [name, decode] of Object.entries(decoders))
@@ -52,6 +56,13 @@ export class Codec {
       .map(([key, value]) => [key, value]);
   }
 
+  #file(bytes: Uint8Array): unknown {
+    const [file, start, end] = listOf(this.decode(bytes));
+    if (this.files === null || !isOffset(file) || !isOffset(start) || !isOffset(end) || start > end)
+      throw new TypeError('expected a file');
+    return this.files.fileAt({ file, start, end });
+  }
+
   #prepare(value: unknown): unknown {
     if (typeof value === 'bigint') return new ExtData(extension.bigint, this.encode(String(value)));
     if (typeof value === 'string' && value.startsWith(byteOrderMark))
@@ -64,6 +75,8 @@ export class Codec {
       return new ExtData(extension.floats, new Uint8Array(value.buffer, value.byteOffset, value.byteLength));
     if (value instanceof Map) return new ExtData(extension.map, this.encode([...value]));
     if (value instanceof Set) return new ExtData(extension.set, this.encode([...value]));
+    const range = this.files?.rangeOf(value);
+    if (range) return new ExtData(extension.file, this.encode([range.file, range.start, range.end]));
     throw new TypeError(`cannot encode ${value.constructor.name}`);
   }
 
@@ -82,6 +95,10 @@ export class Codec {
 function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
+}
+
+function isOffset(value: unknown): value is number {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
 function listOf(value: unknown): readonly unknown[] {

@@ -1,5 +1,6 @@
 import type { CommandDeps } from '../commands/deps';
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
+import type { QueryingPage } from '../domain/account/queries/querying-page';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
@@ -54,7 +55,11 @@ export interface Commands extends CommandPort {
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly AccountConnectionInfo[];
   clients(server: ServerId): Promise<ClientList | null>;
-  accountQuery(request: AccountQueryRequest, signal: AbortSignal): Promise<Result<unknown, AccountQueryFailure>>;
+  accountQuery(
+    request: AccountQueryRequest,
+    signal: AbortSignal,
+    page: QueryingPage,
+  ): Promise<Result<unknown, AccountQueryFailure>>;
   /** Closes the account connections. */
   stop(): void;
   /** Controls a server's evacuation. Resolves with the reason for a refusal, or `null` on success. */

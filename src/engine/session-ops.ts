@@ -1,3 +1,4 @@
+import type { QueryingPage } from '../domain/account/queries/querying-page';
 import { err, ok } from '../lib/result';
 import type { OpHandlers } from './op-server';
 import type { SessionHolder } from './session-holder';
@@ -6,7 +7,7 @@ import type { SignInOp } from './sign-in-ops';
 const notAvailable = err({ code: 'notAvailable' } as const);
 
 /** The operations within a session. Call once for each page. */
-export function sessionOps(holder: SessionHolder): Omit<OpHandlers, SignInOp> {
+export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHandlers, SignInOp> {
   const commands = () => holder.session?.commands();
   return {
     refresh: async () => {
@@ -43,7 +44,7 @@ export function sessionOps(holder: SessionHolder): Omit<OpHandlers, SignInOp> {
     },
     accountQuery: async (request, signal) => {
       const port = await commands();
-      return port ? ok(await port.accountQuery(request, signal)) : notAvailable;
+      return port ? ok(await port.accountQuery(request, signal, page)) : notAvailable;
     },
   };
 }

@@ -17,7 +17,9 @@ export function startEngine(port: WorkerPort, deps: EngineDeps): RunningEngine {
   const post = (message: FromEngine) => port.postMessage(message);
   post({ type: 'hello', protocol: protocolVersion, build: deps.build, entry: deps.entry });
   const holder = new SessionHolder(deps, null);
-  const page = servePage(holder, { ...signInOps(holder), ...sessionOps(holder) }, post);
+  const closed = new AbortController();
+  const ops = { ...signInOps(holder), ...sessionOps(holder, { closed: closed.signal, service: null }) };
+  const page = servePage(holder, ops, post);
   const listener = ({ data }: { readonly data: ToEngine }) => page.receive(data);
   port.addEventListener('message', listener);
   port.start?.();
@@ -27,6 +29,7 @@ export function startEngine(port: WorkerPort, deps: EngineDeps): RunningEngine {
       port.removeEventListener('message', listener);
       holder.stop();
       page.close();
+      closed.abort();
     },
   };
 }

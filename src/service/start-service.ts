@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { createCommands } from '../commands/create-commands';
 import type { ConnectProblem } from '../domain/session/access/errors';
 import type { EngineDeps } from '../engine/deps';
@@ -6,6 +7,8 @@ import { err, ok, type Result } from '../lib/result';
 import { Gate } from './access/gate';
 import { ClusterSession } from './cluster-session';
 import type { StartFailure } from './failure';
+import { AwaitedRanges } from './files/awaited-ranges';
+import { Downloads } from './files/downloads';
 import { listen } from './http/listen';
 import { PageSockets } from './http/page-sockets';
 import { route } from './http/routes';
@@ -40,6 +43,8 @@ export async function startService(
   if (!opened.ok) return opened;
   const state = opened.value;
   const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
+  const clock = systemClock();
+  const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
   const listening = await listen(setup.port);
   if (!listening.ok) {
     await state.close();
@@ -51,7 +56,7 @@ export async function startService(
     ...state.stores,
     entry: 'full',
     build,
-    clock: systemClock(),
+    clock,
     connectTransport: serviceTransport(target, accounts, servers),
     history,
     keys: null,
@@ -61,10 +66,11 @@ export async function startService(
   const session = new ClusterSession(engine, { target, accounts, settings, terminal });
   const { fault } = session.holder;
   const gate = new Gate(state.path, port, setup.standingCode);
-  const sockets = new PageSockets(gate, session.holder);
+  const files = { awaited: new AwaitedRanges(clock), downloads };
+  const sockets = new PageSockets(gate, session.holder, files);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
-    route({ pages, gate, sockets }, request, response).catch((error: unknown) => {
+    route({ pages, gate, sockets, files }, request, response).catch((error: unknown) => {
       if (!request.readableAborted) fault(error);
       response.destroy();
     });
@@ -78,6 +84,7 @@ export async function startService(
     server.closeAllConnections();
     session.stop();
     await history.settled();
+    await downloads.close();
     await state.close();
   };
   const signedIn = await session.start();

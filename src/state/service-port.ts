@@ -1,12 +1,13 @@
 import { Codec } from '../engine/codec';
-import type { FromEngine } from '../engine/protocol';
+import type { FileMessage, UnreadableMessage } from '../engine/file-messages';
+import type { FromEngine, ToEngine } from '../engine/protocol';
 import type { SpawnEngine } from './engine-port';
+import { OfferedFiles } from './offered-files';
 import { checkAccess, noteAdmitted, redeemCode } from './service-access';
 import { trust } from './trust';
 
 /** Reaches the engine in the service that served this page. Each call opens one WebSocket. */
 export function serviceSpawner(build: string): SpawnEngine {
-  const codec = new Codec();
   const url = new URL(`engine?build=${encodeURIComponent(build)}`, document.baseURI);
   url.protocol = url.protocol.replace('http', 'ws');
   return (listener) => {
@@ -16,15 +17,26 @@ export function serviceSpawner(build: string): SpawnEngine {
     /** `null` once the socket is open. */
     let unsent: Uint8Array<ArrayBuffer>[] | null = [];
 
+    const post = (message: ToEngine | UnreadableMessage) => {
+      const bytes = codec.encode(message);
+      if (unsent === null) socket?.send(bytes);
+      else unsent.push(bytes);
+    };
+    const files = new OfferedFiles(document.baseURI, post, signal);
+    const codec: Codec = new Codec(files);
+
     const onOpen = () => {
       noteAdmitted();
       for (const bytes of unsent ?? []) socket?.send(bytes);
       unsent = null;
     };
-    const onMessage = ({ data }: MessageEvent<string | ArrayBuffer>) =>
-      listener.message(
-        trust<FromEngine>(typeof data === 'string' ? JSON.parse(data) : codec.decode(new Uint8Array(data))),
+    const onMessage = ({ data }: MessageEvent<string | ArrayBuffer>) => {
+      const message = trust<FromEngine | FileMessage>(
+        typeof data === 'string' ? JSON.parse(data) : codec.decode(new Uint8Array(data)),
       );
+      if (message.type === 'read' || message.type === 'release') files.receive(message);
+      else listener.message(message);
+    };
     const onClose = () => {
       if (unsent !== null) void checkAccess();
       listener.error();
@@ -39,11 +51,7 @@ export function serviceSpawner(build: string): SpawnEngine {
     });
 
     return {
-      post(message) {
-        const bytes = codec.encode(message);
-        if (unsent === null) socket?.send(bytes);
-        else unsent.push(bytes);
-      },
+      post,
       close() {
         closed.abort();
         socket?.close();

@@ -50,7 +50,7 @@ describeLines('2.10')('backups on %s', (line) => {
       args: { stream: shelf, consumers: true, check: false },
     });
     const { report } = await follow(client.value, job, ended);
-    if (report.kind !== 'backup' || report.content === null) throw new Error('no backup');
+    if (report.kind !== 'backup' || !(report.content instanceof Blob)) throw new Error('no backup');
     writeFileSync(`${folder}/${report.name}`, new Uint8Array(await report.content.arrayBuffer()));
     await api('STREAM.DELETE.SHELF');
     await cli.run(`cd ${folder}\n${unpackCommand(report.name, domainName(''))}`);

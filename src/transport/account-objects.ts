@@ -1,4 +1,5 @@
 import type { JetStreamClient, ObjectInfo, ObjectStore } from 'nats.ws';
+import type { FileSource } from '../domain/account/files';
 import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
@@ -21,7 +22,7 @@ const stallTimeout: DurationMs = 20_000;
 const preventCreation = { replicas: 99 };
 
 /** Opens an existing object store for access to `entry` only. */
-async function storeAt(client: JetStreamClient, bucket: string, entry: string): Promise<ObjectStore> {
+export async function storeAt(client: JetStreamClient, bucket: string, entry: string): Promise<ObjectStore> {
   const store = await client.views.os(bucket, { ...preventCreation });
   // The library's own encoding of an entry's subject fails for names outside Latin-1, and other clients cannot find
   // what it writes.
@@ -38,7 +39,7 @@ export interface Upload {
   readonly entry: string;
   readonly name: string;
   readonly description: string;
-  readonly content: Blob;
+  readonly content: FileSource;
 }
 
 /** Progress callbacks of an upload. */
@@ -109,43 +110,8 @@ function assertOwnChunks(info: ObjectInfo | null): void {
   throw new Error('the entry of the object names pieces that are not its own');
 }
 
-/** Downloads a file. Its digest is verified by the time this resolves. `received` is called with the bytes so far. */
-export function getObject(
-  transport: Transport,
-  { api, bucket }: BucketAddress,
-  { entry, name }: Pick<Upload, 'entry' | 'name'>,
-  received: (bytes: number, size: number) => void,
-  signal: AbortSignal,
-): Promise<Result<{ readonly content: Blob; readonly info: unknown } | null, StoreFault>> {
-  return runStoreOperation(transport, 'read', async (native) => {
-    const objects = await storeAt(jetstream(native, api), bucket, entry);
-    const found = await objects.info(name);
-    if (found === null || found.deleted) return null;
-    // The library would create the linked bucket if it did not exist.
-    if (found.options?.link) throw new Error('a link to another object');
-    const object = await objects.get(name);
-    if (object === null) return null;
-    // This reports the same failure as the data stream.
-    object.error.catch(() => undefined);
-    const chunks: Uint8Array<ArrayBuffer>[] = [];
-    let bytes = 0;
-    const reader = object.data.getReader();
-    for (;;) {
-      const next = await unlessStalled(reader.read(), signal);
-      if (next === null) {
-        void reader.cancel();
-        throw new Error('the download stood still');
-      }
-      if (next.done) return { content: new Blob(chunks), info: rawInfo(object.info) };
-      chunks.push(new Uint8Array(next.value));
-      bytes += next.value.byteLength;
-      received(bytes, found.size);
-    }
-  });
-}
-
 /** An object's raw info, still to be decoded: the library passes on whatever the store contains. */
-function rawInfo(info: object): unknown {
+export function rawInfo(info: object): unknown {
   return 'info' in info ? info.info : info;
 }
 
@@ -195,7 +161,7 @@ class UploadAcks {
   }
 }
 
-function chunksOf(content: Blob, acks: UploadAcks, signal: AbortSignal): ReadableStream<Uint8Array> {
+function chunksOf(content: FileSource, acks: UploadAcks, signal: AbortSignal): ReadableStream<Uint8Array> {
   let at = 0;
   return new ReadableStream<Uint8Array>(
     {
@@ -203,18 +169,18 @@ function chunksOf(content: Blob, acks: UploadAcks, signal: AbortSignal): Readabl
         try {
           await acks.room();
           if (signal.aborted) throw new Error('stopped');
+          if (at >= content.size) {
+            controller.close();
+            return;
+          }
+          const chunk = new Uint8Array(await content.slice(at, at + readSize).arrayBuffer());
+          at += chunk.byteLength;
+          controller.enqueue(chunk);
         } catch (error) {
           // The chunks sent so far are purged afterwards, so none may be stored after that.
           await acks.settled();
           throw error;
         }
-        if (at >= content.size) {
-          controller.close();
-          return;
-        }
-        const chunk = new Uint8Array(await content.slice(at, at + readSize).arrayBuffer());
-        at += chunk.byteLength;
-        controller.enqueue(chunk);
       },
     },
     { highWaterMark: 0 },

@@ -1,4 +1,5 @@
 import type { Msg } from 'nats.ws';
+import type { FileSource } from '../domain/account/files';
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
@@ -16,7 +17,7 @@ export type RestoreUploadFault =
 export interface RestoreUpload {
   /** As returned by the server. */
   readonly deliverTo: string;
-  readonly data: Blob;
+  readonly data: FileSource;
   /** Called with the number of bytes that the server has received. */
   readonly acknowledged: (bytes: number) => void;
   /** Called when all data has been sent and acknowledged. The restore can no longer be stopped. */

@@ -81,7 +81,7 @@ describe('receiving a snapshot', () => {
         begun: () => begun,
         chunk: ({ length }) => {
           sizes.push(length);
-          return sizes.length <= maximum;
+          return Promise.resolve(sizes.length <= maximum);
         },
       },
       signal,
@@ -96,6 +96,9 @@ describe('receiving a snapshot', () => {
     at.come(chunk(10, 1));
     await settle();
     at.come(chunk(20, 2));
+    // A chunk is acknowledged only once it is stored.
+    expect(at.responded).toHaveLength(1);
+    await settle();
     at.come({ data: new Uint8Array(5) });
     at.come(status(204, 'No Content'));
     expect(await result).toEqual(ok('received'));

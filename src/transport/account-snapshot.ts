@@ -30,10 +30,10 @@ export interface SnapshotRequest {
   /** Returns false if the response is an error, in which case no data is awaited. */
   readonly begun: (answer: Reply) => boolean;
   /**
-   * Called with each chunk in order. The chunk is acknowledged on return, which paces the server. Returns false to
-   * stop.
+   * Called with each chunk in order. The chunk is acknowledged when this resolves, which paces the server. Resolves
+   * with false to stop.
    */
-  readonly chunk: (bytes: Uint8Array) => boolean;
+  readonly chunk: (bytes: Uint8Array) => Promise<boolean>;
 }
 
 /**
@@ -95,7 +95,7 @@ class SnapshotChunks {
 
   constructor(
     private readonly clock: Pick<Clock, 'after'>,
-    private readonly receive: (bytes: Uint8Array) => boolean,
+    private readonly receive: SnapshotRequest['chunk'],
     private readonly signal: AbortSignal,
   ) {
     this.over = new Promise((resolve) => (this.#resolve = resolve));
@@ -120,12 +120,15 @@ class SnapshotChunks {
     this.#count += 1;
     // Only the last chunk has no reply subject.
     const isNext = reply === '' || reply.endsWith(`.${String(data.byteLength)}.${String(this.#count)}`);
-    if (!isNext) this.end({ code: 'gap' });
-    else if (!this.receive(data)) this.end({ code: 'unwanted' });
-    else {
-      if (reply.startsWith(ackPrefix)) message.respond();
-      this.expect();
-    }
+    // Responding throws if the connection has closed meanwhile.
+    if (isNext) this.#pass(message).catch(() => this.end({ code: 'interrupted' }));
+    else this.end({ code: 'gap' });
+  }
+
+  async #pass(message: Msg): Promise<void> {
+    this.expect();
+    if (!(await this.receive(message.data))) this.end({ code: 'unwanted' });
+    else if (!this.#isOver && message.reply?.startsWith(ackPrefix) === true) message.respond();
   }
 
   end(fault: SnapshotFault | null): void {

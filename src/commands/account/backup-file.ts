@@ -8,6 +8,7 @@ import {
   type BackupQueries,
   type ChosenFile,
 } from '../../domain/account/backup/backup';
+import type { FileSource } from '../../domain/account/files';
 import { err, ok, type Result } from '../../lib/result';
 import { descriptionFamily, type BackupDescription } from '../../wire/ops/backup';
 import { backupsAmong, partsOf } from './backup-folders';
@@ -15,7 +16,7 @@ import { backupsAmong, partsOf } from './backup-folders';
 /** A selected backup, with its description parsed. */
 export interface BackupFile {
   readonly description: BackupDescription;
-  readonly data: Blob;
+  readonly data: FileSource;
 }
 
 /** Bytes per read. */
@@ -57,7 +58,7 @@ async function openFound([one, another]: readonly BackupFolder[]): Promise<Resul
 
 /** Reads the data to the end, so that no part of a damaged backup is sent. `null`: aborted. */
 export async function checkData(
-  data: Blob,
+  data: FileSource,
   signal: AbortSignal,
   onProgress: (bytes: number) => void,
 ): Promise<Result<ArchiveContents | null, BackupFault>> {
@@ -73,7 +74,7 @@ export async function checkData(
 }
 
 /** Detects the format from the first bytes. */
-async function formatOf(data: Blob): Promise<Result<ArchiveFormat, BackupFault>> {
+async function formatOf(data: FileSource): Promise<Result<ArchiveFormat, BackupFault>> {
   const check = new ArchiveCheck();
   return fromDisk(async () => {
     for (let at = 0; at < data.size; at += readSize) {

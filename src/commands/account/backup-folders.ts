@@ -1,5 +1,6 @@
 import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/account/backup/backup';
 import { readTarHeader, tarBlock, tarPadding } from '../../domain/account/backup/tar';
+import type { FileSource } from '../../domain/account/files';
 import { err, ok, type Result } from '../../lib/result';
 
 /** Maximum tar entries to inspect. Enough for an account with several thousand streams. */
@@ -41,7 +42,7 @@ export async function backupsAmong(
 /** Picks the two files of a backup from its folder. */
 export function partsOf({
   files,
-}: BackupFolder): Result<{ readonly description: Blob; readonly data: Blob }, BackupFault> {
+}: BackupFolder): Result<{ readonly description: FileSource; readonly data: FileSource }, BackupFault> {
   const [description, otherDescription] = files.filter(isDescription);
   const [data, otherData] = files.filter(isData);
   if (description === undefined) return err('noDescription');
@@ -50,7 +51,7 @@ export function partsOf({
   return ok({ description: description.content, data: data.content });
 }
 
-async function entriesOf(tar: Blob): Promise<Result<readonly ChosenFile[], BackupFault>> {
+async function entriesOf(tar: FileSource): Promise<Result<readonly ChosenFile[], BackupFault>> {
   const entries: ChosenFile[] = [];
   let at = 0;
   for (let count = 0; at + tarBlock <= tar.size; count += 1) {

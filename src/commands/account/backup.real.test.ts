@@ -197,7 +197,7 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
     );
 
   const fileOf = ({ name, content }: BackupReport): ChosenFile => {
-    if (content === null) throw new Error('no file');
+    if (!(content instanceof Blob)) throw new Error('no file');
     return { name, content };
   };
 

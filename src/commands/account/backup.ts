@@ -9,7 +9,9 @@ import {
   type BackupReport,
 } from '../../domain/account/backup/backup';
 import { tarBlock, tarHeader, tarPadding } from '../../domain/account/backup/tar';
+import type { FileSink, SinkFault } from '../../domain/account/files';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -20,6 +22,7 @@ import type { Transport } from '../../transport/transport';
 import { snapshotReply, type SnapshotResponse } from '../../wire/ops/backup';
 import type { PipelineDeps } from '../deps';
 import { failureOf, refusalOf } from './api-request';
+import { withSink } from './file-sink';
 import type { JobStarter } from './jobs';
 import { ownConnection } from './own-connection';
 
@@ -31,11 +34,13 @@ const firstResponseDeadline: DurationMs = 10_000;
 const checkedResponseDeadline: DurationMs = 30 * 60_000;
 /** Chunk size in bytes, the same as the `nats` CLI requests. */
 const chunkSize = 128 * 1024;
-/** Bytes buffered in memory before they are handed to the browser as a Blob. */
-const partSize = 8 * 1024 * 1024;
 
 /** Downloads a stream as a single file. */
-export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStarter, AccountQueryFailure> {
+export function backupJob(
+  deps: PipelineDeps,
+  args: BackupArgs,
+  page: QueryingPage,
+): Result<JobStarter, AccountQueryFailure> {
   const { account, domain, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
@@ -47,7 +52,8 @@ export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStart
     const backup = new Backup(backupName(name, new Date(deps.clock.now())), changed);
     return {
       report: () => ({ report: backup.report }),
-      run: () => backup.run(transport.value, deps.clock, build(...tokens), args, signal),
+      run: () =>
+        withSink(page, (sink) => backup.run(transport.value, deps.clock, build(...tokens), args, sink, signal)),
       link: transport.value,
     };
   });
@@ -56,12 +62,10 @@ export function backupJob(deps: PipelineDeps, args: BackupArgs): Result<JobStart
 class Backup {
   #report: BackupReport;
   readonly #check = new ArchiveCheck();
-  readonly #parts: Blob[] = [];
-  #part: Uint8Array<ArrayBuffer>[] = [];
-  #partSize = 0;
   #begun: SnapshotResponse | null = null;
   /** Why the snapshot request was rejected. */
   #refusal: AccountQueryFailure | null = null;
+  #sinkFault: SinkFault | null = null;
 
   constructor(
     name: string,
@@ -82,8 +86,9 @@ class Backup {
     clock: PipelineDeps['clock'],
     subject: Subject,
     { consumers, check }: BackupArgs,
+    sink: FileSink,
     signal: AbortSignal,
-  ): Promise<AccountQueryFailure | null> {
+  ): Promise<AccountQueryFailure | 'done'> {
     const received = await receiveSnapshot(
       transport,
       clock,
@@ -98,18 +103,24 @@ class Backup {
           }),
         firstResponseMs: check ? checkedResponseDeadline : firstResponseDeadline,
         begun: ({ payload }) => this.#begin(payload),
-        chunk: (bytes) => this.#take(bytes),
+        chunk: (bytes) => this.#take(bytes, sink),
       },
       signal,
     );
+    // The end of the data can overtake the verdict on its last chunks.
+    if (this.#report.bytes > maxBackupBytes) return { kind: 'tooLarge', limitBytes: maxBackupBytes };
+    if (this.#sinkFault !== null) return this.#fault(this.#sinkFault);
     if (!received.ok) return this.#failed(received.error);
     if (received.value === null || this.#begun === null) return this.#refusal ?? { kind: 'unreadable' };
     const contents = this.#check.end();
     if (!contents.ok) return this.#fault(contents.error);
-    this.#keep();
-    const content = fileOf(this.#begun.description, new Blob(this.#parts), clock.now());
-    this.#update({ stage: 'done', contents: contents.value, content });
-    return null;
+    const { bytes } = this.#report;
+    // A fault of this write is reported by `finish`.
+    await sink.write(new Uint8Array(tarPadding(bytes) + 2 * tarBlock));
+    const file = await sink.finish(tarHead(this.#begun.description, bytes, clock.now()));
+    if (!file.ok) return this.#fault(file.error);
+    this.#update({ stage: 'done', contents: contents.value, content: file.value });
+    return 'done';
   }
 
   #begin(payload: Uint8Array): boolean {
@@ -123,28 +134,20 @@ class Backup {
     return true;
   }
 
-  #take(bytes: Uint8Array): boolean {
-    // Copies the bytes so that the rest of the socket's buffer is not retained.
-    this.#part.push(new Uint8Array(bytes));
-    this.#partSize += bytes.byteLength;
-    if (this.#partSize >= partSize) this.#keep();
+  async #take(bytes: Uint8Array, sink: FileSink): Promise<boolean> {
     const isReadable = this.#check.push(bytes);
     const received = this.#report.bytes + bytes.byteLength;
     this.#update({ bytes: received, unpacked: this.#check.unpacked });
-    return isReadable && received <= maxBackupBytes;
-  }
-
-  #keep(): void {
-    if (this.#part.length > 0) this.#parts.push(new Blob(this.#part));
-    this.#part = [];
-    this.#partSize = 0;
+    if (!isReadable || received > maxBackupBytes) return false;
+    const written = await sink.write(bytes);
+    if (!written.ok) this.#sinkFault = written.error;
+    return written.ok;
   }
 
   #failed(fault: SnapshotFault): AccountQueryFailure {
     if (fault.code === 'gap' || fault.code === 'stalled') return this.#fault(fault.code);
     if (fault.code === 'ended') return { kind: 'refused', code: null, description: withoutPaths(fault.text) };
     if (fault.code !== 'unwanted') return failureOf(fault);
-    if (this.#report.bytes > maxBackupBytes) return { kind: 'tooLarge', limitBytes: maxBackupBytes };
     const contents = this.#check.end();
     return this.#fault(contents.ok ? 'damaged' : contents.error);
   }
@@ -160,19 +163,13 @@ class Backup {
   }
 }
 
-/** Packs both files of a backup into one tar. */
-function fileOf(description: string, data: Blob, now: number): Blob {
+/** Both files of a backup are packed into one tar. This is all that precedes the data. */
+function tarHead(description: string, dataSize: number, now: number): Uint8Array<ArrayBuffer> {
   const text = new TextEncoder().encode(description);
   const seconds = now / 1000;
-  return new Blob(
-    [
-      tarHeader(backupJsonFile, text.byteLength, seconds),
-      text,
-      new Uint8Array(tarPadding(text.byteLength)),
-      tarHeader(dataFile, data.size, seconds),
-      data,
-      new Uint8Array(tarPadding(data.size) + 2 * tarBlock),
-    ],
-    { type: 'application/x-tar' },
-  );
+  const head = new Uint8Array(2 * tarBlock + text.byteLength + tarPadding(text.byteLength));
+  head.set(tarHeader(backupJsonFile, text.byteLength, seconds));
+  head.set(text, tarBlock);
+  head.set(tarHeader(dataFile, dataSize, seconds), head.byteLength - tarBlock);
+  return head;
 }

@@ -269,7 +269,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     const down = await value('startJob', { kind: 'download', args: { ...bucket, entry, name: 'a file.bin' } });
     const { report, end } = await follow(value, down, ended);
     expect(end).toEqual({ kind: 'done' });
-    if (report.kind !== 'download' || report.content === null) throw new Error('nothing was read');
+    if (report.kind !== 'download' || !(report.content instanceof Blob)) throw new Error('nothing was read');
     expect(Buffer.compare(Buffer.from(await report.content.arrayBuffer()), Buffer.from(file))).toBe(0);
 
     expect(await ask('objectDelete', { ...bucket, entry })).toEqual({ ok: true, value: null });

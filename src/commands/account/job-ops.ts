@@ -1,43 +1,50 @@
 import type { JobId, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import { ok, type Result } from '../../lib/result';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import { backupJob } from './backup';
+import { downloadJob } from './download';
 import { Jobs, type JobStarter } from './jobs';
 import { keysJob } from './keys';
-import { downloadJob } from './objects';
 import { publishMany } from './publish';
 import { restoreJob } from './restore';
 import { uploadJob } from './upload';
 
-/** The jobs of each session. They end with the connections they use. */
-const sessions = new WeakMap<PipelineDeps, Jobs>();
+/** The jobs of each page. No page can read or stop those of another. */
+const pages = new WeakMap<QueryingPage, Jobs>();
 
-function jobsOf(deps: PipelineDeps): Jobs {
-  const jobs = sessions.get(deps) ?? new Jobs(deps.clock);
-  sessions.set(deps, jobs);
+function jobsOf(deps: PipelineDeps, page: QueryingPage): Jobs {
+  const jobs = pages.get(page) ?? new Jobs(deps.clock, page.closed);
+  pages.set(page, jobs);
   return jobs;
 }
 
-export function startJob(deps: PipelineDeps, order: JobRequest): Result<JobId, AccountQueryFailure> {
-  const begin = beginOf(deps, order);
-  return begin.ok ? ok(jobsOf(deps).start(begin.value)) : begin;
+export function startJob(
+  deps: PipelineDeps,
+  order: JobRequest,
+  page: QueryingPage,
+): Result<JobId, AccountQueryFailure> {
+  if (page.closed.aborted) return err({ kind: 'aborted' });
+  const begin = beginOf(deps, order, page);
+  return begin.ok ? ok(jobsOf(deps, page).start(begin.value)) : begin;
 }
 
 export async function readJob(
   deps: PipelineDeps,
   { job, after }: { readonly job: JobId; readonly after: number },
   signal: AbortSignal,
+  page: QueryingPage,
 ): Promise<Result<JobUpdate | null, AccountQueryFailure>> {
-  return ok(await jobsOf(deps).read(job, after, signal));
+  return ok(await jobsOf(deps, page).read(job, after, signal));
 }
 
-export function stopJob(deps: PipelineDeps, job: JobId): Result<null, AccountQueryFailure> {
-  jobsOf(deps).stop(job);
+export function stopJob(deps: PipelineDeps, job: JobId, page: QueryingPage): Result<null, AccountQueryFailure> {
+  jobsOf(deps, page).stop(job);
   return ok(null);
 }
 
-function beginOf(deps: PipelineDeps, order: JobRequest): Result<JobStarter, AccountQueryFailure> {
+function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Result<JobStarter, AccountQueryFailure> {
   switch (order.kind) {
     case 'publishMany':
       return publishMany(deps, order.args);
@@ -46,9 +53,9 @@ function beginOf(deps: PipelineDeps, order: JobRequest): Result<JobStarter, Acco
     case 'upload':
       return uploadJob(deps, order.args);
     case 'download':
-      return downloadJob(deps, order.args);
+      return downloadJob(deps, order.args, page);
     case 'backup':
-      return backupJob(deps, order.args);
+      return backupJob(deps, order.args, page);
     case 'restore':
       return restoreJob(deps, order.args);
   }

@@ -16,7 +16,8 @@ function world() {
       return () => listeners.delete(listener);
     },
   } as unknown as Transport;
-  const jobs = new Jobs(clock);
+  const closed = new AbortController();
+  const jobs = new Jobs(clock, closed.signal);
   const contexts: JobContext[] = [];
   let finish: (failure: null | { kind: 'silent' }) => void = () => undefined;
   let sent = 0;
@@ -39,6 +40,7 @@ function world() {
   };
   return {
     clock,
+    closed,
     jobs,
     start,
     advance,
@@ -49,6 +51,30 @@ function world() {
 }
 
 describe('a job', () => {
+  it('is stopped as soon as its page is gone', async () => {
+    const { clock, closed, start, contexts } = world();
+    start();
+    start();
+    closed.abort();
+    await clock.pass(0);
+    expect(contexts.map(({ signal }) => signal.aborted)).toEqual([true, true]);
+    expect(clock.timers).toBe(0);
+  });
+
+  it('does not get an id from before its page reconnected', async () => {
+    const { clock, start } = world();
+    const lost = start();
+    await clock.pass(1000);
+    const link = { onState: () => () => undefined } as unknown as Transport;
+    const jobs = new Jobs(clock, never);
+    const id = jobs.start(() => ({
+      report: () => ({ report: {} as JobReport }),
+      run: () => Promise.resolve(null),
+      link,
+    }));
+    expect(id).not.toBe(lost);
+  });
+
   it('returns pending updates immediately, and otherwise waits for one', async () => {
     const { clock, jobs, start, advance } = world();
     const id = start();

@@ -4,7 +4,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
 
-/** A job that is not read for this long (ms) is stopped: its page has closed or navigated away. */
+/** A job that is not read for this long (ms) is stopped: its page has lost interest in it. */
 const expireAfter: DurationMs = 60_000;
 /** Without an update, a read returns after this long (ms) so that the caller reads again. */
 const longPollTimeout: DurationMs = 10_000;
@@ -44,14 +44,20 @@ interface RunningJob {
   cancelUnread: () => void;
 }
 
-/** Long-running operations. Each job has an id, reports its progress when read, and can be stopped. */
+/** One page's long-running operations. Each job has an id, reports its progress when read, and can be stopped. */
 export class Jobs {
   readonly #clock: CommandDeps['clock'];
   readonly #jobs = new Map<JobId, RunningJob>();
-  #last = 0;
+  #last: JobId;
 
-  constructor(clock: CommandDeps['clock']) {
+  /** `closed`: aborted when the page is gone, which stops all jobs. */
+  constructor(clock: CommandDeps['clock'], closed: AbortSignal) {
     this.#clock = clock;
+    // A page that has reconnected still knows the ids of the jobs it lost, and must not stop a new job with one.
+    this.#last = Math.floor(clock.now());
+    closed.addEventListener('abort', () => {
+      for (const id of this.#jobs.keys()) this.#drop(id);
+    });
   }
 
   start(begin: JobStarter): JobId {
@@ -112,10 +118,13 @@ export class Jobs {
 
   #expect(id: JobId, job: RunningJob): void {
     job.cancelUnread();
-    job.cancelUnread = this.#clock.after(expireAfter, () => {
-      this.#jobs.delete(id);
-      job.stop({ kind: 'stopped' });
-    });
+    job.cancelUnread = this.#clock.after(expireAfter, () => this.#drop(id));
+  }
+
+  #drop(id: JobId): void {
+    this.#jobs.get(id)?.cancelUnread();
+    this.stop(id);
+    this.#jobs.delete(id);
   }
 
   #news(job: RunningJob, signal: AbortSignal): Promise<void> {

@@ -1,5 +1,5 @@
+import type { FinishedFile, SinkFault } from '../../domain/account/files';
 import {
-  maxDownloadBytes,
   maxEntryBytes,
   maxObjects,
   type ObjectList,
@@ -10,13 +10,11 @@ import type { BucketArgs } from '../../domain/account/queries/client-queries';
 import { entryOf, isPlainToken } from '../../domain/account/queries/object-entry';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { err, ok, type Result } from '../../lib/result';
-import { getObject } from '../../transport/account-objects';
 import type { BucketAddress } from '../../transport/account-stores';
 import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';
 import type { Transport } from '../../transport/transport';
 import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
 import type { PipelineDeps } from '../deps';
-import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket, writableObjectStore } from './own-connection';
 
 /** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
@@ -79,40 +77,6 @@ export async function entryAt(
   return read.ok ? ok(read.value) : err({ kind: 'unreadable' });
 }
 
-/** Downloads an object from a store, and hands it over once its digest is verified. */
-export function downloadJob(
-  deps: PipelineDeps,
-  { stream, entry, name }: BucketArgs & { readonly entry: string; readonly name: string },
-): Result<JobStarter, AccountQueryFailure> {
-  const bucket = ownBucket(deps, stream, 'OBJ_');
-  if (!bucket.ok) return bucket;
-  if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
-  const { transport, place } = bucket.value;
-  return ok(({ signal, changed }) => {
-    const transfer = new Transfer('download', name, 0, changed);
-    return {
-      report: () => ({ report: transfer.report }),
-      run: async () => {
-        const there = await entryAt(transport, place, entry);
-        if (!there.ok) return there.error;
-        const limit = new AbortController();
-        const received = (bytes: number, size: number) => {
-          transfer.at(bytes, size);
-          if (size > maxDownloadBytes || bytes > maxDownloadBytes) limit.abort();
-        };
-        const both = AbortSignal.any([signal, limit.signal]);
-        const got = await getObject(transport, place, { entry, name }, received, both);
-        if (limit.signal.aborted) return { kind: 'tooLarge', limitBytes: maxDownloadBytes };
-        if (!got.ok) return clientFailure(got.error);
-        if (got.value === null) return { kind: 'refused', code: null, description: 'object not found' };
-        transfer.done(readRow(entry, got.value.info), got.value.content);
-        return null;
-      },
-      link: transport,
-    };
-  });
-}
-
 /** Tracks the progress of a file transfer. */
 export class Transfer {
   #report: TransferReport;
@@ -136,8 +100,12 @@ export class Transfer {
     this.changed();
   }
 
-  done(object: ObjectRow | null, content: Blob | null): void {
+  done(object: ObjectRow | null, content: FinishedFile | null): void {
     this.#report = { ...this.#report, object, content };
+  }
+
+  notStored(fault: SinkFault): void {
+    this.#report = { ...this.#report, fault };
   }
 
   leaves(left: NonNullable<TransferReport['left']>): void {

@@ -135,9 +135,11 @@ describe('a stream name left behind by a restore', () => {
   });
 });
 
+const page = { closed: new AbortController().signal, service: null };
+
 it('the leftovers of a restore are not queried if the account API is inaccessible', async () => {
   const { deps, settled } = await restoreSession(createCommands, { imports: [] });
-  const asked = findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command: restoreOf });
+  const asked = findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command: restoreOf }, page);
   expect(await settled(asked)).toEqual({ ok: false, error: { kind: 'noAccess' } });
 });
 
@@ -147,7 +149,7 @@ it('a partial restore is recognised even if an unreported server limit lowered a
   const remainsWith = async (window: unknown) => {
     const { deps, settled, stand } = await restoreSession(createCommands);
     stand({ lastSeq: 6, config: { ...config, duplicate_window: window } });
-    return settled(findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command }));
+    return settled(findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command }, page));
   };
   expect(await remainsWith(60_000_000_000)).toMatchObject({ value: { kind: 'part' } });
   expect(await remainsWith(3_600_000_000_000)).toMatchObject({ value: { kind: 'settled' } });

@@ -6,6 +6,7 @@ import {
   type RestoreLeftovers,
 } from '../../domain/account/backup/restore-leftovers';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { Command, Outcome } from '../../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs, ServerMs } from '../../domain/base/time';
@@ -90,11 +91,12 @@ export async function removeRestoreLeftovers(
 export async function findRestoreLeftovers(
   deps: PipelineDeps,
   { command }: { readonly command: InterruptedRestoreCommand },
+  page: QueryingPage,
 ): Promise<Result<RestoreLeftovers, AccountQueryFailure>> {
   const stream = restoredStream(command);
   // The account is unreachable, which proves nothing about the stream.
   if (deps.apiPrefix(command.account, command.domain) === null) return err({ kind: 'noAccess' });
-  const isRunning = await isRestoring(stream);
+  const isRunning = await isRestoring(stream, page);
   if (isRunning === true) return ok({ kind: 'running' });
   const preflight = await runPreflight(deps, { kind: 'streamAgainst', stream, config: command.config });
   if (preflight.kind !== 'streamAgainst') return ok({ kind: 'unknown' });
@@ -109,9 +111,10 @@ export async function findRestoreLeftovers(
 export async function freeRestoredName(
   deps: PipelineDeps,
   { command }: { readonly command: InterruptedRestoreCommand },
+  page: QueryingPage,
 ): Promise<Result<null, AccountQueryFailure>> {
   const left = await remove(deps, restoredStream(command), async () => {
-    const remains = await findRestoreLeftovers(deps, { command });
+    const remains = await findRestoreLeftovers(deps, { command }, page);
     if (!remains.ok || remains.value.kind === 'unknown') return 'unknown';
     return remains.value.kind === 'name' ? 'ours' : 'nothing';
   });

@@ -1,26 +1,30 @@
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { StreamKey } from '../../domain/base/ids';
 import { withWebLock } from '../../lib/web-lock';
 
 /** Shared by all pages of the browser, and released when a page closes. `null` in an insecure context or in Node. */
 const webLocks = () => ('navigator' in globalThis && 'locks' in navigator ? navigator.locks : null);
-const here = new Set<StreamKey>();
+/** The restores of this engine. In the service, two pages may restore the same stream. */
+const here = new Set<{ readonly stream: StreamKey }>();
 
 /** Omits the cluster, because its name depends on which servers responded at sign-in and may differ between pages. */
 const nameOf = (stream: StreamKey) => `conclave-restore\n${stream}`;
 
 /** Runs a restore under a lock, so that every page can see that it is in progress. */
 export async function whileRestoring<T>(stream: StreamKey, run: () => Promise<T>): Promise<T | null> {
-  here.add(stream);
+  const restore = { stream };
+  here.add(restore);
   try {
     return await withWebLock(webLocks(), nameOf(stream), { mode: 'shared' }, run);
   } finally {
-    here.delete(stream);
+    here.delete(restore);
   }
 }
 
 /** `null`: unknown. Another page may be restoring it. */
-export async function isRestoring(stream: StreamKey): Promise<boolean | null> {
-  if (here.has(stream)) return true;
+export async function isRestoring(stream: StreamKey, { service }: QueryingPage): Promise<boolean | null> {
+  if ([...here].some((restore) => restore.stream === stream)) return true;
+  if (service !== null) return false;
   const locks = webLocks();
   if (locks === null) return null;
   try {

@@ -35,7 +35,7 @@ const asText = { kind: 'failed', code: 10_023, description: 'insufficient resour
 
 /** Runs the restore as a job, which ends when its connection is lost. */
 const begin: BeginRestore = (deps, order, changed) => {
-  const jobs = new Jobs(deps.clock);
+  const jobs = new Jobs(deps.clock, new AbortController().signal);
   const id = jobs.start(({ signal, changed: news }) => {
     const tell = () => {
       news();

@@ -1,6 +1,7 @@
 import type { ArchiveContents } from '../../domain/account/backup/archive-reader';
 import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
 import { restoredStream } from '../../domain/account/backup/restore-leftovers';
+import type { FileSource } from '../../domain/account/files';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
@@ -60,7 +61,7 @@ export class RestoreRun {
     return this.#report;
   }
 
-  /** Holds a lock so that other pages of the browser can see that the restore is running. */
+  /** Holds a lock so that other pages can see that the restore is running. */
   run(): Promise<AccountQueryFailure | null> {
     return whileRestoring(this.#report.stream, () => this.#run());
   }
@@ -89,14 +90,14 @@ export class RestoreRun {
   }
 
   /** Goes through the action pipeline: replanned, audited, sent once, verified. */
-  async #send(plan: Plan, data: Blob): Promise<Outcome> {
+  async #send(plan: Plan, data: FileSource): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
     const run = async () => ok(await runCommand(this.deps, plan, isCancelled, (fresh) => this.#deliver(fresh, data)));
     const ran = await runAudited(this.deps, plan, run);
     return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
   }
 
-  async #deliver({ request }: Plan, data: Blob): Promise<Outcome | null> {
+  async #deliver({ request }: Plan, data: FileSource): Promise<Outcome | null> {
     if (request === null) return { kind: 'aborted', reason: 'unsendable' };
     const answer = await this.deps.senders.change(request, replyDeadline);
     if (!answer.ok) {

@@ -4,6 +4,7 @@ import type {
   AccountQueryName,
   AccountQueryRequest,
 } from '../../domain/account/queries/queries';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { streamPlace } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
@@ -16,6 +17,7 @@ type QueryHandlers = {
     deps: PipelineDeps,
     args: AccountQueries[Name]['args'],
     signal: AbortSignal,
+    page: QueryingPage,
   ) => QueryResponse<Name>;
 };
 
@@ -25,9 +27,9 @@ const handlers: QueryHandlers = {
     const place = streamPlace(stream);
     return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
   },
-  accountStreams: async (...asked) => (await import('./account')).accountStreams(...asked),
+  accountStreams: async (deps, args, signal) => (await import('./account')).accountStreams(deps, args, signal),
   accountLimits: async (deps, args) => (await import('./account')).accountLimits(deps, args),
-  streamConsumers: async (...asked) => (await import('./account')).streamConsumers(...asked),
+  streamConsumers: async (deps, args, signal) => (await import('./account')).streamConsumers(deps, args, signal),
   consumerDetail: async (deps, { consumer }) => (await import('./consumer')).requestConsumerInfo(deps, consumer),
   publish: async (deps, args) => (await import('./publish')).publish(deps, args),
   fetchNext: async (deps, args, signal) => (await import('./consume')).fetchNext(deps, args, signal),
@@ -38,17 +40,19 @@ const handlers: QueryHandlers = {
   objectDelete: async (deps, args) => (await import('./objects')).objectDelete(deps, args),
   orphanedChunks: async (deps, args) => (await import('./orphaned-chunks')).findOrphanedChunks(deps, args),
   removeOwnerless: async (deps, args) => (await import('./orphaned-chunks')).removeOrphanedChunks(deps, args),
-  startJob: async (deps, args) => (await import('./job-ops')).startJob(deps, args),
-  readJob: async (deps, args, signal) => (await import('./job-ops')).readJob(deps, args, signal),
-  stopJob: async (deps, args) => (await import('./job-ops')).stopJob(deps, args),
+  startJob: async (deps, args, _signal, page) => (await import('./job-ops')).startJob(deps, args, page),
+  readJob: async (...asked) => (await import('./job-ops')).readJob(...asked),
+  stopJob: async (deps, args, _signal, page) => (await import('./job-ops')).stopJob(deps, args, page),
   readBackup: async (_deps, args) => (await import('./backup-file')).readBackup(args),
-  restoreRemains: async (deps, args) => (await import('./restore-leftovers')).findRestoreLeftovers(deps, args),
-  freeRestoredName: async (deps, args) => (await import('./restore-leftovers')).freeRestoredName(deps, args),
+  restoreRemains: async (deps, args, _signal, page) =>
+    (await import('./restore-leftovers')).findRestoreLeftovers(deps, args, page),
+  freeRestoredName: async (deps, args, _signal, page) =>
+    (await import('./restore-leftovers')).freeRestoredName(deps, args, page),
   message: async (deps, args) => (await import('./message')).message(deps, args),
-  messagePage: async (...asked) => (await import('./message-page')).messagePage(...asked),
-  sequenceAt: async (...asked) => (await import('./sequence-at')).sequenceAt(...asked),
+  messagePage: async (deps, args, signal) => (await import('./message-page')).messagePage(deps, args, signal),
+  sequenceAt: async (deps, args, signal) => (await import('./sequence-at')).sequenceAt(deps, args, signal),
   deleted: async (deps, args) => (await import('./deleted')).deleted(deps, args),
-  subjects: async (...asked) => (await import('./subjects')).subjects(...asked),
+  subjects: async (deps, args, signal) => (await import('./subjects')).subjects(deps, args, signal),
 };
 
 /** Runs an account query. */
@@ -56,6 +60,7 @@ export function runAccountQuery(
   deps: PipelineDeps,
   { name, args }: AccountQueryRequest,
   signal: AbortSignal,
+  page: QueryingPage,
 ): Promise<Result<unknown, AccountQueryFailure>> {
   // The page pairs the name with its arguments according to the query table.
   // oxlint-disable-next-line typescript/consistent-type-assertions
@@ -63,6 +68,7 @@ export function runAccountQuery(
     deps: PipelineDeps,
     args: unknown,
     signal: AbortSignal,
+    page: QueryingPage,
   ) => QueryResponse<AccountQueryName>;
-  return handler(deps, args, signal);
+  return handler(deps, args, signal, page);
 }

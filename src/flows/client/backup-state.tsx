@@ -9,9 +9,8 @@ import { CodeBlock } from '../../ui/code-block';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
-import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
-import { useSaveOnce } from '../../ui/use-save-once';
+import { useSaveOnce, type SavedOnce } from '../../ui/use-save-once';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { describeBackupFault, describeQueryFailure } from './failure-text';
@@ -28,7 +27,7 @@ export function BackupState({ stream, job, isChecked }: BackupStateProps) {
   const report = view.state === 'idle' || view.state === 'starting' ? null : view.report;
   const content = report?.content ?? null;
   const name = report?.name ?? '';
-  useSaveOnce(content, name);
+  const saved = useSaveOnce(content, name);
   const end = view.state === 'ended' ? view.end.kind : view.state;
   if (view.state === 'idle') return null;
   return (
@@ -37,7 +36,7 @@ export function BackupState({ stream, job, isChecked }: BackupStateProps) {
         <Running report={report} isChecked={isChecked} onStop={job.stop} />
       )}
       {view.state === 'ended' && view.end.kind === 'done' && report !== null && content !== null && (
-        <Done stream={stream} report={report} content={content} />
+        <Done stream={stream} report={report} size={content.size} saved={saved} />
       )}
       {view.state === 'ended' && view.end.kind === 'stopped' && <Stopped />}
       {view.state === 'ended' && view.end.kind === 'failed' && <Failed report={report} failure={view.end.failure} />}
@@ -85,13 +84,15 @@ function Running({ report, isChecked, onStop }: RunningProps) {
 interface DoneProps {
   readonly stream: StreamKey;
   readonly report: BackupReport;
-  readonly content: Blob;
+  readonly size: number;
+  readonly saved: SavedOnce;
 }
 
-function Done({ stream, report, content }: DoneProps) {
+function Done({ stream, report, size, saved }: DoneProps) {
   const { t } = useTranslation();
   const { domain } = streamPlace(stream);
   const { contents, name } = report;
+  if (saved.isExpired) return <Notice tone="warn" title={t('backup:expired')} announce />;
   return (
     <>
       <Notice
@@ -99,13 +100,13 @@ function Done({ stream, report, content }: DoneProps) {
         title={t('backup:done')}
         announce
         actions={
-          <Button size="small" onClick={() => saveFile(content, name)}>
+          <Button size="small" onClick={saved.saveAgain}>
             {t('backup:saveAgain')}
           </Button>
         }
       >
         <p className="type-mono wrap-anywhere">
-          {t('client:file.chosen', { name: literal(name), size: formatBytes(content.size) })}
+          {t('client:file.chosen', { name: literal(name), size: formatBytes(size) })}
         </p>
         <p>
           {joinFacts([

@@ -35,7 +35,7 @@ function Transfer({ kind, control }: TransferProps) {
   const content = report?.content ?? null;
   const name = report?.name ?? '';
   // Saves a verified download to the browser's downloads, once.
-  useSaveOnce(content, name);
+  const { isExpired } = useSaveOnce(content, name);
   if (view.state === 'idle') return null;
   const isOver = view.state === 'ended' || view.state === 'lost';
   const failure = failureOf(view);
@@ -49,9 +49,9 @@ function Transfer({ kind, control }: TransferProps) {
       className="flex flex-col gap-2 rounded-panel border border-line bg-panel p-3"
     >
       <div className="flex items-start gap-2">
-        <Mark tone={state === 'done' ? 'ok' : isOver ? 'warn' : 'busy'} className="mt-1" />
+        <Mark tone={state === 'done' && !isExpired ? 'ok' : isOver ? 'warn' : 'busy'} className="mt-1" />
         <span role="status" className="min-w-0 flex-1 wrap-anywhere">
-          {t(`buckets:objects.transfer.${transferStateKey(kind, view)}`, values)}
+          {t(`buckets:objects.transfer.${isExpired ? 'expired' : transferStateKey(kind, view)}`, values)}
         </span>
         {isOver ? (
           <Button size="small" onClick={clear}>
@@ -77,7 +77,11 @@ function Transfer({ kind, control }: TransferProps) {
           </p>
         </>
       )}
-      {failure !== null && <p className="text-warn-ink">{describeQueryFailure(t, failure)}</p>}
+      {failure !== null && (
+        <p className="text-warn-ink">
+          {report?.fault === undefined ? describeQueryFailure(t, failure) : t(`backup:fault.${report.fault}`)}
+        </p>
+      )}
       {view.state === 'lost' && view.failure === null && <p className="text-warn-ink">{t('client:jobLost')}</p>}
       {left !== undefined && state !== 'done' && (
         <p data-left={left} className="text-text-2">

@@ -54,7 +54,7 @@ interface BackupSelection {
   readonly number: number;
 }
 
-/** Reads and shows a chosen or dropped backup locally. Nothing is sent. */
+/** Reads and shows a chosen or dropped backup. Nothing is sent to the servers. */
 export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart }: ChosenBackupProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();

@@ -5,6 +5,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { SessionHolder } from '../../engine/session-holder';
 import { err } from '../../lib/result';
 import type { Gate, HttpRefusal } from '../access/gate';
+import type { ServiceFiles } from '../files/file-requests';
 import { servePageSocket } from './page-socket';
 import { targetOf } from './respond.mjs';
 
@@ -33,6 +34,7 @@ export class PageSockets {
   constructor(
     private readonly gate: Gate,
     private readonly holder: SessionHolder,
+    private readonly files: ServiceFiles,
   ) {}
 
   async upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void> {
@@ -50,7 +52,7 @@ export class PageSockets {
       socket.on('pong', () => (page.isResponding = true));
       socket.on('error', () => socket.terminate());
       socket.on('close', () => this.#pages.delete(socket));
-      servePageSocket(socket, target?.searchParams.get('build') ?? null, this.holder);
+      servePageSocket(socket, target?.searchParams.get('build') ?? null, this.holder, this.files);
     });
   }
 

@@ -1,5 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Gate, HttpRefusal } from '../access/gate';
+import { filesPath } from '../files/addresses';
+import { serveFileRequest, type ServiceFiles } from '../files/file-requests';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
 import { end, targetOf } from './respond.mjs';
@@ -10,6 +12,7 @@ export interface RouteDeps {
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly gate: Gate;
   readonly sockets: PageSockets;
+  readonly files: ServiceFiles;
 }
 
 const maxCodeBytes = 1024;
@@ -20,13 +23,15 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   // Safari does not count a page's own WebSocket as 'self'.
   const wsOrigins = foreign === null ? [`ws://${request.headers.host ?? ''}`] : [];
   for (const [name, value] of Object.entries(securityHeaders({ wsOrigins }))) response.setHeader(name, value);
-  const path = targetOf(request)?.pathname;
+  const target = targetOf(request);
   if (foreign !== null) refuse(response, foreign);
-  else if (path === undefined) end(response, 400, 'Invalid URL.');
+  else if (target === undefined) end(response, 400, 'Invalid URL.');
   // Not the state of the cluster: a supervisor would remove the console just when it is needed.
-  else if (path === '/livez' || path === '/readyz') end(response, 200, 'ok');
-  else if (path === '/session') await (request.method === 'POST' ? signIn : session)(deps, request, response);
-  else sendFile(deps.pages, path, request, response);
+  else if (target.pathname === '/livez' || target.pathname === '/readyz') end(response, 200, 'ok');
+  else if (target.pathname === '/session')
+    await (request.method === 'POST' ? signIn : session)(deps, request, response);
+  else if (target.pathname.startsWith(`/${filesPath}`)) await file(deps, target, request, response);
+  else sendFile(deps.pages, target.pathname, request, response);
 }
 
 /** The body is the code of a one-time address. */
@@ -55,6 +60,17 @@ async function session(
     sockets.closeAllOf(token.value);
     end(response, 200, 'Signed out.');
   } else end(response, 200, 'Signed in.');
+}
+
+async function file(
+  { gate, files }: RouteDeps,
+  target: URL,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const token = await gate.admit(request);
+  if (token.ok) await serveFileRequest(files, target, request, response);
+  else refuse(response, token.error);
 }
 
 function refuse(response: ServerResponse, { status, text }: HttpRefusal): void {

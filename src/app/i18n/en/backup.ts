@@ -36,7 +36,7 @@ export default {
   checkHint:
     'The server checks all messages for corruption before it sends any data. It reports no progress during the check.',
   memory: 'This stream uses memory storage. Servers before 2.15 can only back up streams that use file storage.',
-  large: 'This backup may exceed the {{limit}} limit for backups in the browser. The nats CLI has no such limit.',
+  large: 'This backup may exceed the {{limit}} limit for backups in Conclave. The nats CLI has no such limit.',
   start: 'Back up',
   again: 'Back up again',
   stage: {
@@ -48,7 +48,10 @@ export default {
   done: 'Backup complete. All checksums verified.',
   streamFiles: 'Stream data files',
   saveAgain: 'Save file again',
-  saved: 'The file was saved to your browser’s downloads. You can save it again until you close this page.',
+  saved:
+    'The file was saved to your browser’s downloads. You can save it again for a while, as long as this page stays open.',
+  expired:
+    'This backup can no longer be saved. The service keeps it for up to an hour, and not across a restart. Back up the stream again.',
   stopped: 'Backup stopped. Nothing was saved.',
   failed: 'The backup failed.',
   fault: {
@@ -70,7 +73,11 @@ export default {
     unfinished:
       'The nats CLI did not finish this backup: backup.json is empty. Create the backup again. Memory streams require nats-server 2.15 and nats CLI 0.5 or later.',
     packed: 'The file is a compressed archive. Extract it first, then select the extracted files.',
-    tooLarge: 'The backup exceeds this page’s limit of {{limit}}. The nats CLI has no such limit.',
+    tooLarge: 'The backup exceeds Conclave’s limit of {{limit}}. The nats CLI has no such limit.',
+    diskFull:
+      'The service has too little disk space for this file. Free some space on the disk that holds its state folder, or use the nats CLI.',
+    diskFailed:
+      'The service could not write the file to its state folder. Check the service’s output for the cause, or use the nats CLI.',
     cut: 'The file is truncated: it was not copied completely.',
     unreadable: 'The file can no longer be read from disk. Select it again.',
   },

@@ -90,7 +90,7 @@ export default {
     fileLimit: 'You can upload any file that fits in the store. Objects up to {{limit}} can be downloaded here.',
     beyondDownload: 'This object will be too large to download here',
     beyondDownloadBody:
-      'You can upload it, but this page downloads at most {{limit}}. “nats object get” has no such limit.',
+      'You can upload it, but Conclave downloads at most {{limit}}. “nats object get” has no such limit.',
     replaces: 'This replaces the existing object with this name.',
     incomplete: 'Choose a file and enter a name',
     uploadDo: 'Upload',
@@ -107,6 +107,7 @@ export default {
       clearing: 'The upload of {{name}} was interrupted after {{bytes}}.',
       downloading: 'Downloading {{name}}',
       downloaded: 'Downloaded {{name}}. Digest verified.',
+      expired: '{{name}} was not saved, because the service no longer has the file. Download it again.',
       downloadFailed: '{{name}} was not downloaded.',
     },
     progress: '{{bytes}} of {{size}}',

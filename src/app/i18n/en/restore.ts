@@ -57,7 +57,7 @@ export default {
   running: 'Restoring {{stream}}',
   result: 'Restore result for {{stream}}',
   stage: {
-    checking: 'Checking the entire file. Nothing has been sent yet…',
+    checking: 'Checking the entire file. Nothing has been sent to the servers yet…',
     sending: 'Sending…',
     restoring: 'The servers have all the data and are restoring the stream. This can no longer be stopped…',
     looking: 'Verifying…',

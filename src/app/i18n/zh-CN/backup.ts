@@ -29,7 +29,7 @@ export default {
   check: '先检查流',
   checkHint: '服务器在发送数据前会检查所有消息是否损坏，检查期间不报告进度。',
   memory: '此流使用内存存储。2.15 之前的服务器只能备份使用文件存储的流。',
-  large: '此备份可能超过浏览器内的备份上限（{{limit}}）。nats CLI 没有此限制。',
+  large: '此备份可能超过 Conclave 的备份上限（{{limit}}）。nats CLI 没有此限制。',
   start: '备份',
   again: '重新备份',
   stage: {
@@ -41,7 +41,8 @@ export default {
   done: '备份完成，所有校验和均已验证。',
   streamFiles: '流数据文件',
   saveAgain: '再次保存文件',
-  saved: '文件已保存到浏览器的下载目录。关闭此页面前可再次保存。',
+  saved: '文件已保存到浏览器的下载目录。只要此页面未关闭，一段时间内可再次保存。',
+  expired: '此备份已无法保存。服务最多保留一小时，重启后不再保留。请重新备份此流。',
   stopped: '备份已停止，未保存任何内容。',
   failed: '备份失败。',
   fault: {
@@ -59,7 +60,9 @@ export default {
     unfinished:
       'nats CLI 未完成此备份：backup.json 为空。请重新备份。内存流需要 nats-server 2.15 和 nats CLI 0.5 或更高版本。',
     packed: '该文件是压缩包。请先解压，再选择解压出的文件。',
-    tooLarge: '备份超过了此页面 {{limit}} 的上限。nats CLI 没有此限制。',
+    tooLarge: '备份超过了 Conclave 的上限（{{limit}}）。nats CLI 没有此限制。',
+    diskFull: '服务的磁盘空间不足，无法存放此文件。请在其状态目录所在的磁盘上释放空间，或使用 nats CLI。',
+    diskFailed: '服务无法将文件写入其状态目录。请在服务的输出中查看原因，或使用 nats CLI。',
     cut: '文件被截断：未完整复制。',
     unreadable: '已无法从磁盘读取该文件，请重新选择。',
   },

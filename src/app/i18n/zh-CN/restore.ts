@@ -51,7 +51,7 @@ export default {
   running: '正在恢复 {{stream}}',
   result: '{{stream}} 的恢复结果',
   stage: {
-    checking: '正在检查整个文件，尚未发送任何内容…',
+    checking: '正在检查整个文件，尚未向服务器发送任何内容…',
     sending: '正在发送…',
     restoring: '服务器已收到全部数据，正在恢复流。此时已无法停止…',
     looking: '正在验证…',

@@ -4,6 +4,7 @@ import type { StreamKey } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
+import type { FileSource, FinishedFile, SinkFault } from '../files';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
 import type { RestoreLeftovers } from './restore-leftovers';
 
@@ -14,7 +15,7 @@ import type { RestoreLeftovers } from './restore-leftovers';
 export const backupJsonFile = 'backup.json';
 export const dataFile = 'stream.tar.s2';
 
-/** The largest backup to save or read. The browser keeps the file on disk, within a share of the free space. */
+/** The largest backup to save or read. The browser or the service keeps the file on disk. */
 export const maxBackupBytes = 4 * 1024 ** 3;
 /** Enough for a configuration with as many subjects as fit in a request. */
 export const maxBackupJsonBytes = 1024 * 1024;
@@ -36,6 +37,7 @@ export interface BackupArgs {
 /** Why a backup failed or a file is not a valid backup, besides the general query failures. */
 export type BackupFault =
   | ArchiveFault
+  | SinkFault
   /** Part of the transfer was lost. */
   | 'gap'
   /** The transfer stopped making progress. */
@@ -75,14 +77,14 @@ export interface BackupReport {
   readonly fault: BackupFault | null;
   readonly name: string;
   /** The file, once finished. */
-  readonly content: Blob | null;
+  readonly content: FinishedFile | null;
 }
 
 /** A file selected by the user. */
 export interface ChosenFile {
   /** Includes the relative path if a folder was selected. */
   readonly name: string;
-  readonly content: Blob;
+  readonly content: FileSource;
 }
 
 /** The files of one backup. */

@@ -1,5 +1,6 @@
 import type { Count } from '../../base/count';
 import type { ServerMs } from '../../base/time';
+import type { FinishedFile, SinkFault } from '../files';
 
 /** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';
@@ -92,7 +93,9 @@ export interface TransferReport {
   /** Once finished: the uploaded object, or the downloaded one if its digest matches. */
   readonly object: ObjectRow | null;
   /** The downloaded data, once finished. */
-  readonly content: Blob | null;
+  readonly content: FinishedFile | null;
+  /** Why the downloaded data could not be stored. */
+  readonly fault?: SinkFault;
   /**
    * For an interrupted upload: what happened to the chunks already stored. `removing`: waiting for the store to
    * respond.
@@ -103,5 +106,5 @@ export interface TransferReport {
 /** What an unfinished upload left in its store. */
 export type LeftoverChunks = 'nothing' | 'removed' | 'there' | 'unknown';
 
-/** Downloads are read into memory before they are saved. */
+/** A download is stored in full before it is saved, so that its digest is verified first. */
 export const maxDownloadBytes = 512 * 1024 * 1024;

@@ -1,6 +1,7 @@
 import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backup/backup';
+import type { FileSource } from '../files';
 import type { KeyEntry, KeysReport, ObjectList, TransferReport } from './buckets';
 import type { AckArgs, FetchArgs, FetchResult } from './consume';
 import type { PublishAck, PublishArgs, PublishManyArgs, PublishManyReport } from './publish';
@@ -43,7 +44,7 @@ export interface KeyWriteArgs extends KeyArgs {
     | { readonly kind: 'delete' | 'purge'; readonly revision: Count | null };
 }
 
-/** A job, which runs until it finishes, is stopped, or loses its connection. */
+/** A job, which runs until it finishes, is stopped, or loses its connection or its page. */
 export type JobRequest =
   | { readonly kind: 'publishMany'; readonly args: PublishManyArgs }
   | { readonly kind: 'keys'; readonly args: BucketArgs & { readonly filter: string } }
@@ -55,7 +56,7 @@ export type JobRequest =
 export interface UploadArgs {
   readonly name: string;
   readonly description: string;
-  readonly content: Blob;
+  readonly content: FileSource;
 }
 
 export type JobId = number;

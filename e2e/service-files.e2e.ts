@@ -1,0 +1,125 @@
+import { randomBytes } from 'node:crypto';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { serveCluster, type ClusterService } from '../scripts/service/for-cluster.mjs';
+import { demoBuild } from '../scripts/setup/build.mjs';
+import { tarOf } from '../src/testing/backups';
+import { askApp, createStream } from './support/account';
+import { goTo } from './support/console';
+import { expect, test } from './support/test';
+
+let cluster: Cluster;
+let service: ClusterService;
+const content = randomBytes(3_000_000);
+const downloadsFolder = () => join(cluster.dir, 'service', 'state', 'downloads');
+
+test.beforeAll(async () => {
+  const { path } = await ensureNatsServer({ line: newestLine });
+  cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], websocket: false });
+  await cluster.waitUntilHealthy();
+  service = await serveCluster({
+    folder: join(cluster.dir, 'service'),
+    urls: cluster.servers.map(({ clientPort }) => `nats://127.0.0.1:${String(clientPort)}`),
+    login: cluster.logins.admin,
+    accounts: [cluster.logins.app],
+    pages: demoBuild.directory,
+  });
+});
+test.afterAll(async () => {
+  await service.stop();
+  await cluster.dispose();
+});
+
+/** Creates an object store and chooses a file to upload to it. Returns the file's path. */
+async function chooseUpload(page: Page, bucket: string): Promise<string> {
+  const subjects = [`$O.${bucket}.C.>`, `$O.${bucket}.M.>`];
+  await createStream(cluster, { name: `OBJ_${bucket}`, subjects, allow_rollup_hdrs: true });
+  const path = test.info().outputPath('a file.bin');
+  await writeFile(path, content);
+  await page.goto(service.address);
+  await page.getByTestId('overview-sentence').waitFor();
+  await goTo(page, `objects/APP/${bucket}`);
+  await page.getByRole('button', { name: 'Upload file…' }).click();
+  await page.getByRole('dialog').getByLabel('File').setInputFiles(path);
+  return path;
+}
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+async function saveWith(page: Page, button: string) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return download;
+}
+
+async function stateOf(stream: string) {
+  const { state } = await askApp(cluster, `STREAM.INFO.${stream}`);
+  return state as { readonly messages: number };
+}
+
+test('closing the page stops its upload, which leaves nothing behind', async ({ page }) => {
+  await chooseUpload(page, 'closed');
+  // The service gets the start of the file, and waits for the rest.
+  let sent = 0;
+  await page.route('**/blobs/*', async (route) => {
+    sent += 1;
+    if (sent <= 8) await route.continue();
+  });
+  await press(page, 'Upload');
+  await expect.poll(async () => (await stateOf('OBJ_closed')).messages, { timeout: 30_000 }).toBeGreaterThan(0);
+  await page.close();
+  // Less than the minute after which a job or a read expires anyway.
+  await expect.poll(async () => (await stateOf('OBJ_closed')).messages, { timeout: 45_000 }).toBe(0);
+});
+
+test('an upload fails if its file has been deleted', async ({ page }) => {
+  await rm(await chooseUpload(page, 'deleted'));
+  await press(page, 'Upload');
+  await expect(page.getByTestId('upload-state')).toContainText('the file can no longer be read', { timeout: 45_000 });
+});
+
+test('a file is uploaded, backed up, restored and downloaded unchanged', async ({ page, request }) => {
+  await chooseUpload(page, 'files');
+  await press(page, 'Upload');
+  await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+
+  await goTo(page, 'streams/APP/OBJ_files');
+  await press(page, 'Backup…');
+  const backup = await saveWith(page, 'Back up');
+  expect(backup.suggestedFilename()).toMatch(/^OBJ_files-\d{8}T\d{6}Z\.tar$/);
+  const tar = new Uint8Array(await readFile(await backup.path()));
+
+  // Knowing the address is not enough.
+  const own = { 'Sec-Fetch-Site': 'same-origin' };
+  const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
+  const statusOf = async (method: string, headers: Record<string, string>) =>
+    (await request.fetch(backup.url(), { method, headers })).status();
+  expect(await statusOf('GET', { ...own, cookie })).toBe(200);
+  expect(await statusOf('GET', own)).toBe(401);
+  expect(await statusOf('GET', { 'Sec-Fetch-Site': 'same-site', cookie })).toBe(403);
+  expect(await statusOf('PUT', { Origin: service.url })).toBe(401);
+  expect(await statusOf('PUT', { Origin: 'https://elsewhere.example', cookie })).toBe(403);
+
+  for (const name of await readdir(downloadsFolder())) await rm(join(downloadsFolder(), name));
+  await press(page, 'Save file again');
+  await expect(page.getByTestId('backup-state')).toContainText('This backup can no longer be saved');
+
+  await page.getByRole('link', { name: 'Restore a backup…' }).click();
+  await askApp(cluster, 'STREAM.DELETE.OBJ_files');
+  // The page gets parts of this file back from the service, and offers one of them again.
+  const buffer = Buffer.from(tarOf({ 'one.tar': new Uint8Array(700), 'two.tar': tar }));
+  await page.getByLabel('Backup files').setInputFiles({ name: 'both.tar', mimeType: 'application/x-tar', buffer });
+  await page.getByLabel('Stream to restore').selectOption('two.tar');
+  // Enabled only once the servers have been up for a while, which is why this test comes last.
+  await page.getByRole('button', { name: 'Restore OBJ_files' }).click({ timeout: 90_000 });
+  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 60_000 });
+
+  await goTo(page, 'objects/APP/files');
+  await page.getByTestId('object-row').click();
+  const object = await saveWith(page, 'Download');
+  expect(object.suggestedFilename()).toBe('a-file.bin');
+  expect(content.equals(await readFile(await object.path()))).toBe(true);
+});

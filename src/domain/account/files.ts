@@ -1,0 +1,32 @@
+import type { Result } from '../../lib/result';
+
+/** A file that the user has chosen: a `Blob`, or in the service a stand-in that reads from the page's `Blob`. */
+export interface FileSource {
+  readonly size: number;
+  slice(start: number, end: number): FileSource;
+  /** Rejects if the file can no longer be read. */
+  arrayBuffer(): Promise<ArrayBuffer>;
+}
+
+/** A file that waits on the service's disk. */
+export interface DownloadLink {
+  /** Relative to the page. */
+  readonly address: string;
+  readonly size: number;
+}
+
+/** A download or backup that the page can save. */
+export type FinishedFile = Blob | DownloadLink;
+
+/** Why the service could not store a download. */
+export type SinkFault = 'diskFull' | 'diskFailed';
+
+/** Collects a download or backup. Calls take effect in order, and after a fault all later ones report it too. */
+export interface FileSink {
+  /** Resolves once the bytes are stored, which paces the sender. */
+  write(bytes: Uint8Array): Promise<Result<null, SinkFault>>;
+  /** `head` goes before everything that was written, for a format that starts with the size of its data. */
+  finish(head?: Uint8Array<ArrayBuffer>): Promise<Result<FinishedFile, SinkFault>>;
+  /** Frees what was written. */
+  discard(): Promise<void>;
+}

@@ -1,0 +1,9 @@
+import type { FileSink } from '../files';
+
+/** The page that sends a query. The jobs that it starts belong to it. */
+export interface QueryingPage {
+  /** Aborted when the page is gone. */
+  readonly closed: AbortSignal;
+  /** The service that runs the engine for all pages. `null`: the engine runs in this page's own worker. */
+  readonly service: { readonly openDownload: () => FileSink } | null;
+}

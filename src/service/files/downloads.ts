@@ -1,0 +1,99 @@
+import { randomUUID } from 'node:crypto';
+import { statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { DownloadLink, FileSink } from '../../domain/account/files';
+import type { Clock } from '../../domain/base/clock';
+import type { DurationMs } from '../../domain/base/time';
+import { causeOf, createFolder } from '../state/files';
+import { newAddress } from './addresses';
+import { DiskSink, removeDownload } from './disk-sink';
+
+/** How long a finished download can be saved (ms). */
+const keptFor: DurationMs = 60 * 60_000;
+/** Downloads leave this much of the disk free, so that the audit log and the history can still be written (bytes). */
+export const reservedBytes = 64 * 1024 * 1024;
+
+/** A finished download. Its content is `head`, followed by the file at `path`. */
+export interface KeptDownload {
+  readonly path: string;
+  readonly head: Uint8Array;
+  readonly size: number;
+  /** A browser has received all of it, so it may make way for a new one. */
+  isSaved: boolean;
+  readonly cancelExpiry: () => void;
+}
+
+export interface DownloadsOptions {
+  readonly folder: string;
+  readonly clock: Pick<Clock, 'after'>;
+  readonly warn: (text: string) => void;
+  readonly freeBytes?: (folder: string) => Promise<number>;
+}
+
+/** The objects and backups that wait on disk for a browser to save them. None outlives the service. */
+export class Downloads {
+  /** By address, oldest first. */
+  readonly #kept = new Map<string, KeptDownload>();
+
+  private constructor(private readonly options: DownloadsOptions) {}
+
+  /** Removes what a killed service has left behind. */
+  static async open(options: DownloadsOptions): Promise<Downloads> {
+    const { folder, warn } = options;
+    await removeDownload(folder, warn);
+    await createFolder(folder).catch((error: unknown) => {
+      warn(`Cannot create ${folder} (${causeOf(error)}). Downloads and backups will fail.`);
+    });
+    return new Downloads(options);
+  }
+
+  readonly openDownload = (): FileSink => {
+    const path = join(this.options.folder, randomUUID());
+    return new DiskSink({
+      path,
+      makeRoom: (bytes) => this.#makeRoom(bytes),
+      offer: (head, size) => this.#offer(path, head, size),
+      warn: this.options.warn,
+    });
+  };
+
+  at(address: string): KeptDownload | undefined {
+    return this.#kept.get(address);
+  }
+
+  async close(): Promise<void> {
+    for (const { cancelExpiry } of this.#kept.values()) cancelExpiry();
+    this.#kept.clear();
+    await removeDownload(this.options.folder, this.options.warn);
+  }
+
+  #offer(path: string, head: Uint8Array, size: number): DownloadLink {
+    const address = newAddress();
+    const cancelExpiry = this.options.clock.after(keptFor, () => void this.#remove(address));
+    this.#kept.set(address, { path, head, size, isSaved: false, cancelExpiry });
+    return { address, size };
+  }
+
+  async #makeRoom(bytes: number): Promise<boolean> {
+    const { folder, freeBytes = freeOnDisk } = this.options;
+    while ((await freeBytes(folder)) - bytes < reservedBytes) {
+      const [oldest] = [...this.#kept].find(([, { isSaved }]) => isSaved) ?? [];
+      if (oldest === undefined) return false;
+      await this.#remove(oldest);
+    }
+    return true;
+  }
+
+  async #remove(address: string): Promise<void> {
+    const download = this.#kept.get(address);
+    if (download === undefined) return;
+    this.#kept.delete(address);
+    download.cancelExpiry();
+    await removeDownload(download.path, this.options.warn);
+  }
+}
+
+async function freeOnDisk(folder: string): Promise<number> {
+  const { bavail, bsize } = await statfs(folder);
+  return bavail * bsize;
+}

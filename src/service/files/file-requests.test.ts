@@ -1,0 +1,125 @@
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { err } from '../../lib/result';
+import { FakeLinkClock } from '../../testing/fakes/fake-link';
+import { temporaryFolder } from '../../testing/state-folder';
+import { AwaitedRanges } from './awaited-ranges';
+import { Downloads, reservedBytes } from './downloads';
+import { serveFileRequest } from './file-requests';
+
+const bytes = (text: string) => new TextEncoder().encode(text);
+
+/** `room`: how many bytes the disk has beyond the reserve. */
+async function world(room = 1000, folder = join(temporaryFolder(), 'downloads')) {
+  const clock = new FakeLinkClock();
+  const warnings: string[] = [];
+  const stored = () => readdirSync(folder).map((name) => statSync(join(folder, name)));
+  const freeBytes = () => Promise.resolve(stored().reduce((free, { size }) => free - size, reservedBytes + room));
+  const downloads = await Downloads.open({ folder, clock, freeBytes, warn: (text) => warnings.push(text) });
+  const awaited = new AwaitedRanges(clock);
+  const served: Promise<void>[] = [];
+  const server = createServer((request, response) => {
+    served.push(serveFileRequest({ awaited, downloads }, new URL(request.url!, 'http://page'), request, response));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  async function ask(address: string, init?: RequestInit) {
+    const response = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${address}`, init);
+    const text = await response.text();
+    await Promise.all(served);
+    return { status: response.status, headers: Object.fromEntries(response.headers), text };
+  }
+  async function offer(text: string) {
+    const sink = downloads.openDownload();
+    void sink.write(bytes(text));
+    const link = await sink.finish();
+    return link.ok && 'address' in link.value ? link.value.address : link;
+  }
+  return { clock, folder, warnings, downloads, awaited, stored, ask, offer };
+}
+
+describe('a download', () => {
+  it('is a private file, served as an attachment with its head first', async () => {
+    const { downloads, stored, ask } = await world();
+    const sink = downloads.openDownload();
+    await Promise.all([sink.write(bytes('one ')), sink.write(bytes('two'))]);
+    const { value } = (await sink.finish(bytes('head '))) as { value: { address: string; size: number } };
+    expect([value.size, ...stored().map(({ mode }) => mode & 0o777)]).toEqual([12, 0o600]);
+    expect(await ask(value.address)).toMatchObject({
+      text: 'head one two',
+      headers: { 'content-disposition': 'attachment', 'content-type': 'application/octet-stream' },
+    });
+  });
+
+  it('may be empty', async () => {
+    const { ask, offer } = await world();
+    expect(await ask((await offer('')) as string)).toMatchObject({ status: 200, text: '' });
+  });
+
+  it('expires after an hour', async () => {
+    const { clock, folder, ask, offer } = await world();
+    const check = `${(await offer('data')) as string}?check`;
+    await clock.pass(59 * 60_000);
+    expect(await ask(check)).toMatchObject({ status: 200 });
+    await clock.pass(60_000);
+    expect(await ask(check)).toMatchObject({ status: 404 });
+    await waitFor(() => readdirSync(folder).length === 0, { what: 'the file is removed' });
+  });
+
+  it('leaves nothing when it is discarded, even if a write comes late', async () => {
+    const { downloads, stored } = await world();
+    const sink = downloads.openDownload();
+    await Promise.all([sink.write(bytes('one')), sink.discard(), sink.write(bytes('two'))]);
+    expect(stored()).toEqual([]);
+  });
+
+  it('survives neither a stop nor a kill of the service', async () => {
+    const folder = join(temporaryFolder(), 'downloads');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'left-behind'), 'data');
+    const { downloads, stored, offer } = await world(1000, folder);
+    expect(stored()).toEqual([]);
+    await offer('data');
+    await downloads.close();
+    expect(existsSync(folder)).toBe(false);
+  });
+
+  it('never uses the reserve, and displaces only downloads that have been saved', async () => {
+    const { downloads, ask, offer } = await world(10);
+    const first = (await offer('123456')) as string;
+    await ask(`${first}?check`);
+    const sink = downloads.openDownload();
+    await sink.write(bytes('12345'));
+    expect(await sink.finish()).toEqual(err('diskFull'));
+    await ask(first);
+    expect(await ask((await offer('12345')) as string)).toMatchObject({ text: '12345' });
+    expect(await ask(first)).toMatchObject({ status: 404 });
+  });
+
+  it('reports why it cannot be written', async () => {
+    const { downloads, warnings, offer } = await world();
+    await downloads.close();
+    expect(await offer('data')).toEqual(err('diskFailed'));
+    expect(warnings).toEqual([expect.stringContaining('ENOENT')]);
+  });
+});
+
+describe('a range', () => {
+  it.each([
+    ['abc', 204, 'abc'],
+    ['ab', 400, null],
+    ['abcd', 400, null],
+  ])('of three bytes that is sent as %s gets %i, and cannot be sent again', async (body, status, expected) => {
+    const { awaited, ask } = await world();
+    const got: unknown[] = [];
+    const address = awaited.add(3, (sent) => got.push(sent && new TextDecoder().decode(sent)));
+    expect(await ask(address, { method: 'PUT', body })).toMatchObject({ status });
+    expect(await ask(address, { method: 'PUT', body: 'abc' })).toMatchObject({ status: 404 });
+    expect(got).toEqual([expected]);
+  });
+});
