@@ -32,7 +32,7 @@ test.each([
 });
 
 test.each([
-  ['the commands of the manual', manual, /(?:^ +conclave|conclave:[\d.]+) (--.*)$/gm],
+  ['the commands of the manual', manual, /(?:^ +(?:sudo )?conclave(?: open)?|conclave:[\d.]+) (--.*)$/gm],
   ['the text of the manual', manual, /`(--[\w-]+ [A-Z]+)`/g],
   ['conclave.service', example('conclave.service'), /^ExecStart=.* conclave (.*)$/gm],
   ['kubernetes.yaml', example('kubernetes.yaml'), /args: \[(.*)\]$/gm],
