@@ -40,7 +40,13 @@ describe('the account access snippet', () => {
   it('uses nsc in operator mode, with the public key and the friendly name in the prefix', () => {
     const { kind, text } = accessSnippet(facts(key, 'ORDERS'))!;
     expect(kind).toBe('nsc');
-    expect(text).toContain(`--src-account ${key} --remote-subject '$JS.API.>' --local-subject 'ORDERS.$JS.API.>'`);
+    expect(text).toContain(`--token ${key}.activation --local-subject 'ORDERS.$JS.API.>'`);
+  });
+
+  it('exports the API to the system account only in operator mode', () => {
+    const { text } = accessSnippet(facts(key))!;
+    expect(text).toMatch(/^nsc add export .* --private$/m);
+    expect(text).toMatch(/^nsc generate activation .* --target-account "\$SYS" /m);
   });
 
   it('is unavailable for the default account, which cannot be imported from', () => {

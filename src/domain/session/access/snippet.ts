@@ -68,13 +68,18 @@ function nameText(name: string): string {
   return name.includes('"') ? `'${name}'` : `"${name}"`;
 }
 
-/** `nsc` also accepts public keys for accounts, and those need no quoting. */
+/**
+ * `nsc` also accepts public keys for accounts, and those need no quoting. The export is private, which takes an
+ * activation token, so that only the system account can import it.
+ */
 function nscCommands(account: string, system: string, to: string): string {
   const isKnown = isPublicKey(system);
+  const [importer, token] = [isKnown ? system : '"$SYS"', `${account}.activation`];
   return [
-    `nsc add export --account ${account} --service --subject '$JS.API.>' --response-type Stream`,
+    `nsc add export --account ${account} --service --subject '$JS.API.>' --response-type Stream --private`,
     ...(isKnown ? [] : [nscSystemAccountLookup]),
-    `nsc add import --account ${isKnown ? system : '"$SYS"'} --service --src-account ${account} --remote-subject '$JS.API.>' --local-subject ${shellArgument(to)}`,
+    `nsc generate activation --account ${account} --subject '$JS.API.>' --target-account ${importer} --output-file ${token}`,
+    `nsc add import --account ${importer} --token ${token} --local-subject ${shellArgument(to)}`,
     'nsc push --all',
   ].join('\n');
 }
