@@ -76,6 +76,11 @@ export class SessionHolder {
     return this.#session;
   }
 
+  /** `null` until the first model of the session. */
+  get view(): EngineView | null {
+    return this.#view;
+  }
+
   get status(): EngineStatus {
     const session = this.#session;
     const { identity, ...rest } = session?.status ?? { ...idleStatus, problem: this.#problem };

@@ -65,6 +65,7 @@ export class ClusterSession {
       this.#lastProblem = null;
       const user = result.value.userName ?? result.value.user;
       terminal.say(`Connected to ${status.connectedTo ?? target.name}${user === null ? '' : ` as ${user}`}.`);
+      this.#checkDomain();
       await Promise.all(accounts.map((account) => this.#signInToAccount(session, account, true)));
       onFirst?.(ok(null));
     } else if (!result.ok && result.error.code === 'connect') {
@@ -74,6 +75,20 @@ export class ClusterSession {
       engine.clock.after(signInPause, () => this.#signIn());
       onFirst?.(err(problem));
     }
+  }
+
+  /** The system account sees all domains that share it, so a context's domain selects nothing. It may be missing, though. */
+  #checkDomain(): void {
+    const { target, terminal } = this.#options;
+    if (target.domain === null) return;
+    const servers = [...(this.holder.view?.model.servers.values() ?? [])];
+    if (servers.some(({ domain }) => domain === target.domain))
+      terminal.say(`The JetStream domain ${target.domain} is shown together with any others.`);
+    else
+      terminal.explain({
+        problem: `No responding server is in the context's JetStream domain ${target.domain}.`,
+        next: 'Connect to a server of that domain, or let its leaf node share the system account.',
+      });
   }
 
   /** A failure is no reason to withhold the rest of the cluster, so it is reported once and tried again. */

@@ -29,6 +29,7 @@ Service:
   --state FOLDER          audit log and history; default ~/.local/state/conclave/<context>
   --config FILE           a config.json with accountPrefix and audit
   --code-file FILE        a secret CODE; the address /#code=CODE then opens any number of times
+  --no-address            print no one-time address, for output that goes to a log
   --pages FOLDER          the built pages; default: those of the package
   -h, --help, --version`;
 
@@ -51,6 +52,7 @@ const options = {
   state: text,
   config: text,
   'code-file': text,
+  'no-address': { type: 'boolean' },
   pages: text,
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },

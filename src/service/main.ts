@@ -44,13 +44,12 @@ async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
   if (!started.ok) return started;
   const { url, stateFolder } = started.value;
   keepRunning(started.value);
-  return ok(
-    [
-      `Audit log and history: ${stateFolder}`,
-      `Conclave is ready: ${addressWithCode(url, await oneTimeCodes(stateFolder).issue())}`,
-      `This address opens once. For another: ${openCommand(line.flags, stateFolder)}`,
-    ].join('\n'),
-  );
+  terminal.say(`Audit log and history: ${stateFolder}`);
+  const open = openCommand(line.flags, stateFolder);
+  if (line.flags['no-address'] === true)
+    return ok(`Conclave is ready at ${url}. For an address that signs in: ${open}`);
+  const address = addressWithCode(url, await oneTimeCodes(stateFolder).issue());
+  return ok(`Conclave is ready: ${address}\nThis address opens once. For another: ${open}`);
 }
 
 function keepRunning({ fault, stop }: RunningService): void {
