@@ -137,8 +137,7 @@ export default {
   close: 'Close',
   sending: 'Checking and sending…',
   sent: 'Sent. Verifying…',
-  noPlan: 'The background worker is not responding, so the effects of this action are unknown.',
-  noPlan_service: 'The Conclave service is not responding, so the effects of this action are unknown.',
+  noPlan: 'Conclave could not prepare this action, so its effects are unknown.',
   planning: 'Reading the current state',
   verified: {
     leader: 'Done in {{took}}: {{leader}} is the leader.',
@@ -187,9 +186,8 @@ export default {
   },
   failed: 'The server rejected the request: {{description}}',
   notSent: 'Not sent.',
-  workerLost: 'The background worker stopped, so it is unknown whether the request was sent. Check before retrying.',
-  workerLost_service:
-    'The connection to the Conclave service was lost, so it is unknown whether the request was sent. Check the audit log before retrying.',
+  workerLost:
+    'Conclave lost track of this action, so it is unknown whether the request was sent. Check before retrying.',
   done: {
     metaStepDown: 'Meta leader step-down',
     streamStepDown: 'Stream leader step-down',
@@ -271,8 +269,7 @@ export default {
       'Streams would be lost. Delete them, or accept the loss by typing the server name and the number of lost streams below.',
     streamsStay: 'Some streams have no other eligible server. They would lose a replica or stay on this server.',
     streamsUnknown: 'More streams could be lost: the streams of at least one account cannot be read.',
-    anotherRunning: 'Another peer change is in progress in this tab or another tab of this browser.',
-    anotherRunning_service: 'The Conclave service is already making another peer change.',
+    anotherRunning: 'Another peer change is in progress, started from this or another Conclave page.',
     notPermitted: 'This user is not permitted to publish to the request subject.',
     accountNotLive: 'The connection for this account is down or not responding.',
     auditNotTaken:
