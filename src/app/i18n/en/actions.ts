@@ -153,8 +153,7 @@ export default {
     purged: 'Done in {{took}}: the selected messages were purged. Messages remaining: {{left}}.',
     messageDeleted: 'Done in {{took}}: the message no longer exists.',
     consumerDeleted: 'Done in {{took}}: the consumer no longer exists.',
-    consumerRecreated:
-      'Done in {{took}}: the consumer was deleted. A new one with the same name has since been created.',
+    consumerRecreated: 'Done in {{took}}: the consumer was deleted. One with the same name has since been created.',
     paused: 'Done in {{took}}: paused until {{until}}.',
     resumed: 'Done in {{took}}: delivery has resumed.',
     reset: 'Done in {{took}}: delivery continues from sequence {{next}}.',
@@ -186,8 +185,7 @@ export default {
   },
   failed: 'The server rejected the request: {{description}}',
   notSent: 'Not sent.',
-  workerLost:
-    'Conclave lost track of this action, so it is unknown whether the request was sent. Check before retrying.',
+  workerLost: 'Conclave lost track of this action, and the request may have been sent. Check before retrying.',
   done: {
     metaStepDown: 'Meta leader step-down',
     streamStepDown: 'Stream leader step-down',
