@@ -1,10 +1,17 @@
 import { Decoder, Encoder, ExtData, ExtensionCodec } from '@msgpack/msgpack';
-import type { FileReferences } from './file-messages';
+import type { FileRange } from './protocol';
 
 /** The MessagePack extension types, for what the format or its library cannot carry unchanged. */
 const extension = { bigint: 0, floats: 1, text: 2, entries: 3, map: 4, set: 5, nested: 6, file: 7 } as const;
 /** The library's text decoder drops this character from the start of a long string. */
 const byteOrderMark = '\uFEFF';
+
+/** One side's translation between files and references to them. */
+export interface FileReferences {
+  /** `null`: the value is not a file. */
+  rangeOf(value: object): FileRange | null;
+  fileAt(range: FileRange): unknown;
+}
 
 /**
  * Converts the messages between a page and the service to bytes and back. Values arrive as they would from a worker,

@@ -63,6 +63,29 @@ export type FromEngine =
   | { readonly type: 'fault'; readonly what: string }
   | { readonly type: 'status'; readonly status: EngineStatus };
 
+/** Bytes of one of a page's files. `end` is exclusive. */
+export interface FileRange {
+  readonly file: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+/**
+ * How the service reads a file that the user has chosen in a page. A request carries only a reference to the file. The
+ * service asks for the bytes when it needs them, and the page sends them over HTTP, so they never delay other messages.
+ */
+export type FileMessage =
+  /** The page is to PUT these bytes to `address`. */
+  | { readonly type: 'read'; readonly range: FileRange; readonly address: string }
+  /** The service no longer refers to this file. */
+  | { readonly type: 'release'; readonly file: number };
+
+/** The page's response to a `read` that failed. */
+export interface UnreadableMessage {
+  readonly type: 'unreadable';
+  readonly address: string;
+}
+
 export type EngineEntry = 'full' | 'read';
 
 /** Changed rows of one watch. A new `epoch` or a gap in `seq` means: drop everything, a snapshot follows. */

@@ -1,4 +1,5 @@
-import type { FileMessage, FileRange, FileReferences, UnreadableMessage } from '../engine/file-messages';
+import type { FileReferences } from '../engine/codec';
+import type { FileMessage, FileRange, UnreadableMessage } from '../engine/protocol';
 
 /** The files that this page has mentioned on one socket. Each is kept until the service releases it. */
 export class OfferedFiles implements FileReferences {

@@ -1,6 +1,5 @@
 import { Codec } from '../engine/codec';
-import type { FileMessage, UnreadableMessage } from '../engine/file-messages';
-import type { FromEngine, ToEngine } from '../engine/protocol';
+import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../engine/protocol';
 import type { SpawnEngine } from './engine-port';
 import { OfferedFiles } from './offered-files';
 import { checkAccess, noteAdmitted, redeemCode } from './service-access';

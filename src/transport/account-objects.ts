@@ -1,5 +1,5 @@
 import type { JetStreamClient, ObjectInfo, ObjectStore } from 'nats.ws';
-import type { FileSource } from '../domain/account/files';
+import type { FileSource } from '../domain/base/files';
 import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';

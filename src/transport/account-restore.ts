@@ -1,6 +1,6 @@
 import type { Msg } from 'nats.ws';
-import type { FileSource } from '../domain/account/files';
 import type { Clock } from '../domain/base/clock';
+import type { FileSource } from '../domain/base/files';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { headersOf, nativeOf, subjectOf } from './account-client';

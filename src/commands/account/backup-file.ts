@@ -8,7 +8,7 @@ import {
   type BackupQueries,
   type ChosenFile,
 } from '../../domain/account/backup/backup';
-import type { FileSource } from '../../domain/account/files';
+import type { FileSource } from '../../domain/base/files';
 import { err, ok, type Result } from '../../lib/result';
 import { descriptionFamily, type BackupDescription } from '../../wire/ops/backup';
 import { backupsAmong, partsOf } from './backup-folders';

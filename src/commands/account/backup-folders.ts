@@ -1,6 +1,6 @@
 import type { BackupFault, BackupFolder, ChosenFile } from '../../domain/account/backup/backup';
 import { readTarHeader, tarBlock, tarPadding } from '../../domain/account/backup/tar';
-import type { FileSource } from '../../domain/account/files';
+import type { FileSource } from '../../domain/base/files';
 import { err, ok, type Result } from '../../lib/result';
 
 /** Maximum tar entries to inspect. Enough for an account with several thousand streams. */

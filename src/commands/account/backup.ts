@@ -9,10 +9,10 @@ import {
   type BackupReport,
 } from '../../domain/account/backup/backup';
 import { tarBlock, tarHeader, tarPadding } from '../../domain/account/backup/tar';
-import type { FileSink, SinkFault } from '../../domain/account/files';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
+import type { FileSink, SinkFault } from '../../domain/base/files';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';

@@ -1,9 +1,9 @@
-import type { FileSink } from '../../domain/account/files';
 import { maxDownloadBytes } from '../../domain/account/queries/buckets';
 import type { BucketArgs } from '../../domain/account/queries/client-queries';
 import { isPlainToken } from '../../domain/account/queries/object-entry';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { FileSink } from '../../domain/base/files';
 import { err, ok, type Result } from '../../lib/result';
 import { getObject } from '../../transport/account-download';
 import type { BucketAddress } from '../../transport/account-stores';

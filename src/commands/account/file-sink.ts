@@ -1,6 +1,6 @@
-import type { FileSink } from '../../domain/account/files';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { FileSink } from '../../domain/base/files';
 import { ok } from '../../lib/result';
 
 /** Bytes buffered in memory before they are handed to the browser as a Blob, which it may keep on disk. */

@@ -1,4 +1,3 @@
-import type { FinishedFile, SinkFault } from '../../domain/account/files';
 import {
   maxEntryBytes,
   maxObjects,
@@ -9,6 +8,7 @@ import {
 import type { BucketArgs } from '../../domain/account/queries/client-queries';
 import { entryOf, isPlainToken } from '../../domain/account/queries/object-entry';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { FinishedFile, SinkFault } from '../../domain/base/files';
 import { err, ok, type Result } from '../../lib/result';
 import type { BucketAddress } from '../../transport/account-stores';
 import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';

@@ -1,11 +1,11 @@
 import type { ArchiveContents } from '../../domain/account/backup/archive-reader';
 import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
 import { restoredStream } from '../../domain/account/backup/restore-leftovers';
-import type { FileSource } from '../../domain/account/files';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
+import type { FileSource } from '../../domain/base/files';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';

@@ -1,5 +1,5 @@
 import { open, rm, type FileHandle } from 'node:fs/promises';
-import type { DownloadLink, FileSink, SinkFault } from '../../domain/account/files';
+import type { DownloadLink, FileSink, SinkFault } from '../../domain/base/files';
 import { err, ok, type Result } from '../../lib/result';
 import { causeOf, errorCode, fileMode } from '../state/files';
 

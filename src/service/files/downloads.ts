@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { DownloadLink, FileSink } from '../../domain/account/files';
 import type { Clock } from '../../domain/base/clock';
+import type { DownloadLink, FileSink } from '../../domain/base/files';
 import type { DurationMs } from '../../domain/base/time';
 import { causeOf, createFolder } from '../state/files';
 import { newAddress } from './addresses';

@@ -1,6 +1,7 @@
-import type { FileSource } from '../../domain/account/files';
 import type { Clock } from '../../domain/base/clock';
-import type { FileMessage, FileRange, FileReferences } from '../../engine/file-messages';
+import type { FileSource } from '../../domain/base/files';
+import type { FileReferences } from '../../engine/codec';
+import type { FileMessage, FileRange } from '../../engine/protocol';
 import type { AwaitedRanges } from './awaited-ranges';
 import { RangeReader } from './range-reader';
 

@@ -1,8 +1,13 @@
 import * as v from 'valibot';
 import type { WebSocket } from 'ws';
 import { Codec } from '../../engine/codec';
-import type { FileMessage, UnreadableMessage } from '../../engine/file-messages';
-import { protocolVersion, type FromEngine, type ToEngine } from '../../engine/protocol';
+import {
+  protocolVersion,
+  type FileMessage,
+  type FromEngine,
+  type ToEngine,
+  type UnreadableMessage,
+} from '../../engine/protocol';
 import { servePage } from '../../engine/serve-page';
 import type { SessionHolder } from '../../engine/session-holder';
 import { sessionOps } from '../../engine/session-ops';

@@ -1,10 +1,10 @@
 import type { Command, Outcome, Plan } from '../../actions/commands/command';
 import type { StreamTotals } from '../../actions/commands/stream-totals';
+import type { FileSource, FinishedFile, SinkFault } from '../../base/files';
 import type { StreamKey } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
-import type { FileSource, FinishedFile, SinkFault } from '../files';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
 import type { RestoreLeftovers } from './restore-leftovers';
 

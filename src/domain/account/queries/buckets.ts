@@ -1,6 +1,6 @@
 import type { Count } from '../../base/count';
+import type { FinishedFile, SinkFault } from '../../base/files';
 import type { ServerMs } from '../../base/time';
-import type { FinishedFile, SinkFault } from '../files';
 
 /** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';

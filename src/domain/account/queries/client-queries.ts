@@ -1,7 +1,7 @@
 import type { Count } from '../../base/count';
+import type { FileSource } from '../../base/files';
 import type { StreamKey } from '../../base/ids';
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backup/backup';
-import type { FileSource } from '../files';
 import type { KeyEntry, KeysReport, ObjectList, TransferReport } from './buckets';
 import type { AckArgs, FetchArgs, FetchResult } from './consume';
 import type { PublishAck, PublishArgs, PublishManyArgs, PublishManyReport } from './publish';

@@ -1,4 +1,4 @@
-import type { FileSink } from '../files';
+import type { FileSink } from '../../base/files';
 
 /** The page that sends a query. The jobs that it starts belong to it. */
 export interface QueryingPage {
