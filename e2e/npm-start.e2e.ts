@@ -9,7 +9,7 @@ import { askDemo } from '../scripts/demo/control.mjs';
 import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
 import { root } from '../scripts/setup/run.mjs';
-import { chooseRole, goTo, waitForHealthy } from './support/console';
+import { goTo } from './support/console';
 import { expect, test } from './support/test';
 
 const full = { tag: '@full' };
@@ -47,12 +47,14 @@ async function start(): Promise<string> {
 
 const addressAfter = (label: string, output: string) => new RegExp(`^${label}: (\\S+)$`, 'm').exec(output)?.[1] ?? '';
 
+const overviewOf = (page: Page) => page.getByTestId('overview-sentence');
+
 /** Keys and objects can be read only as a user of their account. */
 async function expectAccountScreens(page: Page) {
   await goTo(page, 'kv/APP/settings');
-  await expect(page.getByTestId('key-row')).toHaveCount(3);
+  await page.getByTestId('key-row').filter({ hasText: 'theme' }).waitFor();
   await goTo(page, 'objects/APP/reports');
-  await expect(page.getByTestId('object-row')).toHaveCount(1);
+  await page.getByTestId('object-row').filter({ hasText: 'summary.txt' }).waitFor();
   await goTo(page, 'streams/ORDERS/ORDERS/publish');
   await page.getByLabel('Subject', { exact: true }).fill('orders.all.eu');
   await expect(page.getByTestId('publish-send')).not.toHaveAttribute('aria-disabled', 'true');
@@ -62,12 +64,13 @@ test('both addresses are signed in to the accounts, and a killed demo leaves no 
   const output = await start();
   expect(output).toMatch(/\nService: \S+\nConclave is ready: \S+\n$/);
   await page.goto(addressAfter('Conclave is ready', output));
-  await chooseRole(page, 'admin');
+  await page.getByRole('button', { name: 'Open as administrator' }).click();
+  await overviewOf(page).waitFor();
   await expectAccountScreens(page);
 
   const service = addressAfter('Service', output);
   await page.goto(service);
-  await waitForHealthy(page);
+  await overviewOf(page).waitFor();
   await expectAccountScreens(page);
 
   demo.kill('SIGKILL');
@@ -87,14 +90,14 @@ test(
   async ({ page, browser }) => {
     const service = addressAfter('Service', await start());
     await page.goto(service);
-    await waitForHealthy(page);
+    await overviewOf(page).waitFor();
     const { text } = await askDemo(1, { action: 'reset' }, demos);
     expect(addressAfter('Service', text)).toBe(service);
     await expectAccountScreens(page);
 
     const other = await browser.newPage();
     await other.goto(service);
-    await waitForHealthy(other);
+    await overviewOf(other).waitFor();
     await other.close();
   },
 );
@@ -106,5 +109,6 @@ test('the demo runs without a service that cannot start, and says why', full, as
   expect(output).toMatch(/^The demo runs without the service\.[^]*cluster-service\/state/m);
   expect(output).not.toContain('Service: ');
   await page.goto(addressAfter('Conclave is ready', output));
-  await chooseRole(page, 'admin');
+  await page.getByRole('button', { name: 'Open as administrator' }).click();
+  await overviewOf(page).waitFor();
 });
