@@ -1,7 +1,9 @@
 import type { OpError } from '../domain/session/access/errors';
+import { plainJson } from '../lib/plain-json';
 import { err, type Result } from '../lib/result';
 import { describe } from './fault';
-import type { FromEngine, OpName, Ops } from './protocol';
+import type { FromEngine, OpName, Ops, RequestMessage } from './protocol';
+import type { SessionHolder } from './session-holder';
 
 type OpHandler<Args, Value> = (args: Args, signal: AbortSignal, sent: () => void) => Promise<Result<Value, OpError>>;
 
@@ -14,22 +16,29 @@ export class OpServer {
   constructor(
     private readonly handlers: Partial<OpHandlers>,
     private readonly post: (message: FromEngine) => void,
-    private readonly fault: (error: unknown) => void,
+    private readonly holder: Pick<SessionHolder, 'fault' | 'polls'>,
   ) {}
 
-  request(id: number, op: OpName, args: unknown): void {
+  request({ id, op, args, every }: RequestMessage): void {
+    const { fault, polls } = this.holder;
     const controller = new AbortController();
     this.#running.set(id, controller);
-    this.#handle(op, args, controller.signal, () => this.post({ type: 'sent', id }))
+    const run = (signal: AbortSignal) => this.#handle(op, args, signal, () => this.post({ type: 'sent', id }));
+    const response =
+      polls === null || every === undefined
+        ? run(controller.signal)
+        : // Other pages may be waiting for it, so this one cannot abort it.
+          polls.run(plainJson([op, args]), every, () => run(new AbortController().signal));
+    response
       .then((result) => {
         if (result.ok) this.post({ type: 'res', id, ok: true, value: result.value });
         else this.#fail(id, controller.signal.aborted ? { code: 'aborted' } : result.error);
       })
       .catch((error: unknown) => {
-        this.fault(error);
+        fault(error);
         this.#fail(id, controller.signal.aborted ? { code: 'aborted' } : { code: 'bug', detail: describe(error) });
       })
-      .catch(this.fault)
+      .catch(fault)
       .finally(() => this.#running.delete(id));
   }
 

@@ -18,13 +18,13 @@ export function servePage(
 ): ServedPage {
   const board = new WatchBoard(post);
   const page: Audience = { board, post, isVisible: true };
-  const requests = new OpServer(ops, post, holder.fault);
+  const requests = new OpServer(ops, post, holder);
   const leave = holder.join(page);
 
   function handle(message: ToEngine): void {
     switch (message.type) {
       case 'req':
-        requests.request(message.id, message.op, message.args);
+        requests.request(message);
         return;
       case 'abort':
         requests.abort(message.id);

@@ -7,6 +7,7 @@ import type { EngineDeps } from './deps';
 import { EngineSession } from './engine-session';
 import { FaultReporter } from './fault';
 import type { ConnectRequest, EngineStatus, FromEngine, InstallationSettings } from './protocol';
+import { SharedPolls } from './shared-polls';
 import type { EngineView } from './topics';
 import type { WatchBoard } from './watch-board';
 
@@ -37,6 +38,8 @@ export interface SessionOwner {
 /** Holds the session with a cluster for any number of pages. It polls what at least one of them watches. */
 export class SessionHolder {
   readonly engine: EngineDeps;
+  /** `null` if there is only one page. */
+  readonly polls: SharedPolls<Result<unknown, OpError>> | null;
   readonly #owner: SessionOwner | null;
   readonly #pages = new Set<Audience>();
   readonly #faults: FaultReporter;
@@ -54,6 +57,7 @@ export class SessionHolder {
     const { clock } = engine;
     this.engine = engine;
     this.#owner = owner;
+    this.polls = owner && new SharedPolls(clock);
     this.#faults = new FaultReporter(
       () => clock.now(),
       (what) => {

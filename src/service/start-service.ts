@@ -59,6 +59,8 @@ export async function startService(
     clock,
     connectTransport: serviceTransport(target, accounts, servers),
     history,
+    // The default is a tenth of the memory that the model of 10,000 streams takes.
+    maxRecordingBytes: 1024 * 1024,
     keys: null,
     locks: null,
     commands: () => Promise.resolve(createCommands),

@@ -146,7 +146,7 @@ describe('requests', () => {
   it('notify the caller once an action has been sent', async () => {
     const { client, engine } = begin();
     const sent = vi.fn();
-    const outcome = client.request('runCommand', {} as never, undefined, sent);
+    const outcome = client.request('runCommand', {} as never, undefined, { onSent: sent });
     const { id } = await engine.waitFor('req');
     expect(sent).not.toHaveBeenCalled();
     engine.say({ type: 'sent', id });

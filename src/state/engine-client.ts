@@ -31,6 +31,13 @@ export interface EngineState {
   readonly clockOffset: DurationMs;
 }
 
+export interface CallOptions {
+  /** Called when an action has been sent to the servers. */
+  readonly onSent?: (() => void) | undefined;
+  /** The call is a read that is repeated at this interval. See `RequestMessage`. */
+  readonly every?: DurationMs | undefined;
+}
+
 /**
  * The page's client for the engine: calls, watches and the watchdog. Messages are applied immediately, never in an
  * animation frame, because those do not fire in a hidden tab.
@@ -77,13 +84,13 @@ export class EngineClient {
 
   /**
    * Calls the engine. Never rejects: a lost engine yields `engineLost`, which for an action means that the outcome is
-   * unknown. `onSent` is called when an action has been sent to the servers.
+   * unknown.
    */
   async request<Op extends OpName>(
     op: Op,
     args: Ops[Op]['args'],
     signal?: AbortSignal,
-    onSent: () => void = () => undefined,
+    { onSent = () => undefined, every }: CallOptions = {},
   ): Promise<Result<Ops[Op]['value'], OpError>> {
     const port = this.#port;
     if (port === null || this.#isServiceAway()) return err({ code: 'engineLost' });
@@ -95,7 +102,7 @@ export class EngineClient {
       port.post({ type: 'abort', id: call.id });
     };
     signal?.addEventListener('abort', abort, { once: true });
-    port.post({ type: 'req', id: call.id, op, args });
+    port.post({ type: 'req', id: call.id, op, args, ...(every === undefined ? {} : { every }) });
     const result = await call.result;
     signal?.removeEventListener('abort', abort);
     if (result.ok) this.#afterSuccess(op);

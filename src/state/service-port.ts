@@ -9,6 +9,7 @@ import { trust } from './trust';
 export function serviceSpawner(build: string): SpawnEngine {
   const url = new URL(`engine?build=${encodeURIComponent(build)}`, document.baseURI);
   url.protocol = url.protocol.replace('http', 'ws');
+  let hasFailed = false;
   return (listener) => {
     const closed = new AbortController();
     const { signal } = closed;
@@ -37,11 +38,15 @@ export function serviceSpawner(build: string): SpawnEngine {
       else listener.message(message);
     };
     const onClose = () => {
-      if (unsent !== null) void checkAccess();
-      listener.error();
+      hasFailed = true;
+      // First find out why, so that a refusal never shows as a service that is not responding.
+      void checkAccess().then(() => listener.error());
     };
-    void redeemCode().then(() => {
-      if (signal.aborted) return;
+    void redeemCode().then(async () => {
+      // Browsers delay a WebSocket by seconds after many have failed, so plain requests wait for the service instead.
+      const mayOpen = !hasFailed || (await checkAccess());
+      if (!mayOpen) listener.error();
+      if (!mayOpen || signal.aborted) return;
       socket = new WebSocket(url);
       socket.binaryType = 'arraybuffer';
       socket.addEventListener('open', onOpen, { signal });

@@ -4,8 +4,9 @@ import { useStore } from 'zustand';
 import type { AccountQueries, AccountQueryFailure, AccountQueryName } from '../domain/account/queries/queries';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok, type Result } from '../lib/result';
+import type { CallOptions } from './engine-client';
 import { useEngine } from './engine-context';
-import { queries } from './queries';
+import { asPoll, queries } from './queries';
 import { trust } from './trust';
 
 /** A query's result or failure. An {@link OpError} has a `code`; a failure from the account has a `kind`. */
@@ -19,13 +20,14 @@ export type RunAccountQuery = <Name extends AccountQueryName>(
   name: Name,
   args: AccountQueries[Name]['args'],
   signal?: AbortSignal,
+  options?: CallOptions,
 ) => Promise<AccountQueryResult<Name>>;
 
 export function useRunAccountQuery(): RunAccountQuery {
   const engine = useEngine();
   return useMemo(
-    () => async (name, args, signal) => {
-      const answer = await engine.request('accountQuery', { name, args }, signal);
+    () => async (name, args, signal, options) => {
+      const answer = await engine.request('accountQuery', { name, args }, signal, options);
       if (!answer.ok) return answer;
       return answer.value.ok
         ? ok(trust<AccountQueries[typeof name]['value']>(answer.value.value))
@@ -88,7 +90,7 @@ function useAnswer<Name extends AccountQueryName>(
   return useQuery<AccountQueryResult<Name>>(
     {
       queryKey: ['accountQuery', name, args],
-      queryFn: ({ signal }) => ask(name, args, signal),
+      queryFn: ({ signal, queryKey }) => ask(name, args, signal, asPoll(queryKey, every)),
       refetchInterval: ({ state: { data } }) =>
         every ?? (data?.ok === false && isRetryableFailure(data.error) ? transientRetryDelay : false),
       enabled,

@@ -2,7 +2,9 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { ServerId } from '../domain/base/ids';
 import { useEngine } from './engine-context';
-import { queries } from './queries';
+import { asPoll, queries } from './queries';
+
+const every = 3000;
 
 /** A server's clients, refreshed every three seconds while shown. `null` until loaded, or without a server. */
 export function useClients(server: ServerId | null): ClientList | null {
@@ -10,8 +12,9 @@ export function useClients(server: ServerId | null): ClientList | null {
   const { data } = useQuery(
     {
       queryKey: ['clients', server],
-      queryFn: ({ signal }) => (server === null ? null : engine.request('clients', server, signal)),
-      refetchInterval: 3000,
+      queryFn: ({ signal, queryKey }) =>
+        server === null ? null : engine.request('clients', server, signal, asPoll(queryKey, every)),
+      refetchInterval: every,
       staleTime: 0,
       gcTime: 0,
       placeholderData: keepPreviousData,

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { EngineClient } from '../../state/engine-client';
-import type { SpawnEngine } from '../../state/engine-port';
-import { accessDenial, checkAccess, signInWithCode } from '../../state/service-access';
+import { accessDenial, signInWithCode } from '../../state/service-access';
 import { serviceSpawner } from '../../state/service-port';
 import { setMessageContext } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
@@ -22,15 +21,10 @@ export function joinService(build: string): { readonly client: EngineClient; rea
   setMessageContext('service');
   setServiceParts({ Banners: ServiceBanners, SignOut: ServiceSignOut });
   watchForCode((code) => void signInWithCode(code));
-  const client = new EngineClient(withAccessCheck(serviceSpawner(build)), build, 'service');
+  const client = new EngineClient(serviceSpawner(build), build, 'service');
   client.state.subscribe(({ clockOffset }) => setClockOffset(clockOffset));
   accessDenial.subscribe((denial) => {
     if (denial !== null) client.forgetSession();
   });
   return { client, connect: <ServiceScreen /> };
-}
-
-/** Finds out why a socket was lost first, so that a refusal never shows as a service that is not responding. */
-function withAccessCheck(spawn: SpawnEngine): SpawnEngine {
-  return (listener) => spawn({ ...listener, error: () => void checkAccess().then(() => listener.error()) });
 }

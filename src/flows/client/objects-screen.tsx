@@ -1,8 +1,9 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import * as v from 'valibot';
 import type { ObjectRow } from '../../domain/account/queries/buckets';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/config/stream/bucket-names';
+import { useKeptState } from '../../state/kept-input';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
 import { useAccountQueryWithLast } from '../../state/use-account-query';
@@ -41,7 +42,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   const place = streamPlace(stream);
   const { own, name: accountName } = useOwnConnection(place.account);
   const [at, set] = usePageSearch(search);
-  const [isUploading, setUploading] = useState(false);
+  const [isUploading, setUploading] = useKeptState(`upload\n${stream}`, v.boolean(), () => false);
   const isLive = own === 'live';
   const { answer: list, told: lastResult } = useAccountQueryWithLast(
     'objectList',

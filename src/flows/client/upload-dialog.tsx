@@ -1,6 +1,8 @@
 import { useId, useState } from 'react';
+import * as v from 'valibot';
 import { maxDownloadBytes } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
+import { useKeptState } from '../../state/kept-input';
 import { useJob } from '../../state/use-job';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
@@ -9,6 +11,7 @@ import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
+import { NewVersionNotice } from '../new-version-notice';
 
 export interface UploadDialogProps {
   readonly stream: StreamKey;
@@ -23,8 +26,8 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const form = useId();
   const upload = useJob('upload', stream);
   const [file, setFile] = useState<File | null>(null);
-  const [name, setName] = useState('');
-  const [description, setDescription] = useState('');
+  const [name, setName] = useKeptState(`object name\n${stream}`, v.string(), () => '');
+  const [description, setDescription] = useKeptState(`object description\n${stream}`, v.string(), () => '');
   const isReady = file !== null && name.trim() !== '';
   const limit = formatBytes(maxDownloadBytes);
   return (
@@ -59,6 +62,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
           onClose();
         }}
       >
+        <NewVersionNotice />
         <FileField
           label={t('buckets:objects.file')}
           hint={
