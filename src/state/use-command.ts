@@ -39,7 +39,7 @@ export function useCommand(): CommandCalls {
   const engine = useEngine();
   return {
     plan: (command, signal) => engine.request('planCommand', command, signal),
-    run: async (plan, signal, { onSent }) => {
+    run: async (plan, signal, onSent) => {
       const answer = await engine.request('runCommand', plan, signal, { onSent });
       if (!answer.ok && answer.error.code === 'engineLost') {
         return ok({ kind: 'notVerified', reason: 'connectionLost' });
