@@ -1,6 +1,5 @@
 import { lazy, useState, type PropsWithChildren, type ReactNode } from 'react';
 import { loadPageMessages } from './i18n/start';
-import { parseRoute } from './shell/route-info';
 
 export const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
 export const ActivityPage = screen(async () => (await import('../pages/activity/activity-page')).ActivityPage);
@@ -25,18 +24,9 @@ export const StreamPage = screen(async () => (await import('../pages/streams/str
 export const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
 
 /**
- * Loads the overview or the stream list in advance if the page opens on it. A screen that is loaded on demand appears
- * at least 300 ms after its placeholder, because React spaces them out.
+ * Lazily loads a screen together with its translations. Without `preload`, it appears at least 300 ms after its
+ * placeholder, because React spaces them out.
  */
-export async function preloadFirstScreen(): Promise<void> {
-  const { screen: first, rest, part } = parseRoute(location.hash.slice(1).replace(/\?.*/su, ''));
-  if (rest.length > 0 || part !== null) return;
-  const Screen = first === 'streams' ? StreamsPage : first === null || first === 'overview' ? OverviewPage : null;
-  // A failure is reported when the screen is rendered.
-  await Screen?.preload().catch(() => undefined);
-}
-
-/** Lazily loads a screen together with its translations. */
 function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
   const loaded: { component?: (props: Props) => ReactNode } = {};
   const preload = async () => {

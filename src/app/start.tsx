@@ -9,11 +9,11 @@ import { EngineProvider } from '../state/engine-context';
 import { engineHome } from '../state/engine-home';
 import { installationSettings, readInstallation, useInstallation } from '../state/installation';
 import { workerSpawner } from '../state/spawn-worker';
+import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen';
 import { Gate } from './gate';
 import { preferredLanguage } from './i18n/language';
 import { showLanguage, startI18n } from './i18n/start';
 import { makeRouter } from './router';
-import { preloadFirstScreen } from './screens';
 import { ConfigBanner } from './shell/config-banner';
 import { LanguageSwitch } from './shell/language-switch';
 import { LeaveGuard } from './shell/leave-guard';
@@ -56,8 +56,11 @@ interface StartedEngine {
 
 /** There is no sign-in to wait for, so the first screen is loaded with the page. */
 async function startWithService(messages: Promise<unknown>): Promise<StartedEngine> {
-  const [{ joinService }] = await Promise.all([import('./service/start'), preloadFirstScreen(), messages]);
-  return joinService(__BUILD__);
+  const [{ joinService }, topics] = await Promise.all([import('./service/start'), loadFirstScreen(), messages]);
+  const started = joinService(__BUILD__);
+  await fetchFirstRows(started.client, topics);
+  skipRedirect(started.client);
+  return started;
 }
 
 /** Starts the page's own engine, which the user signs in on the connect screen. */
