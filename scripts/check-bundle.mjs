@@ -17,7 +17,7 @@ const budgets = {
   engine: 117,
   topology: 8,
   raftLog: 5,
-  lag: 9,
+  lag: 8,
   incidents: 5,
   clusterStorage: 7,
   commands: 24,
