@@ -6,6 +6,7 @@ import type { SessionHolder } from '../../engine/session-holder';
 import { err } from '../../lib/result';
 import type { Gate, HttpRefusal } from '../access/gate';
 import type { ServiceFiles } from '../files/file-requests';
+import { securityHeaders } from './headers.mjs';
 import { servePageSocket } from './page-socket';
 import { targetOf } from './respond.mjs';
 
@@ -86,6 +87,7 @@ function refuse(connection: Duplex, { status, text }: HttpRefusal): void {
     `HTTP/1.1 ${String(status)} ${STATUS_CODES[status] ?? ''}`,
     'Connection: close',
     'Content-Type: text/plain',
+    ...Object.entries(securityHeaders({ wsOrigins: [] })).map(([name, value]) => `${name}: ${value}`),
   ];
   connection.end(`${head.join('\r\n')}\r\n\r\n${text}\n`, () => connection.destroy());
 }
