@@ -48,7 +48,7 @@ await Promise.all([
   })(),
   tally.suite('unit tests', () => vitest(['unit', 'components'], env)),
 ]);
-await tally.suite('browser tests', () => playwright(['pages', 'clusters'], env));
+await tally.suite('browser tests', () => playwright(['pages', 'clusters', ...(full ? ['journeys'] : [])], env));
 await tally.suite('browser tests alone', () => playwright(['alone'], env));
 
 printCosts(tally.files);
