@@ -5,13 +5,17 @@ import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { askApp, createStream } from './support/account';
-import { goTo, openDemo } from './support/console';
+import { goTo, openDemo, type Demo } from './support/console';
+import { isServiceMode } from './support/mode';
 import { startRelay, type Relay } from './support/relay';
+import { sharedService } from './support/service';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 let world: World;
 let relay: Relay;
+/** The service signs in to accounts at its own servers, so all its connections go through the relay. */
+let demo: Demo;
 /** 10 MB of incompressible data in total. */
 const count = 100;
 /** The chunk size that clients use, in bytes. */
@@ -21,6 +25,7 @@ const full = { tag: '@full' };
 test.beforeAll(async () => {
   relay = await startRelay();
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'], wsOrigins: [relay.url] });
+  demo = { ...world, serviceOptions: (role) => ({ ...world.serviceOptions(role), urls: [relay.url] }) };
   relay.leadTo(world.cluster.servers.map(({ wsUrl }) => Number(new URL(wsUrl).port)));
   await world.cluster.waitUntilHealthy();
   await createStream(world.cluster, { name: 'BIG', subjects: ['BIG.>'], num_replicas: 3 });
@@ -50,10 +55,20 @@ async function connectApp(page: Page) {
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('User', { exact: true }).fill(user);
   await dialog.getByLabel('Password').fill(password);
-  await dialog.getByText('Advanced').click();
-  await dialog.getByLabel('Servers').fill(relay.url);
+  if (!isServiceMode()) {
+    await dialog.getByText('Advanced').click();
+    await dialog.getByLabel('Servers').fill(relay.url);
+  }
   await dialog.getByRole('button', { name: 'Connect' }).click();
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
+}
+
+/** A worker ends with its page. The service would clean up after a closed page, unless it is killed too. */
+async function endEngine() {
+  if (!isServiceMode()) return;
+  const service = await sharedService(demo.serviceOptions('admin'));
+  await service.stop('SIGKILL');
+  await service.start();
 }
 
 /** The message count that the servers report, independent of the page; `null` if the stream does not exist. */
@@ -114,12 +129,12 @@ function nameAt(port: number): string {
 test('closing the page or disconnecting during an upload asks for confirmation', async ({ page }, info) => {
   const file = info.outputPath('large.bin');
   await writeFile(file, randomBytes(12_000_000));
-  await openDemo(page, world);
+  await openDemo(page, demo);
   await connectApp(page);
   await upload(page, file, 5_000_000);
   // A newer build is deployed in the meantime, so this build's files no longer exist.
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-  await page.getByRole('button', { name: 'Disconnect' }).click();
+  await page.getByRole('button', { name: isServiceMode() ? 'Sign out' : 'Disconnect' }).click();
   const question = page.getByRole('dialog');
   await expect(question).toContainText('Upload of large.bin: chunks already uploaded will remain in the store.');
   await question.getByRole('button', { name: 'Keep running' }).click();
@@ -131,10 +146,11 @@ test('closing the page or disconnecting during an upload asks for confirmation',
   expect(dialog.type()).toBe('beforeunload');
   await dialog.accept();
   await closed;
+  await endEngine();
 
   // Another tab reports the uploaded chunks. They cannot be removed yet, because the upload may still be running.
   const next = await page.context().newPage();
-  await openDemo(next, world);
+  await openDemo(next, demo);
   await connectApp(next);
   await goTo(next, 'objects/APP/files');
   const pieces = next.getByTestId('ownerless-pieces');
@@ -149,7 +165,7 @@ test('a restore interrupted by closing the page is reported at the next sign-in,
   page,
 }, info) => {
   test.setTimeout(200_000);
-  await openDemo(page, world);
+  await openDemo(page, demo);
   await connectApp(page);
   const path = await backUp(page, info.outputPath('big.tar'));
   await askApp(world.cluster, 'STREAM.DELETE.BIG');
@@ -157,9 +173,10 @@ test('a restore interrupted by closing the page is reported at the next sign-in,
   await goTo(page, 'restore?account=APP');
   await startRestore(page, path, 4_000_000);
   await page.close();
+  await endEngine();
 
   const next = await page.context().newPage();
-  await openDemo(next, world);
+  await openDemo(next, demo);
   const notice = next.getByTestId('unfinished-restore');
   await expect(notice).toHaveAttribute('data-state', 'part', { timeout: 60_000 });
   // Compare with what the servers report. The leader may change while they abandon the restore.
@@ -194,7 +211,7 @@ test('a restore interrupted by closing the page is reported at the next sign-in,
 test('an upload whose server is killed is reported as failed, and its chunks are removed', async ({ page }, info) => {
   const file = info.outputPath('large.bin');
   await writeFile(file, randomBytes(12_000_000));
-  await openDemo(page, world);
+  await openDemo(page, demo);
   await connectApp(page);
   const port = await upload(page, file, 5_000_000);
   await expect.poll(() => messagesOf('OBJ_files')).toBeGreaterThan(20);
@@ -210,7 +227,7 @@ test('an upload whose server is killed is reported as failed, and its chunks are
 
 test('a restore whose server is killed is shown as the servers report it', full, async ({ page }, info) => {
   test.setTimeout(200_000);
-  await openDemo(page, world);
+  await openDemo(page, demo);
   await connectApp(page);
   const path = await backUp(page, info.outputPath('big.tar'));
   await askApp(world.cluster, 'STREAM.DELETE.BIG');

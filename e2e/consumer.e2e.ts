@@ -157,7 +157,9 @@ test('a disconnected page calls the leader unknown, not missing @full', async ({
   const names = world.cluster.servers.map(({ name }) => name);
   for (const name of names) await world.cluster.freeze(name);
   try {
-    await expect(page.getByText('Disconnected from the cluster').first()).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByText(/Disconnected from the cluster|not connected to the cluster/).first()).toBeVisible({
+      timeout: 60_000,
+    });
     await expect(main).toContainText('The leader is unknown.');
     await expect(main).not.toContainText('No leader');
   } finally {

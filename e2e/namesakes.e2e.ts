@@ -68,9 +68,11 @@ test('drafts and audit log entries are hidden from another cluster with the same
   await nameField(page).fill('HALF-TYPED');
 
   if (isServiceMode()) {
-    // The service stays signed in, and follows the address.
+    // The service stays signed in, and would otherwise fail over to the servers that the first cluster advertised.
+    for (const name of names) await first.stop(name);
     address.leadTo(portOf(second));
-    await expect(nameField(page)).toHaveValue('', { timeout: 60_000 });
+    // Within a session, a cluster counts as new only after a minute without a familiar stream.
+    await expect(nameField(page)).toHaveValue('', { timeout: 120_000 });
   } else {
     await page.getByRole('button', { name: 'Disconnect' }).click();
     address.leadTo(portOf(second));
@@ -87,6 +89,7 @@ test('drafts and audit log entries are hidden from another cluster with the same
   // The page stays open while the address switches back to the first cluster, whose servers have all restarted.
   for (const name of names) await first.restart(name);
   await first.waitUntilHealthy();
+  if (isServiceMode()) for (const name of names) await second.stop(name);
   address.leadTo(portOf(first));
   await expect(nameField(page)).toHaveValue('HALF-TYPED', { timeout: 60_000 });
   await goTo(page, 'activity');

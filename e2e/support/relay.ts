@@ -2,22 +2,19 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
 /** A TCP relay to the servers that can stall a transfer partway. */
 export interface Relay {
-  /** The URL that the page connects to. */
+  /** The URL that the page or the service connects to. */
   readonly url: string;
   /** Call before the first connection. The first port that accepts a connection is used. */
   leadTo(ports: readonly number[]): void;
-  /** Forwards only this many more bytes from the page until its connection ends. Resolves with the target port at the limit. */
+  /** Stalls the first connection that sends this many more bytes, until it ends. Resolves with its target port. */
   holdAfter(bytes: number): Promise<number>;
   close(): Promise<void>;
 }
 
 export async function startRelay(): Promise<Relay> {
   const sockets = new Set<Socket>();
-  const state: { ports: readonly number[]; left: number; held: (port: number) => void } = {
-    ports: [],
-    left: Infinity,
-    held: () => undefined,
-  };
+  let ports: readonly number[] = [];
+  let hold: { bytes: number; sent: Map<Socket, number>; onHeld: (port: number) => void } | null = null;
   const keep = (socket: Socket) => {
     sockets.add(socket);
     socket.on('error', () => undefined);
@@ -25,24 +22,27 @@ export async function startRelay(): Promise<Relay> {
   };
   const server = createServer({ pauseOnConnect: true }, (page) => {
     keep(page);
-    void firstOf(state.ports).then((to) => {
+    void firstOf(ports).then((to) => {
       if (to === null) {
         page.destroy();
         return;
       }
       keep(to.socket);
       to.socket.on('close', () => page.destroy());
-      page.on('close', () => {
-        to.socket.destroy();
-        state.left = Infinity;
-      });
+      page.on('close', () => to.socket.destroy());
       to.socket.pipe(page);
+      let isHeld = false;
       // Keep reading: a socket that is not read never reports that it has closed.
       page.on('data', (bytes) => {
-        if (state.left <= 0) return;
+        if (isHeld) return;
         to.socket.write(bytes);
-        state.left -= bytes.length;
-        if (state.left <= 0) state.held(to.port);
+        if (hold === null) return;
+        const sent = (hold.sent.get(page) ?? 0) + bytes.length;
+        hold.sent.set(page, sent);
+        if (sent < hold.bytes) return;
+        isHeld = true;
+        hold.onHeld(to.port);
+        hold = null;
       });
       page.resume();
     });
@@ -50,11 +50,8 @@ export async function startRelay(): Promise<Relay> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `ws://127.0.0.1:${String((server.address() as AddressInfo).port)}`,
-    leadTo: (ports) => (state.ports = ports),
-    holdAfter: (bytes) => {
-      state.left = bytes;
-      return new Promise((resolve) => (state.held = resolve));
-    },
+    leadTo: (targets) => (ports = targets),
+    holdAfter: (bytes) => new Promise((onHeld) => (hold = { bytes, sent: new Map(), onHeld })),
     close: () => {
       for (const socket of sockets) socket.destroy();
       return new Promise((resolve) => server.close(() => resolve()));
