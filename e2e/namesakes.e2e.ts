@@ -87,7 +87,7 @@ test('drafts and audit log entries are hidden from another cluster with the same
   await nameField(page).fill('OTHER');
 
   // The page stays open while the address switches back to the first cluster, whose servers have all restarted.
-  for (const name of names) await first.restart(name);
+  for (const name of names) await (isServiceMode() ? first.start(name) : first.restart(name));
   await first.waitUntilHealthy();
   if (isServiceMode()) for (const name of names) await second.stop(name);
   address.leadTo(portOf(first));

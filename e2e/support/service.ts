@@ -36,7 +36,7 @@ export interface TestService {
   start(): Promise<void>;
 }
 
-const cleanUps: (() => Promise<unknown> | void)[] = [];
+const cleanUps: (() => unknown)[] = [];
 const shared = new Map<string, Promise<TestService>>();
 
 export async function startService({ config, ...options }: TestServiceOptions): Promise<TestService> {

@@ -38,7 +38,7 @@ describe('the command line', () => {
     [['--port=-1'], '--port must be a number'],
   ])('refuses %j without quoting a value', (args, problem) => {
     const result = readCommandLine(args);
-    expect(result).toMatchObject({ ok: false, error: { problem: expect.stringContaining(problem) } });
+    expect(result).toHaveProperty('error.problem', expect.stringContaining(problem));
     expect(JSON.stringify(result)).not.toContain('s3cret');
   });
 });

@@ -1,7 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import type { Result } from '../lib/result';
 import { temporaryFolder } from '../testing/state-folder';
+import type { StartFailure } from './failure';
 import { readSettings, readStandingCode } from './settings';
 
 function fileWith(content: string): string {
@@ -10,10 +12,8 @@ function fileWith(content: string): string {
   return file;
 }
 
-const refusal = (problem: string, next = '') => ({
-  ok: false,
-  error: { problem: expect.stringContaining(problem), next: expect.stringContaining(next) },
-});
+const refusalOf = (result: Result<unknown, StartFailure>) =>
+  result.ok ? 'accepted' : `${result.error.problem} ${result.error.next}`;
 
 describe('--config', () => {
   it('is optional', () => {
@@ -40,11 +40,11 @@ describe('--config', () => {
     ['{ "audit": { "policy": "always" } }', '"audit.policy" has a wrong value'],
     ['{ "audti": { "policy": "required" } }', 'may be a misspelt "audit"'],
   ])('refuses %j', (content, problem) => {
-    expect(readSettings(fileWith(content), vi.fn())).toEqual(refusal(problem));
+    expect(refusalOf(readSettings(fileWith(content), vi.fn()))).toContain(problem);
   });
 
   it('refuses a missing file', () => {
-    expect(readSettings(join(temporaryFolder(), 'none'), vi.fn())).toEqual(refusal('Cannot read', '--config'));
+    expect(refusalOf(readSettings(join(temporaryFolder(), 'none'), vi.fn()))).toMatch(/^Cannot read .* --config/);
   });
 });
 
@@ -65,11 +65,11 @@ describe('--code-file', () => {
     ['unfit for an address', 's3cret #'.padEnd(30, 'x')],
   ])('refuses a code that is %s, without showing it', (_what, code) => {
     const result = readStandingCode(fileWith(code));
-    expect(result).toEqual(refusal('must be 22 to 256'));
+    expect(refusalOf(result)).toContain('must be 22 to 256');
     expect(JSON.stringify(result)).not.toContain('s3cret');
   });
 
   it('refuses a missing file', () => {
-    expect(readStandingCode(join(temporaryFolder(), 'none'))).toEqual(refusal('Cannot read', '--code-file'));
+    expect(refusalOf(readStandingCode(join(temporaryFolder(), 'none')))).toMatch(/^Cannot read .* --code-file/);
   });
 });
