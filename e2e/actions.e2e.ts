@@ -23,11 +23,8 @@ function loadedScripts(page: Page) {
     );
 }
 
-/** Signing out of the service is an HTTP request, whose method looks like part of a subject. */
-const httpMethod = /method:.DELETE./g;
-
 const changing = (scripts: readonly { readonly name: string; readonly text: string }[]) =>
-  scripts.filter(({ text }) => changingSubject(text.replace(httpMethod, '')) !== undefined).map(({ name }) => name);
+  scripts.filter(({ text }) => changingSubject(text) !== undefined).map(({ name }) => name);
 
 let world: World;
 test.beforeAll(async () => {

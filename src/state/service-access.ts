@@ -1,3 +1,4 @@
+import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
 
@@ -14,6 +15,10 @@ let pendingCode: string | null = null;
 let redeeming = Promise.resolve();
 /** Counts the sockets that opened. */
 let admissions = 0;
+
+export function useAccessDenial(): AccessDenial | null {
+  return useStore(accessDenial);
+}
 
 /** Signs in with the code of a one-time address. If the service does not respond, {@link redeemCode} tries again. */
 export function signInWithCode(code: string): Promise<void> {

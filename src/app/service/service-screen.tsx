@@ -1,11 +1,10 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { useStore } from 'zustand';
 import { ConnectFrame } from '../../pages/connect/connect-frame';
 import { ProblemNotice } from '../../pages/connect/problem-notice';
 import type { EngineState } from '../../state/engine-client';
 import { reloadWithInput } from '../../state/kept-input';
-import { accessDenial, type AccessDenial } from '../../state/service-access';
+import { useAccessDenial, type AccessDenial } from '../../state/service-access';
 import { useEngineState, useStatus } from '../../state/use-engine-state';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
@@ -19,7 +18,7 @@ type Obstacle = AccessDenial | 'wrongBuild' | 'lost' | 'notConnected';
 export function ServiceScreen() {
   const { t } = useTranslation();
   const state = useEngineState();
-  const obstacle = useStore(accessDenial) ?? obstacleOf(state);
+  const obstacle = useAccessDenial() ?? obstacleOf(state);
   const isAsked = useLocation({ select: ({ pathname }) => pathname === '/connect' });
   useEffect(() => {
     // The service chooses the cluster, so there is nothing to connect to.
