@@ -25,10 +25,12 @@ export async function loadFirstScreen(): Promise<readonly TopicName[]> {
   return topics;
 }
 
-/** Does the router's redirect in advance, which saves it a navigation. */
-export function skipRedirect(client: EngineClient): void {
+/** Does the router's redirect in advance, which saves a render. Returns whether the URL changed. */
+export function skipRedirect(client: EngineClient): boolean {
   const [cluster] = client.rows('cluster').listing.getState().rows;
-  if (cluster !== undefined && location.hash === '') history.replaceState(null, '', paths.overview(cluster.key));
+  if (cluster === undefined || !['', '#/'].includes(location.hash)) return false;
+  history.replaceState(null, '', paths.overview(cluster.key));
+  return true;
 }
 
 /** Fetches topics together, so that a screen is rendered once instead of once for each. They stay watched for a moment. */

@@ -29,8 +29,8 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
   const messages = startI18n().then(() => showLanguage(preferredLanguage()));
-  const [{ client, connect }] = await Promise.all([
-    engineHome() === 'service' ? startWithService(messages) : startWithWorker(engineUrl),
+  const [{ connect, open }] = await Promise.all([
+    engineHome() === 'service' ? withService(messages) : withWorker(engineUrl),
     messages,
   ]);
   const router = makeRouter(() => (
@@ -39,6 +39,9 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
       <LeaveGuard />
     </>
   ));
+  // With its route matched, the page is rendered in one pass.
+  await router.load();
+  const client = await open(() => router.load());
   createRoot(root).render(
     <StrictMode>
       <EngineProvider client={client}>
@@ -48,26 +51,32 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   );
 }
 
-interface StartedEngine {
-  readonly client: EngineClient;
+interface PreparedEngine {
   /** Shown until there is a cluster to show. */
   readonly connect: ReactNode;
+  /** Resolves when the page can be rendered. `reroute` follows a change of the URL. */
+  readonly open: (reroute: () => Promise<void>) => Promise<EngineClient>;
 }
 
-/** There is no sign-in to wait for, so the first screen is loaded with the page. */
-async function startWithService(messages: Promise<unknown>): Promise<StartedEngine> {
-  const [{ joinService }, topics] = await Promise.all([import('./service/start'), loadFirstScreen(), messages]);
-  const started = joinService(__BUILD__);
-  await fetchFirstRows(started.client, topics);
-  skipRedirect(started.client);
-  return started;
+/** There is no sign-in to wait for, so the first screen and its rows are loaded with the page. */
+async function withService(messages: Promise<unknown>): Promise<PreparedEngine> {
+  const [service, topics] = await Promise.all([import('./service/start'), loadFirstScreen(), messages]);
+  return {
+    connect: service.prepareForService(),
+    async open(reroute) {
+      const client = service.joinService(__BUILD__);
+      await fetchFirstRows(client, topics);
+      if (skipRedirect(client)) await reroute();
+      return client;
+    },
+  };
 }
 
 /** Starts the page's own engine, which the user signs in on the connect screen. */
-async function startWithWorker(engineUrl: string): Promise<StartedEngine> {
+async function withWorker(engineUrl: string): Promise<PreparedEngine> {
   const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
   await readInstallation(client);
-  return { client, connect: <Connect offer={await loadDemo(client)} /> };
+  return { connect: <Connect offer={await loadDemo(client)} />, open: () => Promise.resolve(client) };
 }
 
 /** The connect screen, configured for this installation. */

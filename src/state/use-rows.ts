@@ -1,4 +1,4 @@
-import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
@@ -104,13 +104,17 @@ export function useStreams(): TopicListing<StreamModel> {
 
 /**
  * The streams for the list, and until they are loaded its first screenful, or `null` if that is not there yet either.
- * The rest is requested afterwards, so that it does not delay the first.
+ * The rest is requested once that is drawn, so that it does not delay it.
  */
 export function useStreamList(): TopicListing<StreamModel> & { readonly first: readonly StreamModel[] | null } {
   const [wantsAll, setWantsAll] = useState(useEngine().rows('streams').listing.getState().loaded);
   const all = useStaleIfEngineLost(useSelected('streams', wantsAll ? undefined : null, whole), toStaleStreams);
   const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : undefined, whole), toStaleStreams);
-  if (first.loaded && !wantsAll) setWantsAll(true);
+  useEffect(() => {
+    if (!first.loaded) return;
+    const frame = requestAnimationFrame(() => setWantsAll(true));
+    return () => cancelAnimationFrame(frame);
+  }, [first.loaded]);
   return { ...all, first: first.loaded ? first.rows : null };
 }
 

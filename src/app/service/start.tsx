@@ -13,18 +13,23 @@ import { ServiceScreen } from './service-screen';
 import { ServiceSignOut } from './service-sign-out';
 
 /**
- * Joins the session of the service that served this page. `connect` is shown until there is a cluster to show. Call after
- * `startI18n`.
+ * Sets the page up for the service that served it. Returns the screen that is shown until there is a cluster to show.
+ * Call after `startI18n` and before the router is created.
  */
-export function joinService(build: string): { readonly client: EngineClient; readonly connect: ReactNode } {
+export function prepareForService(): ReactNode {
   addMessages('en', serviceMessages);
   setMessageContext('service');
   setServiceParts({ Banners: ServiceBanners, SignOut: ServiceSignOut });
   watchForCode((code) => void signInWithCode(code));
+  return <ServiceScreen />;
+}
+
+/** Joins the service's session. */
+export function joinService(build: string): EngineClient {
   const client = new EngineClient(serviceSpawner(build), build, 'service');
   client.state.subscribe(({ clockOffset }) => setClockOffset(clockOffset));
   accessDenial.subscribe((denial) => {
     if (denial !== null) client.forgetSession();
   });
-  return { client, connect: <ServiceScreen /> };
+  return client;
 }

@@ -54,6 +54,9 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const { sort = null, onSort } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
+  // Rows wait for the width, which decides their columns. Otherwise all of them would be rendered twice.
+  const [isMeasured, setMeasured] = useState(false);
+  useLayoutEffect(() => setMeasured(true), []);
   const layout = useMemo(() => arrange(columns, width), [columns, width]);
   const shown = useMemo(
     () => sortRows(filterText === undefined ? rows : filterRows(rows, filterText, filter), columns, sort),
@@ -81,7 +84,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useLayoutEffect(() => {
     if (scroller.current) scroller.current.scrollTop = 0;
   }, [filter, sort?.column, sort?.direction]);
-  const items = virtual.getVirtualItems();
+  const items = isMeasured ? virtual.getVirtualItems() : [];
   const atEnd = shown.length > 0 && (items.at(-1)?.index ?? -1) >= shown.length - 1;
   const { onEnd } = props;
   useEffect(() => {
