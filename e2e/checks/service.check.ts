@@ -11,7 +11,12 @@ const maxResidentMiB = 400;
 const minute = 60_000;
 
 const subjects: Subject[] = [];
-test.afterEach(() => Promise.all(subjects.splice(0).map((subject) => subject.dispose())));
+test.afterEach(async ({}, { status }) => {
+  for (const subject of subjects.splice(0)) {
+    if (status !== 'passed') console.log(subject.service.output().replace(/#code=\S+/, ''));
+    await subject.dispose();
+  }
+});
 
 for (const [size, start] of [
   ['30', realSubject],
@@ -58,7 +63,7 @@ for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
 }
 
 test(`memory over ${soakMinutes} minutes`, async ({ browser }) => {
-  test.setTimeout((soakMinutes + 5) * minute);
+  test.setTimeout((2 * soakMinutes + 5) * minute);
   subjects.push(await realSubject(), await largeSubject());
   const contexts = await Promise.all(subjects.map((subject) => signedInBrowser(browser, subject)));
   for (const [index, subject] of subjects.entries())

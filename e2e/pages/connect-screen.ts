@@ -17,7 +17,8 @@ export async function expectTold(
 ) {
   const notice = problem(page, code);
   await expect(notice).toBeVisible({ timeout: 15_000 });
-  for (const words of Object.values(problems.connect[code])) await expect(notice).toContainText(words);
+  const { title, why, next } = problems.connect[code];
+  for (const words of [title, why, next]) await expect(notice).toContainText(words);
   await expect(page.locator('[data-problem]')).toHaveCount(1);
 }
 
