@@ -48,7 +48,7 @@ spec:
               drop: [ALL]
           resources:
             requests:
-              cpu: 100m
+              cpu: 500m
               memory: 256Mi
             limits:
               memory: 512Mi
