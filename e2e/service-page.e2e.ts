@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { nodeOf } from '../src/testing/scripted-server/cluster';
 import { startScriptedServer, type ScriptedServer } from '../src/testing/scripted-server/scripted-server';
 import { demoCluster } from './pages/demo';
 import { expectCleanInBothThemes } from './support/axe';
@@ -102,6 +103,39 @@ test('a frozen service leaves nothing green, and the page continues when it thaw
   await expectLive(page);
   await expect(banner(page, lost)).toHaveCount(0);
 });
+
+test(
+  'once the service is gone, nothing is said to go on or counted as zero',
+  full,
+  async ({ page, server, service }) => {
+    await open(page, service);
+    nodeOf(server.cluster, 'n3').up = false;
+    const incident = page.getByTestId('latest-incident');
+    const finding = page.locator('[data-testid="finding"][data-code="serverSilent"]');
+    await expect(incident).toContainText('ongoing', reconnected);
+    await expect(finding).toHaveAttribute('data-state', 'warn', reconnected);
+    const others = await Promise.all(
+      ['meta', 'topology'].map(async (path) => {
+        const other = await page.context().newPage();
+        await other.goto(`${service.url}/#/c/C1/${path}`);
+        return other;
+      }),
+    );
+    const latestLeader = others[0]!.getByTestId('leadership').first();
+    const routes = others[1]!.getByTestId('routes-up');
+    await expect(latestLeader).toHaveAttribute('data-kind', 'reign');
+    await expect(routes).toHaveText(/^[1-9]/);
+
+    await service.stop('SIGKILL');
+    await expect(incident).toContainText(/end unknown.*at least/);
+    await expect(finding).toHaveAttribute('data-state', 'unknown');
+    await expect(finding).toContainText(/last seen .+ ago/);
+    await expect(page.getByText(/\d\/\d responding/)).toHaveCount(0);
+    await expect(page.getByTestId('answered')).toHaveText('—/5 responding');
+    await expect(latestLeader).toHaveAttribute('data-kind', 'unseen');
+    await expect(routes).toHaveText(/^—/);
+  },
+);
 
 test(
   'a form stays while the service is away and then without its cluster',

@@ -3,10 +3,11 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
-import type { Incident } from '../domain/cluster/incidents/incident';
+import type { LocalMs } from '../domain/base/time';
+import { toStaleIncident, type Incident } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import { toStaleLagBoard } from '../domain/cluster/lag/stale-lag-board';
-import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
+import { toStaleLeaderHistory, type LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { toStaleConsumer, toStaleMeta, toStaleServer, toStaleStream } from '../domain/cluster/model/stale-model';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
@@ -47,6 +48,19 @@ const whole = <Row>(listing: TopicListing<Row>) => listing;
 function useStaleIfEngineLost<Part>(part: Part, toStale: (part: NonNullable<Part>) => Part): Part {
   const isLost = useStaleness() === 'engine';
   return useMemo(() => (isLost && part != null ? toStale(part) : part), [isLost, part, toStale]);
+}
+
+/** The same for rows that describe a period: whatever is open was last seen at the time of the last model. */
+function useUnseenIfEngineLost<Row>(
+  listing: TopicListing<Row>,
+  toStale: (row: Row, lastSeen: LocalMs) => Row,
+): TopicListing<Row> {
+  const isLost = useStaleness() === 'engine';
+  const lastSeen = useSelected('cluster', undefined, ({ rows }) => (isLost ? rows[0]?.now : undefined));
+  return useMemo(
+    () => (lastSeen === undefined ? listing : { ...listing, rows: listing.rows.map((row) => toStale(row, lastSeen)) }),
+    [lastSeen, listing, toStale],
+  );
 }
 
 const eachOf =
@@ -181,7 +195,7 @@ export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
 
 /** The leader history of each meta group. */
 export function useLeaderships(): TopicListing<LeaderHistory> {
-  return useSelected('leaderships', undefined, whole);
+  return useUnseenIfEngineLost(useSelected('leaderships', undefined, whole), toStaleLeaderHistory);
 }
 
 /** The engine's current or most recent evacuation, or `null` if there is none. */
@@ -201,5 +215,5 @@ export function useActivity(): TopicListing<ActivityRow> {
 
 /** The latest incidents, unordered. */
 export function useIncidents(): TopicListing<Incident> {
-  return useSelected('incidents', undefined, whole);
+  return useUnseenIfEngineLost(useSelected('incidents', undefined, whole), toStaleIncident);
 }

@@ -6,6 +6,7 @@ import { Chip } from '../../ui/chip';
 import { formatList } from '../../ui/locale';
 import { Tooltip } from '../../ui/tooltip';
 import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { recentUndecodable } from './undecodable-replies';
 
@@ -26,9 +27,10 @@ export function RespondingServers() {
   const all = round.unresponsive.length === 0 && round.answered.length >= round.expected;
   const unknown = staleness !== null || round.interrupted;
   const tone = unknown ? 'unknown' : all && unread.length === 0 ? 'ok' : 'warn';
-  const names = formatList(round.unresponsive.map(literal), 'comma');
+  const names = unknown ? '' : formatList(round.unresponsive.map(literal), 'comma');
+  const known = all ? t('shell:allResponded') : t('shell:notResponding', { names });
   const tooltipLines = [
-    all ? t('shell:allResponded') : t('shell:notResponding', { names }),
+    unknown ? t('shell:respondingUnknown') : known,
     ...unread.slice(0, maxUndecodableShown).map((reply) => t('shell:unreadReply', undecodableParams(reply))),
   ];
   return (
@@ -42,7 +44,7 @@ export function RespondingServers() {
       >
         <Chip tone={tone}>
           <span className="text-text-2">
-            {t('shell:responding', { have: round.answered.length, of: round.expected })}
+            {t('shell:responding', { have: formatCount(unknown ? null : round.answered.length), of: round.expected })}
           </span>
           {!all && names !== '' && <span className="hidden max-w-48 truncate lg:inline">{names}</span>}
           {unread.length > 0 && <span className="hidden sm:inline">{t('shell:unread', { count: unread.length })}</span>}

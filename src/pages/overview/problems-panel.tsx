@@ -30,13 +30,14 @@ export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const { findings } = cluster;
   const empty = noProblems(cluster);
-  const reading = cluster.link === 'live' ? cluster.summary.readingConsumers : null;
+  const isLive = cluster.link === 'live';
+  const reading = isLive ? cluster.summary.readingConsumers : null;
   const open = findings.filter((finding) => finding.phase === 'open');
   const sorted = findings.toSorted((a, b) => a.severity.localeCompare(b.severity) || a.firstSeen - b.firstSeen);
   return (
     <Panel
       title={t('overview:problems.title')}
-      meta={empty === 'unknown' && open.length === 0 ? undefined : t('overview:problems.open', { open: open.length })}
+      meta={isLive ? t('overview:problems.open', { open: open.length }) : undefined}
       right={
         reading && (
           <Chip tone="unknown" className="normal-case">
@@ -53,28 +54,28 @@ export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
       )}
       <ul className="@2xl:max-h-[17rem] @2xl:overflow-y-auto">
         {sorted.map((finding) => (
-          <Row key={finding.id} finding={finding} />
+          <Row key={finding.id} finding={finding} isLive={isLive} />
         ))}
       </ul>
     </Panel>
   );
 }
 
-function Row({ finding }: { readonly finding: Finding }) {
+function Row({ finding, isLive }: { readonly finding: Finding; readonly isLive: boolean }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { title, evidence, advice } = describeFinding(t, finding);
-  const quiet = finding.phase === 'quiet';
+  const tone = isLive ? toneOf(finding) : 'unknown';
   return (
     <li
       data-testid="finding"
       data-code={finding.code}
       data-phase={finding.phase}
-      data-state={toneOf(finding)}
+      data-state={tone}
       data-as-of={finding.lastSeen}
       className="grid min-h-8 grid-cols-[1rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @2xl:grid-cols-[1rem_minmax(0,6fr)_minmax(0,5fr)_minmax(3.5rem,auto)]"
     >
-      <Mark tone={toneOf(finding)} label={finding.severity} />
+      <Mark tone={tone} label={finding.severity} />
       <span className="min-w-0">
         <a href={findingHref(cluster, finding)} className="type-strong hover:underline">
           {title}
@@ -86,14 +87,17 @@ function Row({ finding }: { readonly finding: Finding }) {
         className="type-small text-right whitespace-nowrap text-text-3"
         title={t('overview:problems.firstSeen', { time: formatMoment(finding.firstSeen) })}
       >
-        {quiet ? (
-          <Message id="overview:problems.quiet" elements={{ age: <Age at={finding.lastSeen} /> }} />
-        ) : (
-          <Age at={finding.firstSeen} />
-        )}
+        <FindingAge finding={finding} isLive={isLive} />
       </span>
     </li>
   );
+}
+
+/** For how long the problem has lasted, if it is known to go on. */
+function FindingAge({ finding, isLive }: { readonly finding: Finding; readonly isLive: boolean }) {
+  const elements = { age: <Age at={finding.lastSeen} /> };
+  if (finding.phase === 'quiet') return <Message id="overview:problems.quiet" elements={elements} />;
+  return isLive ? <Age at={finding.firstSeen} /> : <Message id="overview:problems.lastSeen" elements={elements} />;
 }
 
 const healths: Readonly<Partial<Record<FindingCode, string>>> = {

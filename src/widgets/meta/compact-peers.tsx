@@ -1,9 +1,9 @@
-import { peerKey, respondingIn, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
+import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import type { MetaDiagramContext } from './diagram-context';
 import { PeerNode } from './peer';
-import { ZoneLabel } from './zone-label';
+import { ZoneLabel, ZoneResponding } from './zone-label';
 
 interface MetaCompactPeersProps {
   readonly clusters: readonly MetaCluster[];
@@ -52,7 +52,9 @@ function ZoneRow({ zone, name, use }: ZoneRowProps) {
           </PeerNode>
         ))}
       </span>
-      <span className="type-small py-1 text-text-3">{t('meta:responding', respondingIn(zone))}</span>
+      <span className="type-small py-1 text-text-3">
+        <ZoneResponding zone={zone} />
+      </span>
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { peerKey, respondingIn, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
+import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
@@ -7,7 +7,7 @@ import { Name } from '../name';
 import { usePeerStatusText } from '../use-peer-status-text';
 import type { MetaDiagramContext } from './diagram-context';
 import { PeerNode, peerTextClass } from './peer';
-import { ZoneLabel } from './zone-label';
+import { ZoneLabel, ZoneResponding } from './zone-label';
 
 interface MetaZoneGridProps {
   readonly clusters: readonly MetaCluster[];
@@ -78,7 +78,9 @@ function ZoneSection({ zone, maxColumns, placed, use }: ZoneSectionProps) {
       {(tag !== '' || !placed) && (
         <div className="flex items-center justify-between gap-2 px-2 pt-1">
           <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
-          <span className="type-small text-text-3">{t('meta:responding', respondingIn(zone))}</span>
+          <span className="type-small text-text-3">
+            <ZoneResponding zone={zone} />
+          </span>
         </div>
       )}
       <div className="grid grid-flow-col gap-x-3 p-1" style={{ ...grid(columns), ...rowsOf(peers.length, columns) }}>

@@ -1,7 +1,9 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
+import { respondingIn, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
+import { formatCount } from '../format';
 import { literal } from '../literal';
 import { Name } from '../name';
 import type { MetaDiagramContext } from './diagram-context';
@@ -47,4 +49,11 @@ export function ZoneLabel({ name, kind, servers, hasLeader = false, use: { pick 
       {content}
     </button>
   );
+}
+
+/** `2/3 responding`. */
+export function ZoneResponding({ zone }: { readonly zone: MetaZone }) {
+  const { t } = useTranslation();
+  const { have, of } = respondingIn(zone);
+  return t('meta:responding', { have: formatCount(have), of });
 }

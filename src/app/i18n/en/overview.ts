@@ -123,6 +123,7 @@ export default {
     unknown: 'Status unknown',
     unknownBody: 'Checks cannot run while Conclave is disconnected from the cluster.',
     quiet: 'cleared {{age}} ago',
+    lastSeen: 'last seen {{age}} ago',
     firstSeen: 'first seen {{time}}',
   },
   finding: {

@@ -34,6 +34,7 @@ export default {
   },
   responding: '{{have}}/{{of}} responding',
   notResponding: 'Not responding: {{names}}',
+  respondingUnknown: 'It is unknown which servers are responding',
   allResponded: 'All known servers responded to the last poll',
   unread_one: '{{count}} unreadable response',
   unread_other: '{{count}} unreadable responses',

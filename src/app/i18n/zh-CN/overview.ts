@@ -94,6 +94,7 @@ export default {
     unknown: '状态未知',
     unknownBody: 'Conclave 与集群断开连接期间无法执行检查。',
     quiet: '{{age}}前已解除',
+    lastSeen: '最后一次发现于 {{age}}前',
     firstSeen: '首次发现于 {{time}}',
   },
   finding: {

@@ -33,6 +33,7 @@ export default {
   },
   responding: '{{have}}/{{of}} 有响应',
   notResponding: '无响应：{{names}}',
+  respondingUnknown: '目前无法得知哪些服务器有响应',
   allResponded: '所有已知服务器均响应了最近一次轮询',
   unread_other: '{{count}} 个响应无法解析',
   unreadReply: '无法解析 {{server}} 的 {{what}} 响应：{{reason}}',

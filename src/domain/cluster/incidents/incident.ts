@@ -56,3 +56,8 @@ export interface AffectedStream {
 export function isOutage({ unavailable, metas }: Pick<Incident, 'unavailable' | 'metas'>): boolean {
   return unavailable.count > 0 || metas.some(({ loss }) => loss !== 'election');
 }
+
+/** The incident once it is no longer updated. */
+export function toStaleIncident(incident: Incident, lastSeen: LocalMs): Incident {
+  return incident.end === null ? { ...incident, unseenSince: incident.unseenSince ?? lastSeen } : incident;
+}

@@ -97,11 +97,12 @@ function nonPeersOf(
     .toSorted((a, b) => compareNames(a.server.name, b.server.name));
 }
 
-/** Counts a zone's peers that are in service, including the leader. */
-export function respondingIn({ peers, hasLeader }: MetaZone): { readonly have: number; readonly of: number } {
+/** Counts a zone's peers that are in service, including the leader. `null`: that is unknown for one of them. */
+export function respondingIn({ peers, hasLeader }: MetaZone): { readonly have: number | null; readonly of: number } {
   const leader = hasLeader ? 1 : 0;
   const have = peers.filter(({ presence }) => isInService(presence)).length;
-  return { have: have + leader, of: peers.length + leader };
+  const isKnown = peers.every(({ presence }) => presence.kind !== 'unknown');
+  return { have: isKnown ? have + leader : null, of: peers.length + leader };
 }
 
 /** Sorted by key, with empty keys last. */

@@ -57,6 +57,17 @@ export function spansOf(evidence: readonly LeaderEvidence[], names: ServerNamesB
   return timeline.spans.slice(-maxSpans);
 }
 
+/** The history once it is no longer updated. */
+export function toStaleLeaderHistory(history: LeaderHistory, lastSeen: LocalMs): LeaderHistory {
+  const open = history.spans.at(-1);
+  if (open === undefined || open.kind === 'unseen') return history;
+  const to = later(lastSeen, open.from);
+  return {
+    ...history,
+    spans: [...history.spans.slice(0, -1), { ...open, to }, { kind: 'unseen', from: to, to: null }],
+  };
+}
+
 class TimelineBuilder {
   readonly #closed: LeaderSpan[] = [];
   #open: LeaderSpan | null = null;
