@@ -4,7 +4,7 @@ import { Button } from '../ui/button';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
 
-/** For a dialog whose input survives a reload. It covers the banner, and closing it would discard the input. */
+/** Offers the reload where the banner is out of reach: before the first screen, or behind a dialog that holds input. */
 export function NewVersionNotice() {
   const { t } = useTranslation();
   if (!useEngineState().wrongBuild) return null;

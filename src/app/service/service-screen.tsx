@@ -1,12 +1,11 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
+import { NewVersionNotice } from '../../flows/new-version-notice';
 import { ConnectFrame } from '../../pages/connect/connect-frame';
 import { ProblemNotice } from '../../pages/connect/problem-notice';
 import type { EngineState } from '../../state/engine-client';
-import { reloadWithInput } from '../../state/kept-input';
 import { useAccessDenial, type AccessDenial } from '../../state/service-access';
 import { useEngineState, useStatus } from '../../state/use-engine-state';
-import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { LanguageSwitch } from '../shell/language-switch';
@@ -46,16 +45,7 @@ function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
   const problem = useStatus()?.problem ?? null;
   switch (obstacle) {
     case 'wrongBuild':
-      return (
-        <Notice
-          tone="warn"
-          announce
-          title={t('shell:banner.wrongBuild')}
-          actions={<Button onClick={reloadWithInput}>{t('shell:banner.reload')}</Button>}
-        >
-          {t('shell:banner.wrongBuildBody')}
-        </Notice>
-      );
+      return <NewVersionNotice />;
     case 'lost':
       return (
         <Notice tone="unknown" announce title={t('service:lost.title')}>

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import * as v from 'valibot';
 import type { BackupFacts } from '../../domain/account/backup/backup';
 import {
   isTooNew,
@@ -11,6 +11,7 @@ import {
 import type { Plan } from '../../domain/actions/commands/command';
 import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
 import { streamFields } from '../../domain/config/stream/fields';
+import { useKeptState } from '../../state/kept-input';
 import { usePlan } from '../../state/use-command';
 import { useLowestVersion } from '../../state/use-lowest-version';
 import { Button } from '../../ui/button';
@@ -36,12 +37,21 @@ interface RestoreFormProps {
   readonly onStart: (plan: Plan) => void;
 }
 
+const keptDraft: v.GenericSchema<unknown, RestoreDraft | null> = v.nullable(
+  v.object({
+    name: v.string(),
+    subjects: v.picklist(['kept', 'own']),
+    replicas: v.number(),
+    keepsPlacement: v.boolean(),
+  }),
+);
+
 /** Shows a backup's contents, the settings of the restored stream and the plan. */
 export function RestoreForm({ place, isShown, canSend, facts, before, onStart }: RestoreFormProps) {
   const { t } = useTranslation();
   // `before` comes from the audit log: it may arrive after the file was chosen, and it goes once a new attempt starts.
   // The form follows it only until the user changes a setting or starts the restore.
-  const [ownDraft, setDraft] = useState<RestoreDraft | null>(null);
+  const [ownDraft, setDraft] = useKeptState(`restore\n${place.account}\n${facts.config.name}`, keptDraft, () => null);
   const draft = ownDraft ?? restoreDraftOf(facts, before);
   const start = (plan: Plan) => {
     setDraft(draft);

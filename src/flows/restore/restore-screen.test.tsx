@@ -12,6 +12,7 @@ import { readStreamConfig } from '../../domain/config/stream/wire';
 import { err, ok } from '../../lib/result';
 import type { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
+import { keepInput } from '../../state/kept-input';
 import { queries } from '../../state/queries';
 import { loadEnglishMessages } from '../../testing/messages';
 import { RestoreScreen } from './restore-screen';
@@ -89,6 +90,13 @@ it('keeps the file when a different backup is restored instead of the interrupte
   await chooseBackup();
   await userEvent.click(await screen.findByRole('button', { name: 'Restore this one instead' }));
   expect(await screen.findByLabelText('Name')).toHaveProperty('value', 'BIG');
+});
+
+it('has the settings from before a reload once the backup is selected again', async () => {
+  keepInput('restore\nAPP\nBIG', { name: 'TYPED', subjects: 'own', replicas: 3, keepsPlacement: true });
+  await openRetry();
+  await chooseBackup();
+  expect(await screen.findByLabelText('Name')).toHaveProperty('value', 'TYPED');
 });
 
 it('names the file input by its label and describes it by the hints', async () => {
