@@ -63,6 +63,30 @@ test('without a context or with an unknown one, the known ones are listed; a sel
   expect(await service.stop()).toBe(0);
 });
 
+test('with --no-address, the output holds nothing that signs in', async () => {
+  const { stdout } = await runConclave([...usual, '--context', 'prod', '--no-address'], atHome());
+  expect(stdout).toMatch(/^Conclave is ready at http:\S+ For an address that signs in: conclave open --context prod$/m);
+  expect(stdout).not.toContain('#code=');
+});
+
+test('a context’s domain is looked for, and a missing one does not prevent the start', async () => {
+  const { path } = await ensureNatsServer({ line: newestLine });
+  const edge = await startCluster({ binary: path, topology: 'single', websocket: false });
+  try {
+    for (const [domain, said] of [
+      ['edge1', 'The JetStream domain edge1 is shown together with any others.'],
+      ['edge2', "No responding server is in the context's JetStream domain edge2."],
+    ] as const) {
+      saveContext('edge', { url: clientUrl(edge.server('leaf1')), ...edge.logins.admin, jetstream_domain: domain });
+      const { code, stdout, stderr } = await runConclave([...usual, '--context', 'edge'], atHome());
+      expect(stdout + stderr).toContain(said);
+      expect(code).toBe(0);
+    }
+  } finally {
+    await edge.dispose();
+  }
+});
+
 test('a wrong password is reported without showing it, also where the right one worked before', async () => {
   await (await serve('--context', 'prod')).stop();
   saveContext('prod', { url, user: 'admin', password: 'not-the-password' });

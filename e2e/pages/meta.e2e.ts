@@ -30,6 +30,7 @@ test('peers, zones and clusters can be selected by mouse and keyboard, and the U
   await page.keyboard.press('Enter');
   await expect(member(page, 'n3')).toHaveAttribute('aria-checked', 'true');
 
+  await expect(bar).toHaveAttribute('data-servers', 'n2,n3');
   const stops = (await bar.getAttribute('data-stops'))!;
   await goTo(page, 'overview');
   await goTo(page, 'meta?servers=n2,n3');

@@ -62,7 +62,7 @@ export function runConclave(args, options) {
   child.stderr?.on('data', (chunk) => (printed.stderr += chunk));
   child.stdout?.on('data', (chunk) => {
     printed.stdout += chunk;
-    if (readyLine.test(printed.stdout)) child.kill();
+    if (printed.stdout.includes('Conclave is ready')) child.kill();
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject).once('close', (code) => resolve({ code, ...printed }));
