@@ -49,7 +49,11 @@ for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
     const context = await signedInBrowser(browser, subject);
     const rates = [];
     for (const pages of [1, 10, 50]) {
-      while (context.pages().length < pages) await open(context, subject, path);
+      while (context.pages().length < pages) {
+        const page = await open(context, subject, path);
+        // Drawing 50 pages would starve the service, and so lower its rate. They still count as visible.
+        await page.evaluate(() => (document.body.style.display = 'none'));
+      }
       // What pages request once, when they open, is not part of the rate.
       await measureFor(10_000);
       const before = await subject.requests();
@@ -57,7 +61,8 @@ for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
       rates.push((await subject.requests()) - before);
     }
     console.log(`requests a minute with 1, 10 and 50 pages on ${path}: ${rates.join(', ')}`);
-    expect(Math.max(...rates)).toBeLessThanOrEqual(1.15 * rates[0]!);
+    expect(Math.max(...rates)).toBeLessThanOrEqual(1.15 * Math.min(...rates));
+    await expect(context.pages().at(-1)!.locator('p[data-as-of]').first()).toHaveAttribute('data-state', 'live');
     await context.close();
   });
 }
