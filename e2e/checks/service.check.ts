@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { setTimeout as measureFor } from 'node:timers/promises';
 import type { BrowserContext, Page } from '@playwright/test';
+import { recordMarks } from '../support/marks';
 import { expect, test } from '../support/test';
 import { signedInBrowser, timeFirstView } from './service/first-view';
 import { largeSubject, realSubject, type Subject } from './service/subjects';
@@ -67,6 +68,31 @@ for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
   });
 }
 
+test('short of CPU with 10,000 streams, the service reports no false problem and catches up', async ({ browser }) => {
+  const subject = await largeSubject();
+  subjects.push(subject);
+  await timeFirstView(browser, subject, 'overview');
+  const context = await signedInBrowser(browser, subject);
+  const page = await open(context, subject, 'overview');
+  await open(context, subject, 'streams');
+  const watched = 'p[data-as-of], [data-testid="finding"], [data-testid="latest-incident"]';
+  const marks = await recordMarks(page, watched, 'data-testid', ['data-state']);
+  const from = Date.now();
+  for (let elapsed = 0; elapsed < 3; elapsed += 1) {
+    const [visitor] = await Promise.all([open(context, subject, 'streams'), throttle(subject.service.pid, minute)]);
+    await visitor.close();
+  }
+  await expect(page.locator('p[data-as-of]').first()).toHaveAttribute('data-state', 'live');
+  const entries = await marks.entries();
+  const pauses = entries.flatMap(({ at, values }, index) =>
+    values['data-state'] === 'live' ? [] : [(entries[index + 1]?.at ?? Date.now()) - at],
+  );
+  console.log(`not live in ${Date.now() - from} ms with an eighth of the time, in ms: ${pauses.join(', ') || 'never'}`);
+  expect(entries.filter(({ key }) => key !== '')).toEqual([]);
+  expect(Math.max(0, ...pauses)).toBeLessThanOrEqual(10_000);
+  await context.close();
+});
+
 test(`memory over ${soakMinutes} minutes`, async ({ browser }) => {
   test.setTimeout((2 * soakMinutes + 5) * minute);
   subjects.push(await realSubject(), await largeSubject());
@@ -103,6 +129,16 @@ async function open(context: BrowserContext, { service }: Subject, path: string)
   await page.goto(`${service.url}/#/c/C1/${path}`);
   await expect(page.locator('[data-state="live"][data-as-of]').first()).toBeVisible({ timeout: minute });
   return page;
+}
+
+/** Lets a process run for 12 ms in every 100, much as a container's CPU limit does. */
+async function throttle(pid: number, duration: number): Promise<void> {
+  for (const end = Date.now() + duration; Date.now() < end;) {
+    process.kill(pid, 'SIGSTOP');
+    await measureFor(88);
+    process.kill(pid, 'SIGCONT');
+    await measureFor(12);
+  }
 }
 
 function residentMiB(pid: number): number {
