@@ -1,6 +1,5 @@
-import type { TFunction } from 'i18next';
-import { useMemo } from 'react';
-import { useTranslation as useI18next } from 'react-i18next';
+import i18next, { type TFunction } from 'i18next';
+import { useSyncExternalStore } from 'react';
 import { formatNumber } from './locale';
 
 /** Filled in by the catalogue (`app/i18n`), so that every layer may name a message and none has to know where it stands. */
@@ -42,10 +41,22 @@ export function setMessageContext(chosen: MessageContext | null): void {
   context = chosen === null ? {} : { context: chosen };
 }
 
+// All components share one translator. The hook of react-i18next copies the instance for each, which slows down tables.
+const listeners = new Set<() => void>();
+let current = { t: translate(i18next.t) };
+i18next.on('languageChanged', () => {
+  current = { t: translate(i18next.t) };
+  for (const listener of listeners) listener();
+});
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
 /** The same function until the language changes. */
 export function useTranslation(): { readonly t: Translate } {
-  const { t } = useI18next();
-  return useMemo(() => ({ t: translate(t) }), [t]);
+  return useSyncExternalStore(subscribe, () => current);
 }
 
 /** The words of an instance of i18next, outside of a component. */

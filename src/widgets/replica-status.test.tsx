@@ -1,30 +1,25 @@
 // @vitest-environment jsdom
 import { cleanup, render } from '@testing-library/react';
-import i18next from 'i18next';
 import type { ReactNode } from 'react';
-import { I18nextProvider, initReactI18next } from 'react-i18next';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { english } from '../app/i18n/catalogues';
 import { localMs } from '../domain/base/time';
 import type { Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
 import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
 import type { StoreStatus } from '../domain/cluster/raft/store-status';
+import { loadEnglishMessages } from '../testing/messages';
 import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from './replica-status';
 
-const texts = i18next.createInstance();
 const now = new Date(2026, 10, 21, 1, 4, 0).getTime();
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now });
-  await texts
-    .use(initReactI18next)
-    .init({ lng: 'en', resources: { en: english }, interpolation: { escapeValue: false } });
+  await loadEnglishMessages();
 });
 afterEach(cleanup);
 
 /** Returns the mark and the text, such as `busy: 158 entries behind`. */
 function seen(status: ReactNode): string {
-  const { container } = render(<I18nextProvider i18n={texts}>{status}</I18nextProvider>);
+  const { container } = render(status);
   const mark = container.querySelector('[data-mark]')?.getAttribute('data-mark');
   const text = `${mark ?? 'no mark'}: ${container.textContent}`;
   cleanup();
@@ -77,11 +72,7 @@ describe('the last-seen indicator', () => {
 
   it("warns about a server that is not responding, but not when the console's own connection is down", () => {
     const ink = (presence: Presence) => {
-      const { container } = render(
-        <I18nextProvider i18n={texts}>
-          <ContactIndicator status={{ kind: 'self' }} presence={presence} />
-        </I18nextProvider>,
-      );
+      const { container } = render(<ContactIndicator status={{ kind: 'self' }} presence={presence} />);
       return /text-\w+-ink/.exec(container.innerHTML)?.[0];
     };
     expect(ink(unresponsive)).toBe('text-warn-ink');

@@ -1,5 +1,4 @@
 import i18next from 'i18next';
-import { initReactI18next } from 'react-i18next';
 import { setLocale, type Language } from '../../ui/locale';
 import { firstMessages } from './first-messages';
 
@@ -12,7 +11,7 @@ const loaders: Readonly<Record<Language, () => Promise<Namespaces>>> = {
 
 /** Starts in English, whose first messages are part of the page and so cannot fail to load. */
 export async function startI18n(): Promise<void> {
-  await i18next.use(initReactI18next).init({
+  await i18next.init({
     lng: 'en',
     fallbackLng: 'en',
     defaultNS: 'ui',
