@@ -43,7 +43,10 @@ for (const [size, start] of [
 }
 
 // The consumer page also polls a query of its own.
-for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
+for (const [path, content] of [
+  ['streams', 'stream-row'],
+  ['streams/ORDERS/ORDERS/consumers/billing', 'consumer-title'],
+] as const) {
   test(`requests with 1, 10 and 50 pages on ${path}`, async ({ browser }) => {
     const subject = await realSubject();
     subjects.push(subject);
@@ -52,6 +55,7 @@ for (const path of ['streams', 'streams/ORDERS/ORDERS_ALL/consumers/billing']) {
     for (const pages of [1, 10, 50]) {
       while (context.pages().length < pages) {
         const page = await open(context, subject, path);
+        await expect(page.getByTestId(content).first()).toBeVisible({ timeout: minute });
         // Drawing 50 pages would starve the service, and so lower its rate. They still count as visible.
         await page.evaluate(() => (document.body.style.display = 'none'));
       }
