@@ -84,6 +84,8 @@ test.describe('actions of a shared service', { tag: '@full' }, () => {
     await pressEnter(page.getByRole('dialog').getByRole('button', { name: 'Start' }));
     await waitFor(() => sent.length > 0 && service.savedHistory('evacuation').includes('running'), { what: 'a move' });
     await service.stop('SIGKILL');
+    await expect(page.getByRole('dialog')).toContainText('The state of this evacuation is unknown');
+    await expect(page.getByRole('dialog')).not.toContainText(/Running|blocked/);
     await service.start();
     const sentBefore = sent.length;
 

@@ -44,6 +44,12 @@ async function open(page: Page, { address }: TestService) {
   await waitForHealthy(page);
 }
 
+async function openAt(beside: Page, { url }: TestService, path: string): Promise<Page> {
+  const page = await beside.context().newPage();
+  await page.goto(`${url}/#/c/C1/${path}`);
+  return page;
+}
+
 test('a browser signs in with a one-time address, and signing out empties all its tabs', async ({
   page,
   context,
@@ -94,7 +100,13 @@ test('a normal start shows no screen of the service, and #/connect leads to the 
 
 test('a frozen service leaves nothing green, and the page continues when it thaws', full, async ({ page, service }) => {
   await open(page, service);
+  const [lag, impact] = [await openAt(page, service, 'lag'), await openAt(page, service, 'what-if?servers=n2')];
+  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
+  await expect(impact.getByTestId('what-if')).toBeVisible();
   void service.stop('SIGSTOP');
+  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
+  await expect(impact.getByText('cannot be calculated without current data')).toHaveCount(2);
+  for (const one of [page, lag, impact]) await expect(one.locator('[data-mark="ok"]')).toHaveCount(0);
   await expect(banner(page, lost)).toContainText(/Showing data from \d+\ss ago/);
   await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
   await expect(page.getByText(/worker/i)).toHaveCount(0);
@@ -114,15 +126,9 @@ test(
     const finding = page.locator('[data-testid="finding"][data-code="serverSilent"]');
     await expect(incident).toContainText('ongoing', reconnected);
     await expect(finding).toHaveAttribute('data-state', 'warn', reconnected);
-    const others = await Promise.all(
-      ['meta', 'topology'].map(async (path) => {
-        const other = await page.context().newPage();
-        await other.goto(`${service.url}/#/c/C1/${path}`);
-        return other;
-      }),
-    );
-    const latestLeader = others[0]!.getByTestId('leadership').first();
-    const routes = others[1]!.getByTestId('routes-up');
+    const [meta, topology] = [await openAt(page, service, 'meta'), await openAt(page, service, 'topology')];
+    const latestLeader = meta.getByTestId('leadership').first();
+    const routes = topology.getByTestId('routes-up');
     await expect(latestLeader).toHaveAttribute('data-kind', 'reign');
     await expect(routes).toHaveText(/^[1-9]/);
 
@@ -133,7 +139,9 @@ test(
     await expect(page.getByText(/\d\/\d responding/)).toHaveCount(0);
     await expect(page.getByTestId('answered')).toHaveText('—/5 responding');
     await expect(latestLeader).toHaveAttribute('data-kind', 'unseen');
+    await expect(page.getByText(/no change since/)).toHaveCount(0);
     await expect(routes).toHaveText(/^—/);
+    await expect(topology.getByTestId('topology-cluster')).toContainText('— / 10 routes');
   },
 );
 
@@ -180,7 +188,10 @@ test('rejected credentials are explained, and corrected without the page', full,
 
 test('a cluster that is down is reported with the exact cause', full, async ({ page, server, service }) => {
   await open(page, service);
+  const lag = await openAt(page, service, 'lag');
+  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
   await server.close();
+  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
   await expect(banner(page, notConnected)).toContainText(`Nothing listens at ${server.urls[0]!}`, reconnected);
   await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
 });

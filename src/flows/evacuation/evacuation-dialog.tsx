@@ -51,7 +51,7 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
       actions={
         <>
           <Button onClick={onClose}>{t('evacuate:close')}</Button>
-          {cluster !== null && known !== null && (
+          {cluster?.link === 'live' && known !== null && (
             <EvacuationControls
               place={{ server, domain }}
               cluster={cluster}
@@ -65,6 +65,11 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
     >
       {cluster === null || known === null ? (
         <Skeleton label={t('model:loading')} lines={6} />
+      ) : cluster.link !== 'live' ? (
+        // Without current data, every stream would seem to have no server to move to.
+        <Notice tone="unknown" title={t('evacuate:disconnected.title')} announce>
+          {t('evacuate:disconnected.body', { server: literal(server) })}
+        </Notice>
       ) : (
         <div className="@container flex flex-col gap-4">
           <VerdictView server={server} known={known} run={run} />

@@ -42,6 +42,8 @@ export function FailureImpactPage() {
   const chosen = useMemo(() => selectionOf(text), [text]);
   const { consequence, asked } = useFailureImpact(servers, metas, streams.rows, chosen);
   const found = useStoppingSets(servers, metas, streams.rows, maxSets);
+  // Streams of unknown state count as not stopping, which would look reassuring.
+  const isStale = cluster !== null && cluster.link !== 'live';
   const choose = (names: readonly ServerName[]) => set({ servers: selectionText(names) });
 
   return (
@@ -70,12 +72,16 @@ export function FailureImpactPage() {
           <Panel title={asked.length === 0 ? t('what-if:none') : <Without servers={asked} />} padding="none">
             {asked.length === 0 ? (
               <EmptyState title={t('what-if:noneBody')} />
+            ) : isStale ? (
+              <EmptyState title={t('what-if:stale')} />
             ) : (
               <Outcome consequence={consequence} streamsKnown={streams.loaded} />
             )}
           </Panel>
           <Panel title={t('what-if:sets.title')} padding="none">
-            {!streams.loaded || found === null ? (
+            {isStale ? (
+              <EmptyState title={t('what-if:stale')} />
+            ) : !streams.loaded || found === null ? (
               <Skeleton label={t('what-if:sets.counting')} lines={5} />
             ) : (
               <StoppingSetList
@@ -88,7 +94,7 @@ export function FailureImpactPage() {
           </Panel>
         </div>
       </div>
-      {asked.length > 0 && streams.loaded && (
+      {asked.length > 0 && streams.loaded && !isStale && (
         <ImpactTabs
           fates={consequence.streams}
           consumers={() => <ConsumerImpactList servers={servers} streams={streams.rows} consequence={consequence} />}

@@ -89,7 +89,7 @@ function Board({ board }: { readonly board: LagBoard }) {
           rows={behind}
           empty={
             filter === '' || behind.length === 0 ? (
-              <EmptyState title={t('lag:board.none')} />
+              <EmptyState title={t(board.unknown > 0 ? 'lag:board.noneKnown' : 'lag:board.none')} />
             ) : (
               <EmptyState
                 title={t('lag:board.noneFiltered')}

@@ -62,6 +62,7 @@ export function MetaPanel({ meta, servers }: MetaPanelProps) {
 function LatestChange({ spans }: { readonly spans: readonly LeaderSpan[] }) {
   const { t } = useTranslation();
   const now = useNow();
+  if (spans.at(-1)?.kind === 'unseen') return t('meta:line.unseen');
   const terms = spans.filter((span) => span.kind === 'reign');
   const [from, to] = [terms.at(-2), terms.at(-1)];
   const noChangeSince = (span?: LeaderSpan) => span && t('meta:line.noChange', { time: formatWhen(span.from, now) });

@@ -21,9 +21,7 @@ export function TopologyStats({ topology }: { readonly topology: TopologyModel }
   const reporting = known.filter(({ asOf }) => asOf !== null);
   const routes = of('route');
   const share = (tally: LinkTally) =>
-    tally.of === 0
-      ? formatCount(0)
-      : t('topology:ofCount', { have: ifKnown(tally, tally.up), of: formatCount(tally.of) });
+    tally.of === 0 ? formatCount(0) : t('topology:ofCount', { have: formatCount(tally.up), of: formatCount(tally.of) });
   return (
     <>
       <Headline topology={topology} tally={all} />
@@ -32,7 +30,7 @@ export function TopologyStats({ topology }: { readonly topology: TopologyModel }
           { label: t('topology:routes'), value: <span data-testid="routes-up">{share(routes)}</span> },
           { label: t('topology:gateways'), value: share(of('gateway')) },
           { label: t('topology:leafs'), value: share(of('leaf')) },
-          { label: t('topology:connections'), value: ifKnown(all, all.connections) },
+          { label: t('topology:connections'), value: formatCount(all.connections) },
           { label: t('topology:medianRtt'), value: formatRtt(routes.rtt ?? all.rtt) },
           { label: t('topology:maxRtt'), value: formatRtt(all.slowest) },
           {
@@ -43,11 +41,6 @@ export function TopologyStats({ topology }: { readonly topology: TopologyModel }
       />
     </>
   );
-}
-
-/** Links whose state is unknown do not add up to zero. */
-function ifKnown({ of, states }: LinkTally, count: number): string {
-  return formatCount(of > 0 && states.unknown === of ? null : count);
 }
 
 function Headline({ topology, tally }: { readonly topology: TopologyModel; readonly tally: LinkTally }) {

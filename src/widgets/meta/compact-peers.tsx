@@ -1,6 +1,5 @@
 import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
-import { useTranslation } from '../../ui/translate';
 import type { MetaDiagramContext } from './diagram-context';
 import { PeerNode } from './peer';
 import { ZoneLabel, ZoneResponding } from './zone-label';
@@ -37,7 +36,6 @@ interface ZoneRowProps {
 }
 
 function ZoneRow({ zone, name, use }: ZoneRowProps) {
-  const { t } = useTranslation();
   return (
     <div className="contents">
       <span className="py-1">

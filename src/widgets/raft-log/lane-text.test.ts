@@ -170,7 +170,7 @@ describe('the summary above the lanes', () => {
     const none = { kind: 'unknown', why: 'noLeader' } as const;
     expect(summariseRaftLog(t, aRaftLog([aLane('n2', { messages: none })]))).toEqual({
       mark: 'unknown',
-      text: 'No leader: lag cannot be calculated.',
+      text: 'No known leader: lag cannot be calculated.',
     });
   });
 });

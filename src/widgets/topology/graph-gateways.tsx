@@ -4,6 +4,7 @@ import { hasIssue, linkTallyOf } from '../../domain/cluster/topology/tally';
 import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../format';
 import { Glyph } from './graph-links';
 import { gatewayPairs, lineBetween, type TopologyLayout } from './layout';
 import { formatRtt, useLinkTexts } from './link-text';
@@ -62,7 +63,7 @@ export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesPr
                 : mark === 'warn'
                   ? 'stroke-warn'
                   : 'stroke-unknown',
-            up < of && '[stroke-dasharray:6_5]',
+            up !== of && '[stroke-dasharray:6_5]',
           )}
         />
         {(mark === 'crit' || mark === 'warn') && <Glyph mark={mark} {...middle} />}
@@ -72,7 +73,7 @@ export function GatewayLines({ layout, links, selected, onLink }: GatewayLinesPr
           textAnchor={upright ? 'start' : 'middle'}
           className="type-small fill-text-2"
         >
-          {t('topology:gatewaysUp', { up, count: of })}
+          {t('topology:gatewaysUp', { up: formatCount(up), count: of })}
         </text>
         <text
           x={upright ? middle.x + 16 : middle.x}

@@ -2,10 +2,12 @@ import { clsx } from 'clsx';
 import type { KeyboardEvent } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
+import type { LinkTally } from '../../domain/cluster/topology/tally';
 import type { TopologyServer } from '../../domain/cluster/topology/topology-model';
 import { formatList, withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../format';
 import { literal, shorten } from '../literal';
 import { presenceKey } from '../presence';
 import type { GraphNodePosition } from './node-position';
@@ -27,7 +29,7 @@ export interface ServerNodeProps {
   readonly faint: boolean;
   readonly tabbable: boolean;
   /** How many of its expected links are up. */
-  readonly links: { readonly up: number; readonly of: number };
+  readonly links: Pick<LinkTally, 'up' | 'of'>;
   readonly onToggle: (name: ServerName) => void;
   readonly onKey: (event: KeyboardEvent<SVGGElement>) => void;
 }
@@ -45,7 +47,10 @@ export function ServerNode(props: ServerNodeProps) {
     <g
       role="checkbox"
       aria-checked={selected}
-      aria-label={formatList([whole, word, t('topology:linksUp', { up: links.up, count: links.of })], 'comma')}
+      aria-label={formatList(
+        [whole, word, t('topology:linksUp', { up: formatCount(links.up), count: links.of })],
+        'comma',
+      )}
       tabIndex={tabbable ? 0 : -1}
       data-testid="topology-server"
       data-server={name}

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { hasIssue, isUp } from '../../domain/cluster/topology/tally';
+import { hasIssue, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
 import type { TopologyLink, TopologyModel, TopologyServer } from '../../domain/cluster/topology/topology-model';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
@@ -145,7 +145,7 @@ function Nodes({ topology, layout, selected, onToggle }: NodesProps) {
   const servers = topology.servers.filter(({ name }) => layout.servers.has(name));
   const leafNames = new Set(layout.leafs.map(({ name }) => name));
   const [active, setActive] = useState<ServerName | null>(null);
-  const counts = useMemo(() => countsOf(topology), [topology]);
+  const tallies = useMemo(() => talliesOf(topology), [topology]);
   const first = servers.some(({ name }) => name === active) ? active : servers[0]?.name;
   const onKey = (server: TopologyServer) => (event: KeyboardEvent<SVGGElement>) => {
     if (event.key === ' ' || event.key === 'Enter') {
@@ -176,7 +176,7 @@ function Nodes({ topology, layout, selected, onToggle }: NodesProps) {
               selected={selected.has(server.name)}
               faint={selected.size > 0}
               tabbable={server.name === first}
-              links={counts.get(server.name) ?? { up: 0, of: 0 }}
+              links={tallies.get(server.name) ?? { up: 0, of: 0 }}
               onToggle={onToggle}
               onKey={onKey(server)}
             />
@@ -208,15 +208,10 @@ function Nodes({ topology, layout, selected, onToggle }: NodesProps) {
   );
 }
 
-function countsOf({ links }: TopologyModel): ReadonlyMap<ServerName, { readonly up: number; readonly of: number }> {
-  const counts = new Map<ServerName, { up: number; of: number }>();
-  const note = (name: ServerName, link: TopologyLink) => {
-    const { up, of } = counts.get(name) ?? { up: 0, of: 0 };
-    counts.set(name, { up: up + (isUp(link) ? 1 : 0), of: of + 1 });
-  };
-  for (const link of links) {
-    note(link.from, link);
-    if (link.to !== null) note(link.to, link);
-  }
-  return counts;
+function talliesOf({ links }: TopologyModel): ReadonlyMap<ServerName, LinkTally> {
+  const linksOf = new Map<ServerName, TopologyLink[]>();
+  for (const link of links)
+    for (const name of link.to === null ? [link.from] : [link.from, link.to])
+      linksOf.set(name, [...(linksOf.get(name) ?? []), link]);
+  return new Map([...linksOf].map(([name, own]) => [name, linkTallyOf(own)]));
 }

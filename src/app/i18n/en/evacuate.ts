@@ -70,6 +70,10 @@ export default {
     cancelled: 'Cancelled',
     ended: 'Finished',
   },
+  disconnected: {
+    title: 'The state of this evacuation is unknown',
+    body: 'This page gets no data from the cluster. Moves that have started continue there. Do not stop {{server}} yet.',
+  },
   interrupted: {
     title: 'Paused because the Conclave service stopped',
     running: 'The service never resumes an evacuation automatically. Check the state below, then resume or cancel.',

@@ -12,7 +12,7 @@ export default {
   summary: {
     inSync: 'All replicas are in sync.',
     close: 'No replica is more than one second of writes behind.',
-    noLeader: 'No leader: lag cannot be calculated.',
+    noLeader: 'No known leader: lag cannot be calculated.',
     notResponding: '{{server}} is not responding.',
     late: '{{server}} has not reported its current position.',
     atMost_one: 'Its replica is up to {{count}} message behind (last reported {{time}}).',
@@ -86,7 +86,7 @@ export default {
     unwritten: 'no new messages on the leader since {{time}}',
   },
   unknown: {
-    noLeader: 'no leader to compare with',
+    noLeader: 'no known leader to compare with',
     noWord: 'unknown',
     otherLeadership: 'last reported under a different leader',
   },

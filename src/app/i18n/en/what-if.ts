@@ -12,6 +12,7 @@ export default {
   link: 'Failure impact',
   none: 'No servers selected',
   noneBody: 'Select servers, a zone, a cluster or one of the weakest points.',
+  stale: 'This cannot be calculated without current data.',
   heading: 'Without {{servers}}',
   headingMore: 'Without {{servers}} and {{more}} more',
   notResponding_one: '{{servers}} is already not responding, so the impact has already occurred.',

@@ -57,6 +57,10 @@ export default {
     cancelled: '已取消',
     ended: '已结束',
   },
+  disconnected: {
+    title: '此次迁空的状态未知',
+    body: '此页面收不到集群的数据。已开始的迁移会在集群中继续。请暂勿停止 {{server}}。',
+  },
   interrupted: {
     title: '因 Conclave 服务停止而暂停',
     running: '服务不会自行继续迁空。请检查下方状态，然后继续或取消。',

@@ -11,7 +11,7 @@ export default {
   summary: {
     inSync: '所有副本均已同步。',
     close: '所有副本的滞后均不超过一秒的写入量。',
-    noLeader: '没有领导者，无法计算滞后。',
+    noLeader: '没有已知的领导者，无法计算滞后。',
     notResponding: '{{server}} 无响应。',
     late: '{{server}} 尚未报告当前位置。',
     atMost_other: '其副本最多滞后 {{count}} 条消息（最近报告于 {{time}}）。',
@@ -68,7 +68,7 @@ export default {
     atMost_other: '最多滞后 {{count}} 条消息（最近报告于 {{time}}）',
     unwritten: '领导者自 {{time}} 起没有新消息',
   },
-  unknown: { noLeader: '没有可供比较的领导者', noWord: '未知', otherLeadership: '最近报告时的领导者与现在不同' },
+  unknown: { noLeader: '没有可供比较的已知领导者', noWord: '未知', otherLeadership: '最近报告时的领导者与现在不同' },
   progress: {
     gaining: '正以 {{rate}} 的速率追赶（已完成 {{share}}，剩余 {{left}}）',
     losing: '滞后没有缩小',

@@ -47,7 +47,7 @@ export default {
   leading: '流领导者',
   holding: '其他副本',
   leadsNone: '此服务器不是任何流的领导者。',
-  leadsUnknown: '此服务器无响应，暂时未知。',
+  leadsUnknown: '在 Conclave 再次收到此服务器的响应之前未知。',
   holdsNone: '此服务器没有其他副本。',
   usage: {
     used: '已用 {{bytes}}',

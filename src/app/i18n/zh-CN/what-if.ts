@@ -11,6 +11,7 @@ export default {
   link: '故障影响',
   none: '未选择服务器',
   noneBody: '请选择服务器、可用区、集群或某个薄弱点。',
+  stale: '没有最新数据，无法计算。',
   heading: '失去 {{servers}} 后',
   headingMore: '失去 {{servers}} 及另外 {{more}} 台服务器后',
   notResponding_other: '{{servers}} 已无响应，相应的影响已经发生。',

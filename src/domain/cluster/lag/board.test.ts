@@ -106,9 +106,9 @@ describe('the lag board', () => {
 it('a board that is no longer updated keeps its rows but marks their state unknown', () => {
   const start = withStream(withStream(three(), 'A', { n2: 10 }), 'B', { n3: 30 });
   const board = boardAfter(start, start.kill('n3'), start.kill('n3'));
-  const unseen = toStaleLagBoard({ ...board, more: 5 });
+  const unseen = toStaleLagBoard(board);
   expect(named(unseen.rows)).toEqual(named(board.rows));
-  expect(unseen).toMatchObject({ behind: 0, unknown: board.rows.length + 5, use: board.use });
+  expect(unseen).toMatchObject({ behind: 0, unknown: 6, use: board.use });
   for (const row of unseen.rows)
     expect(row).toMatchObject({ presence: { kind: 'unknown' }, mark: 'unknown', store: { kind: 'unknown' } });
   expect(unseen.rows.find(({ server }) => server === 'n2')?.log).toEqual({ kind: 'unknown', lastEntries: 5 });

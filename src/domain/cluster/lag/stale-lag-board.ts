@@ -2,7 +2,7 @@ import type { LagBoard, LagRow } from './lag-model';
 
 /** The board once it is no longer updated: keeps its replicas and their past values. */
 export function toStaleLagBoard(board: LagBoard): LagBoard {
-  return { ...board, behind: 0, unknown: board.rows.length + board.more, rows: board.rows.map(toStaleRow) };
+  return { ...board, behind: 0, unknown: board.replicaCount, rows: board.rows.map(toStaleRow) };
 }
 
 function toStaleRow(row: LagRow): LagRow {

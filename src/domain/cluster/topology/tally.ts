@@ -5,12 +5,12 @@ import type { TopologyLink, TopologyLinkState } from './topology-model';
 export interface LinkTally {
   /** Links that exist or should. */
   readonly of: number;
-  /** Links listed by both ends, or by the only end that can be polled. */
-  readonly up: number;
+  /** Links listed by both ends, or by the only end that can be polled. `null`: no link's state is known. */
+  readonly up: number | null;
   readonly states: Readonly<Record<TopologyLinkState, number>>;
   readonly outliers: number;
   /** Their connections, both pooled and dedicated to an account. */
-  readonly connections: number;
+  readonly connections: number | null;
   /** The median and the longest of the measured round-trip times. */
   readonly rtt: DurationMs | null;
   readonly slowest: DurationMs | null;
@@ -29,12 +29,13 @@ export function linkTallyOf(links: readonly TopologyLink[]): LinkTally {
   const states = { ...none };
   for (const { state } of links) states[state] += 1;
   const rtts = links.flatMap(({ rtt }) => (rtt === null ? [] : [rtt])).sort((a, b) => a - b);
+  const isUnknown = links.length > 0 && states.unknown === links.length;
   return {
     of: links.length,
-    up: links.filter(isUp).length,
+    up: isUnknown ? null : links.filter(isUp).length,
     states,
     outliers: links.filter(({ outlier }) => outlier !== null).length,
-    connections: links.reduce((sum, link) => sum + connectionsOf(link), 0),
+    connections: isUnknown ? null : links.reduce((sum, link) => sum + connectionsOf(link), 0),
     rtt: rtts[Math.floor((rtts.length - 1) / 2)] ?? null,
     slowest: rtts.at(-1) ?? null,
   };
