@@ -1,21 +1,8 @@
 import { reloadWithInput } from '../state/kept-input';
 import { useEngineState } from '../state/use-engine-state';
-import { Button } from '../ui/button';
-import { Notice } from '../ui/notice';
-import { useTranslation } from '../ui/translate';
+import { UpgradeNotice } from '../widgets/upgrade-notice';
 
-/** Offers the reload where the banner is out of reach: before the first screen, or behind a dialog that holds input. */
+/** For a dialog whose input survives a reload. It covers the banner, and closing it would discard the input. */
 export function NewVersionNotice() {
-  const { t } = useTranslation();
-  if (!useEngineState().wrongBuild) return null;
-  return (
-    <Notice
-      tone="warn"
-      announce
-      title={t('shell:banner.wrongBuild')}
-      actions={<Button onClick={reloadWithInput}>{t('shell:banner.reload')}</Button>}
-    >
-      {t('shell:banner.wrongBuildBody')}
-    </Notice>
-  );
+  return useEngineState().wrongBuild && <UpgradeNotice onReload={reloadWithInput} />;
 }

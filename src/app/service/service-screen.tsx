@@ -1,13 +1,14 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { NewVersionNotice } from '../../flows/new-version-notice';
 import { ConnectFrame } from '../../pages/connect/connect-frame';
 import { ProblemNotice } from '../../pages/connect/problem-notice';
 import type { EngineState } from '../../state/engine-client';
+import { reloadWithInput } from '../../state/kept-input';
 import { useAccessDenial, type AccessDenial } from '../../state/service-access';
 import { useEngineState, useStatus } from '../../state/use-engine-state';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { UpgradeNotice } from '../../widgets/upgrade-notice';
 import { LanguageSwitch } from '../shell/language-switch';
 import { Brand } from '../shell/logo';
 
@@ -45,7 +46,7 @@ function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
   const problem = useStatus()?.problem ?? null;
   switch (obstacle) {
     case 'wrongBuild':
-      return <NewVersionNotice />;
+      return <UpgradeNotice onReload={reloadWithInput} />;
     case 'lost':
       return (
         <Notice tone="unknown" announce title={t('service:lost.title')}>

@@ -50,7 +50,7 @@ export default {
   leading: 'Stream leaders',
   holding: 'Other replicas',
   leadsNone: 'This server is not the leader of any stream.',
-  leadsUnknown: 'Unknown until Conclave hears from this server again.',
+  leadsUnknown: 'Unknown until this server is seen again.',
   holdsNone: 'This server has no other replicas.',
   usage: {
     used: '{{bytes}} used',

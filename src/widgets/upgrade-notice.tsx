@@ -1,0 +1,18 @@
+import { Button } from '../ui/button';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
+
+/** Says that Conclave has been upgraded, and offers a reload. */
+export function UpgradeNotice({ onReload }: { readonly onReload: () => void }) {
+  const { t } = useTranslation();
+  return (
+    <Notice
+      tone="warn"
+      announce
+      title={t('shell:banner.wrongBuild')}
+      actions={<Button onClick={onReload}>{t('shell:banner.reload')}</Button>}
+    >
+      {t('shell:banner.wrongBuildBody')}
+    </Notice>
+  );
+}
