@@ -112,7 +112,8 @@ describe('for any server reports', () => {
         const { links } = made.model();
         const { of, states, up } = linkTallyOf(links);
         expect(Object.values(states).reduce((sum, count) => sum + count, 0)).toBe(of);
-        expect(up).toBeGreaterThanOrEqual(states.both);
+        expect(up === null).toBe(of > 0 && states.unknown === of);
+        expect(up ?? 0).toBeGreaterThanOrEqual(states.both);
       }),
     );
   });
