@@ -31,13 +31,11 @@ for (const [size, start] of [
     for (const screen of ['overview', 'streams'] as const) {
       const views = [];
       for (let n = 0; n < 15; n += 1) views.push(await timeFirstView(browser, subject, screen));
-      const times = views.map(({ sinceSocket }) => sinceSocket);
-      const whole = median(views.map(({ sinceNavigation }) => sinceNavigation));
-      console.log(
-        `${screen}, ${size} streams, ms after the socket: median ${median(times).toFixed(0)}, ` +
-          `max ${Math.max(...times).toFixed(0)}; after navigation: median ${whole.toFixed(0)}`,
-      );
-      expect.soft(median(times)).toBeLessThanOrEqual(maxFirstViewMs);
+      for (const since of ['sinceOpen', 'sinceSocket', 'sinceNavigation'] as const) {
+        const times = views.map((view) => Math.round(view[since])).sort((a, b) => a - b);
+        console.log(`${screen}, ${size} streams, ${since}: median ${median(times)} ms of ${times.join(' ')}`);
+      }
+      expect.soft(median(views.map(({ sinceSocket }) => sinceSocket))).toBeLessThanOrEqual(maxFirstViewMs);
     }
   });
 }

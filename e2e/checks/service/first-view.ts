@@ -5,7 +5,9 @@ export type FirstScreen = 'overview' | 'streams';
 
 /** In ms, until the frame that shows the screen. */
 export interface FirstView {
+  /** From its creation, so including the handshake. */
   readonly sinceSocket: number;
+  readonly sinceOpen: number;
   readonly sinceNavigation: number;
 }
 
@@ -30,12 +32,12 @@ export async function timeFirstView(browser: Browser, subject: Subject, screen: 
 
 /** Runs in the page. */
 function watchFirstView({ screen, servers, streams }: { screen: FirstScreen; servers: number; streams: number }) {
-  let socketAt = Number.NaN;
+  let [socketAt, openAt] = [Number.NaN, Number.NaN];
   globalThis.WebSocket = class extends WebSocket {
     constructor(url: string | URL) {
       super(url);
-      // Before the handshake: the `open` event comes later, the more so the busier the page is.
       socketAt = performance.now();
+      this.addEventListener('open', () => (openAt = performance.now()));
     }
   };
   const count = (selector: string) => document.querySelectorAll(selector).length;
@@ -51,7 +53,7 @@ function watchFirstView({ screen, servers, streams }: { screen: FirstScreen; ser
       observer.disconnect();
       requestAnimationFrame(() => {
         const now = performance.now();
-        resolve({ sinceSocket: now - socketAt, sinceNavigation: now });
+        resolve({ sinceSocket: now - socketAt, sinceOpen: now - openAt, sinceNavigation: now });
       });
     });
     observer.observe(document, { childList: true, subtree: true, attributes: true });
