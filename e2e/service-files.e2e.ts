@@ -62,11 +62,11 @@ async function stateOf(stream: string) {
 
 test('closing the page stops its upload, which leaves nothing behind', async ({ page }) => {
   await chooseUpload(page, 'closed');
-  // The service gets the start of the file, and waits for the rest.
+  // The service gets its first read, in four ranges, and waits for the rest. Later ranges can be large enough for all of it.
   let sent = 0;
   await page.route('**/blobs/*', async (route) => {
     sent += 1;
-    if (sent <= 8) await route.continue();
+    if (sent <= 4) await route.continue();
   });
   await press(page, 'Upload');
   await expect.poll(async () => (await stateOf('OBJ_closed')).messages, { timeout: 30_000 }).toBeGreaterThan(0);
