@@ -19,15 +19,17 @@ export function describeImpactBar(
 ): readonly string[] {
   const { metas, streams, unresponsive, notKnown } = consequence;
   const stops = metas.some(({ fate }) => fate === 'stops');
+  const unknown = streams.notKnown.length;
   const moves = streams.moves.length + metas.filter((meta) => meta.moves !== null).length;
   return [
     t('what-if:bar.selected', { count: chosen }),
     ...(stops ? [t('what-if:bar.meta')] : []),
     ...(!streamsKnown
       ? [t('what-if:streamsUnread')]
-      : streams.stops.length > 0 || !stops
+      : streams.stops.length > 0 || (!stops && unknown === 0)
         ? [t('what-if:bar.stop', { count: streams.stops.length })]
         : []),
+    ...(unknown > 0 ? [t('what-if:bar.streamsUnknown', { count: unknown })] : []),
     ...(streams.unreachable.length > 0 ? [t('what-if:bar.unreachable', { count: streams.unreachable.length })] : []),
     ...(moves > 0 ? [t('what-if:bar.moves', { count: moves })] : []),
     ...(unresponsive.length > 0 ? [t('what-if:bar.notResponding', { count: unresponsive.length })] : []),

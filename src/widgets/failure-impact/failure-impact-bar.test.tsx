@@ -4,6 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { serverName } from '../../domain/base/ids';
 import { failureImpactOf } from '../../domain/cluster/failure-impact/failure-impact';
+import { toStaleMeta, toStaleServer, toStaleStream } from '../../domain/cluster/model/stale-model';
 import { rowsOf } from '../../testing/failure-impact';
 import { loadEnglishMessages } from '../../testing/messages';
 import { modelFixture, type FixtureName } from '../../testing/model-fixtures';
@@ -63,6 +64,22 @@ describe('the impact summary below a diagram', () => {
     expect(bar().getAttribute('data-state')).toBe('unknown');
     expect(bar().getAttribute('data-stops')).toBe('');
     expect(bar().textContent).not.toContain('would stop');
+  });
+
+  it('does not say that no streams would stop while their state is unknown', () => {
+    const { servers, metas, streams } = rowsOf(modelFixture('healthy'));
+    render(
+      <FailureImpactBar
+        servers={servers.map(toStaleServer)}
+        metas={metas.map(toStaleMeta)}
+        streams={{ rows: streams.map(toStaleStream), loaded: true }}
+        chosen={[serverName('n2'), serverName('n3')]}
+        href="#/what-if"
+        onClear={vi.fn()}
+      />,
+    );
+    expect(bar().textContent).not.toContain('would stop');
+    expect(bar().textContent).toContain(`the impact on ${String(streams.length)} streams is unknown`);
   });
 
   it('reports an unknown impact for an unknown server', () => {

@@ -78,6 +78,8 @@ export default {
     notResponding_other: '{{count}} servers are already not responding',
     unknown_one: '{{count}} server is in an unknown state',
     unknown_other: '{{count}} servers are in an unknown state',
+    streamsUnknown_one: 'the impact on {{count}} stream is unknown',
+    streamsUnknown_other: 'the impact on {{count}} streams is unknown',
     open: 'Open failure impact',
   },
   lists: {

@@ -58,6 +58,7 @@ export default {
     moves_other: '{{count}} 个领导者将迁移',
     notResponding_other: '{{count}} 台服务器已无响应',
     unknown_other: '{{count}} 台服务器状态未知',
+    streamsUnknown_other: '对 {{count}} 个流的影响未知',
     open: '查看故障影响',
   },
   lists: {
