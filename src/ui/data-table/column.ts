@@ -6,6 +6,12 @@ export interface Column<Row> {
   readonly header: string;
   /** Must depend only on the row. Anything that ticks, such as an age, is a component with its own clock. */
   readonly cell: (row: Row) => ReactNode;
+  /** What an export contains: numbers in their base unit, times in ISO 8601. `null`: unknown. Omitted for drawings. */
+  readonly value?: (row: Row) => string | number | boolean | null;
+  /** The cell of the last row, which sums up the rows that pass the filter. */
+  readonly total?: (rows: readonly Row[]) => ReactNode;
+  /** Not shown until the user chooses it. */
+  readonly isHidden?: boolean;
   readonly align?: 'start' | 'end';
   /** Width as a grid track: `minmax(10rem, 2fr)`, `6rem`. */
   readonly width: string;

@@ -9,6 +9,8 @@ import { arrange } from './layout';
 import { useTableKeys } from './use-table-keys';
 
 export interface DataTableProps<Row> {
+  /** Names the table's stored column choice and its exported files: `streams`. */
+  readonly name?: string;
   /** The table's accessible name. */
   readonly label: string;
   /** Keep unchanged row objects identical: only changed rows re-render. */
