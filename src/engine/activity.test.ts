@@ -130,6 +130,17 @@ describe('the timeline', () => {
     expect(elections).toMatchObject([{ from: 'n1', to: 'n3', at: at(6_100), times: 1, since: at(6_100) }]);
   });
 
+  it('lists a restart that was too quick to miss a poll', () => {
+    const three = aCluster().withServers('n1', 'n2', 'n3');
+    const [activity, replay] = [new Activity(), new Replay()];
+    const before = replay.then(100, three.poll(0));
+    activity.compare(before, null);
+    activity.compare(replay.then(2_100, three.restart('n2', 1_000).poll(2_000)), before);
+    expect([...activity.rows.values()]).toMatchObject([
+      { kind: 'restart', subject: 'n2', at: at(2_100), to: null, place: { kind: 'server', server: 'n2' } },
+    ]);
+  });
+
   it('shows account names where advisories contain keys', () => {
     const activity = new Activity();
     const model = new Replay().then(100, aCluster().withServers('n1').poll(0));

@@ -164,9 +164,13 @@ export class Activity {
 
   #presences(rows: ActivityRow[], next: ClusterModel, previous: ClusterModel): void {
     for (const [name, server] of next.servers) {
-      const before = previous.servers.get(name)?.presence;
-      if (!before || before === server.presence) continue;
-      const kind = change(before, server.presence);
+      const before = previous.servers.get(name);
+      if (!before) continue;
+      if (before.id !== null && server.id !== null && before.id !== server.id) {
+        const [from, to] = before.version === server.version ? [null, null] : [before.version, server.version];
+        rows.push(this.#row({ kind: 'restart' }, next.now, name, from, to, placeOf(name)));
+      }
+      const kind = change(before.presence, server.presence);
       if (kind) rows.push(this.#row({ kind }, next.now, name, null, null, placeOf(name)));
     }
   }

@@ -16,7 +16,7 @@ interface ActivityListProps {
 export function ActivityList({ rows, maxRows, hrefOf }: ActivityListProps) {
   const { t } = useTranslation();
   const latest = rows.toSorted((a, b) => b.at - a.at).slice(0, maxRows);
-  if (latest.length === 0) return <EmptyState title={t('overview:activity.none')} />;
+  if (latest.length === 0) return <EmptyState title={t('activity:none')} />;
   return (
     <ul>
       {latest.map((row, index) => (
@@ -46,11 +46,8 @@ function Event({ row, hrefOf }: Pick<ActivityListProps, 'hrefOf'> & { readonly r
       <span className="col-start-2 truncate text-text-2 @lg:col-start-auto">
         {eventText(t, row)}
         {row.times > 1 && (
-          <span
-            className="type-mono ml-1.5 text-text-3"
-            title={t('overview:activity.since', { time: formatExact(row.since) })}
-          >
-            {t('overview:activity.times', { times: row.times })}
+          <span className="type-mono ml-1.5 text-text-3" title={t('activity:since', { time: formatExact(row.since) })}>
+            {t('activity:times', { times: row.times })}
           </span>
         )}
       </span>
@@ -85,22 +82,22 @@ function NotRunning({ row: { kind, since, at } }: { readonly row: ActivityRow })
       </time>
       <span>
         {since < at
-          ? t('overview:activity.notRunning', { from: formatWhen(since, at), to: formatClock(at) })
-          : t('overview:activity.restarted')}
+          ? t('activity:notRunning', { from: formatWhen(since, at), to: formatClock(at) })
+          : t('activity:restarted')}
       </span>
     </li>
   );
 }
 
 function eventText(t: Translate, row: EventRow): string {
-  return row.kind === 'action' ? t(`actions:done.${row.action}`) : t(`overview:activity.kind.${row.kind}`);
+  return row.kind === 'action' ? t(`actions:done.${row.action}`) : t(`activity:kind.${row.kind}`);
 }
 
 /** The result of an event: a state, an outcome, a change of leader or the server's reason. */
 function Detail({ row }: { readonly row: ActivityRow }) {
   const { t } = useTranslation();
   if (row.kind === 'link') return t(`shell:link.${row.state}`);
-  if (row.kind === 'action' && row.to === null) return t(`overview:activity.outcome.${row.outcome}`);
+  if (row.kind === 'action' && row.to === null) return t(`activity:outcome.${row.outcome}`);
   return (
     <span className="type-mono">
       {row.from !== null && <Name text={row.from} />}

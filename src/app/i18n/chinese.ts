@@ -1,5 +1,6 @@
 import access from './zh-CN/access';
 import actions from './zh-CN/actions';
+import activity from './zh-CN/activity';
 import audit from './zh-CN/audit';
 import backup from './zh-CN/backup';
 import bucketFields from './zh-CN/bucket-fields';
@@ -38,6 +39,7 @@ import wizard from './zh-CN/wizard';
 export const chinese = {
   access,
   actions,
+  activity,
   audit,
   backup,
   'bucket-fields': bucketFields,

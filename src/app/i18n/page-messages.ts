@@ -1,5 +1,6 @@
 import access from './en/access';
 import actions from './en/actions';
+import activity from './en/activity';
 import audit from './en/audit';
 import backup from './en/backup';
 import buckets from './en/buckets';
@@ -24,6 +25,7 @@ import whatIf from './en/what-if';
 export const pageMessages = {
   access,
   actions,
+  activity,
   audit,
   backup,
   checks,

@@ -65,7 +65,7 @@ function Impact({ incident, hrefOf }: IncidentLinks & { readonly incident: Incid
     const links = incident.servers
       .filter((server) => server.announced === announced)
       .map(({ name }) => ({ text: name, href: hrefOf({ kind: 'server', server: name }) }));
-    const label = t(announced ? 'overview:activity.kind.shutdown' : 'overview:activity.kind.silence');
+    const label = t(announced ? 'activity:kind.shutdown' : 'activity:kind.silence');
     return (
       links.length > 0 && (
         <Fact label={label}>

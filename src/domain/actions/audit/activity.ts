@@ -37,6 +37,8 @@ export type ClusterEventKind =
   | 'quorumLost'
   | 'silence'
   | 'return'
+  /** A new process runs under the server's name. `from` and `to` are its versions, if they differ. */
+  | 'restart'
   | 'shutdown'
   | 'lameduck'
   | 'serverRemoved'
