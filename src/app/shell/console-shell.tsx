@@ -63,7 +63,7 @@ export function ConsoleShell() {
       <ErrorBoundary place={overlay ?? ''} onClose={close}>
         <Suspense>
           {overlay === 'palette' && <Palette cluster={cluster} typed={typed} onClose={close} />}
-          {overlay === 'menu' && <PhoneMenu onClose={close} onJump={onPalette} />}
+          {overlay === 'menu' && <PhoneMenu cluster={cluster} onClose={close} onJump={onPalette} />}
           {overlay === 'help' && <ShortcutList onClose={close} />}
         </Suspense>
       </ErrorBoundary>

@@ -34,33 +34,35 @@ export interface NavItem {
   readonly icon: LucideIcon;
   readonly href: (cluster: string) => string;
   /** Short count shown beside the label; `null` if unknown. */
-  readonly count: (cluster: ClusterRow) => string | null;
+  readonly count?: (cluster: ClusterRow) => string | null;
 }
 
-export const navItems: readonly NavItem[] = [
-  { screen: 'overview', key: 'o', icon: LayoutDashboard, href: (c) => paths.overview(c), count: () => null },
-  { screen: 'meta', key: 'm', icon: Boxes, href: (c) => paths.meta(c), count: metaCount },
-  {
-    screen: 'servers',
-    key: 's',
-    icon: Server,
-    href: (c) => paths.servers(c),
-    count: (c) => formatCount(c.summary.servers),
-  },
-  { screen: 'placement', key: 'p', icon: Grid3x3, href: (c) => paths.placement(c), count: () => null },
-  {
-    screen: 'streams',
-    key: 't',
-    icon: Layers,
-    href: (c) => paths.streams(c),
-    count: (c) => formatCount(c.summary.streams),
-  },
-  { screen: 'lag', key: 'r', icon: ChartLine, href: (c) => paths.lag(c), count: () => null },
-  { screen: 'topology', key: 'l', icon: Waypoints, href: (c) => paths.topology(c), count: () => null },
-  { screen: 'activity', key: 'a', icon: History, href: (c) => paths.activity(c), count: () => null },
-  { screen: 'access', key: 'c', icon: KeyRound, href: (c) => paths.access(c), count: () => null },
-  { screen: 'what-if', key: 'w', icon: FlaskConical, href: (c) => paths.whatIf(c), count: () => null },
+/** The navigation, in groups: the overview, the lists, the analyses, the past. */
+export const navGroups: readonly (readonly NavItem[])[] = [
+  [{ screen: 'overview', key: 'o', icon: LayoutDashboard, href: paths.overview }],
+  [
+    { screen: 'servers', key: 's', icon: Server, href: paths.servers, count: (c) => formatCount(c.summary.servers) },
+    { screen: 'streams', key: 't', icon: Layers, href: paths.streams, count: (c) => formatCount(c.summary.streams) },
+    { screen: 'access', key: 'c', icon: KeyRound, href: paths.access },
+  ],
+  [
+    { screen: 'placement', key: 'p', icon: Grid3x3, href: paths.placement },
+    { screen: 'lag', key: 'r', icon: ChartLine, href: paths.lag },
+    { screen: 'meta', key: 'm', icon: Boxes, href: paths.meta, count: metaCount },
+    { screen: 'topology', key: 'l', icon: Waypoints, href: paths.topology },
+    { screen: 'what-if', key: 'w', icon: FlaskConical, href: paths.whatIf },
+  ],
+  [{ screen: 'activity', key: 'a', icon: History, href: paths.activity }],
 ];
+
+export const navItems: readonly NavItem[] = navGroups.flat();
+
+/** The screens that have a tab of their own on a phone. The others are listed under "More". */
+export const phoneTabs = ['overview', 'streams', 'servers', 'lag'] as const satisfies readonly Screen[];
+
+export function hasPhoneTab(screen: Screen | null): boolean {
+  return phoneTabs.some((tab) => tab === screen);
+}
 
 /** Responding and total peers of the first meta group. */
 function metaCount(cluster: ClusterRow): string | null {

@@ -1,95 +1,156 @@
 import { clsx } from 'clsx';
 import { Menu } from 'lucide-react';
+import { paths } from '../../state/paths';
+import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
+import { Mark } from '../../ui/mark';
+import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { Brand } from './logo';
-import { navItems } from './nav';
+import { hasPhoneTab, navGroups, navItems, phoneTabs, type NavItem } from './nav';
 import { useRouteInfo } from './route-info';
 import { SessionPanel } from './session-panel';
+import { useWorstState } from './use-worst-state';
 
-/** Side navigation for wide screens. */
+/** Side navigation for wide screens. In a low window, everything below the brand scrolls. */
 export function Sidebar({ cluster }: { readonly cluster: string }) {
   const { t } = useTranslation();
   return (
     <div className="hidden w-52 shrink-0 flex-col border-r border-line md:flex">
-      <a href={navItems[0]?.href(cluster)} className="flex h-12 items-center border-b border-line px-4 text-text">
+      <a href={paths.overview(cluster)} className="flex h-12 shrink-0 items-center border-b border-line px-4 text-text">
         <Brand />
       </a>
-      <ClusterName cluster={cluster} />
-      <nav aria-label={t('shell:navigation')} className="flex flex-col py-1">
-        <NavLinks cluster={cluster} look="side" />
-      </nav>
-      <SessionPanel className="mt-auto border-t border-line p-3" />
+      <div className="relative flex min-h-0 flex-1 flex-col overflow-y-auto">
+        <ClusterName cluster={cluster} />
+        <NavList label={t('shell:navigation')} cluster={cluster} groups={navGroups} rowClass="h-7" />
+        <SessionPanel className="mt-auto border-t border-line p-3" />
+      </div>
     </div>
   );
 }
 
-/** Bottom navigation for phones. The last button opens whatever does not fit. */
+const tabClass = (isCurrent: boolean) =>
+  clsx(
+    'type-small relative flex min-w-0 flex-1 flex-col items-center justify-center gap-0.5 focus-visible:focus-ring-inset',
+    isCurrent ? 'text-text shadow-[inset_0_2px_var(--accent)] [&>svg]:text-accent' : 'text-text-2',
+  );
+
+/** Bottom navigation for phones. The last tab opens the screens that have none. */
 export function BottomBar({ cluster, onMenu }: { readonly cluster: string; readonly onMenu: () => void }) {
   const { t } = useTranslation();
+  const here = useRouteInfo().screen;
+  const isUnderMore = here !== null && !hasPhoneTab(here);
   return (
-    <div className="flex h-14 shrink-0 border-t border-line bg-panel md:hidden">
-      <nav aria-label={t('shell:navigation')} className="flex min-w-0 flex-5">
-        <NavLinks cluster={cluster} look="bottom" />
-      </nav>
+    <nav aria-label={t('shell:navigation')} className="flex h-14 shrink-0 border-t border-line bg-panel md:hidden">
+      {phoneTabs.flatMap((tab) =>
+        navItems
+          .filter(({ screen }) => screen === tab)
+          .map(({ icon: Icon, href }) => (
+            <a
+              key={tab}
+              href={href(cluster)}
+              aria-current={tab === here ? 'page' : undefined}
+              className={tabClass(tab === here)}
+            >
+              <Icon size={18} strokeWidth={1.75} aria-hidden />
+              <span className="max-w-full truncate">{t(`shell:tab.${tab}`)}</span>
+              {tab === 'overview' && <ProblemBadge className="absolute top-1.5 left-[calc(50%+0.75rem)]" />}
+            </a>
+          )),
+      )}
       <button
         type="button"
+        aria-haspopup="dialog"
+        aria-current={isUnderMore ? 'true' : undefined}
         onClick={onMenu}
-        className="flex min-w-0 flex-1 flex-col items-center justify-center gap-0.5 text-text-2 focus-visible:focus-ring-inset"
+        className={tabClass(isUnderMore)}
       >
         <Menu size={18} strokeWidth={1.75} aria-hidden />
-        <span className="type-small truncate">{t('shell:menu')}</span>
+        {t('shell:more')}
       </button>
-    </div>
+    </nav>
   );
 }
 
 function ClusterName({ cluster }: { readonly cluster: string }) {
   const { t } = useTranslation();
   const name = useCluster()?.name ?? cluster;
+  const { mark } = useWorstState();
   return (
-    <div className="px-4 pt-3 pb-1">
+    <div className="px-4 pt-3">
       <p className="type-label text-text-3">{t('shell:cluster')}</p>
-      <p className="type-strong truncate">
-        <Name text={name} />
+      <p className="type-strong flex items-center gap-3">
+        <Mark tone={mark} label={t(`shell:worst.${mark}`)} className="mx-[1.5px]" />
+        <span className="truncate">
+          <Name text={name} />
+        </span>
       </p>
     </div>
   );
 }
 
-function NavLinks({ cluster, look }: { readonly cluster: string; readonly look: 'side' | 'bottom' }) {
+export interface NavListProps {
+  readonly label: string;
+  readonly cluster: string;
+  readonly groups: readonly (readonly NavItem[])[];
+  readonly rowClass: string;
+  readonly onFollow?: () => void;
+}
+
+/** Links to screens, each with its count, and a hairline between groups. */
+export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListProps) {
   const { t } = useTranslation();
+  const isStale = useStaleness() !== null;
   const row = useCluster();
   const here = useRouteInfo().screen;
-  return navItems.map(({ screen, icon: Icon, href, count }) => {
-    const current = screen === here;
-    const reading = row === null ? null : count(row);
-    return (
-      <a
-        key={screen}
-        href={href(cluster)}
-        aria-current={current ? 'page' : undefined}
-        className={clsx(
-          'flex items-center focus-visible:focus-ring-inset',
-          current ? 'text-text' : 'text-text-2 hover:text-text',
-          look === 'side' && ['h-7 gap-3 px-4', current && 'bg-raised shadow-[inset_2px_0_var(--accent)]'],
-          look === 'bottom' && [
-            'min-w-0 flex-1 flex-col justify-center gap-0.5',
-            current && 'shadow-[inset_0_2px_var(--accent)]',
-          ],
-        )}
-      >
-        <Icon
-          size={look === 'side' ? 15 : 18}
-          strokeWidth={1.75}
-          aria-hidden
-          className={current ? 'text-accent' : ''}
-        />
-        {/* Nine labels do not fit side by side on a phone. The top bar shows the current location. */}
-        <span className={look === 'side' ? 'truncate' : 'sr-only'}>{t(`shell:nav.${screen}`)}</span>
-        {look === 'side' && reading !== null && <span className="type-mono ml-auto text-text-3">{reading}</span>}
-      </a>
-    );
-  });
+  return (
+    <nav aria-label={label} className="divide-y divide-line">
+      {groups.map((group) => (
+        <div key={group[0]?.screen} className="py-2">
+          {group.map(({ screen, icon: Icon, href, count }) => (
+            <a
+              key={screen}
+              href={href(cluster)}
+              aria-current={screen === here ? 'page' : undefined}
+              onClick={onFollow}
+              className={clsx(
+                'flex items-center gap-3 px-4 focus-visible:focus-ring-inset',
+                rowClass,
+                screen === here
+                  ? 'bg-raised text-text shadow-[inset_2px_0_var(--accent)] [&>svg]:text-accent'
+                  : 'text-text-2 hover:text-text',
+              )}
+            >
+              <Icon size={15} strokeWidth={1.75} aria-hidden className="shrink-0" />
+              <span className="mr-auto truncate">{t(`shell:nav.${screen}`)}</span>
+              {screen === 'overview' && <ProblemBadge />}
+              {count !== undefined && row !== null && (
+                <span className="type-mono text-text-3">{isStale ? formatCount(null) : count(row)}</span>
+              )}
+            </a>
+          ))}
+        </div>
+      ))}
+    </nav>
+  );
+}
+
+/** The worst state and the number of open findings. Nothing while all is well. */
+function ProblemBadge({ className }: { readonly className?: string }) {
+  const { t } = useTranslation();
+  const { mark, problems } = useWorstState();
+  if (mark === 'ok') return null;
+  const count = problems === 0 ? null : problems;
+  return (
+    <span
+      role="img"
+      aria-label={count === null ? t(`shell:worst.${mark}`) : t('shell:openProblems', { count })}
+      className={clsx('type-mono flex items-center gap-1', toneText[mark], className)}
+    >
+      <Mark tone={mark} />
+      {count !== null && formatCount(count)}
+    </span>
+  );
 }

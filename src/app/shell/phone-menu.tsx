@@ -1,16 +1,31 @@
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
+import { hasPhoneTab, navGroups } from './nav';
+import { NavList } from './navigation';
 import { SessionPanel } from './session-panel';
 
-/** Phone drawer with the controls that the sidebar and top bar hold on wider screens. */
-export function PhoneMenu({ onClose, onJump }: { readonly onClose: () => void; readonly onJump: () => void }) {
+const groups = navGroups
+  .map((group) => group.filter(({ screen }) => !hasPhoneTab(screen)))
+  .filter((group) => group.length > 0);
+
+export interface PhoneMenuProps {
+  readonly cluster: string;
+  readonly onClose: () => void;
+  readonly onJump: () => void;
+}
+
+/** Phone drawer with the screens that have no tab, and the controls of the sidebar and the top bar. */
+export function PhoneMenu({ cluster, onClose, onJump }: PhoneMenuProps) {
   const { t } = useTranslation();
   return (
-    <Dialog title={t('shell:product')} closeLabel={t('ui:close')} onClose={onClose} place="drawer">
-      <div className="flex flex-col gap-6">
-        <SessionPanel />
+    <Dialog title={t('shell:more')} closeLabel={t('ui:close')} onClose={onClose} place="drawer">
+      <div className="-mx-4 -mt-4 mb-4 border-b border-line">
+        <NavList label={t('shell:moreScreens')} cluster={cluster} groups={groups} rowClass="h-11" onFollow={onClose} />
+      </div>
+      <div className="flex flex-col gap-4">
         <Button onClick={onJump}>{t('shell:palette.title')}</Button>
+        <SessionPanel />
       </div>
     </Dialog>
   );

@@ -1,11 +1,10 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { useStaleness } from '../../state/use-engine-state';
-import { useCluster } from '../../state/use-rows';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { crumbsOf, useRouteInfo } from './route-info';
+import { useWorstState } from './use-worst-state';
 
 const titlePrefixes: Readonly<Record<HealthMark, string>> = {
   ok: '',
@@ -15,12 +14,10 @@ const titlePrefixes: Readonly<Record<HealthMark, string>> = {
   unknown: '◌ ',
 };
 
-/** Shows the worst status in the tab's title and icon. Stale data shows as unknown, never as healthy. */
+/** Shows the worst status in the tab's title and icon. */
 export function useTabStatus(): void {
   const { t } = useTranslation();
-  const staleness = useStaleness();
-  const mark = useCluster()?.summary.mark ?? 'unknown';
-  const shown: HealthMark = staleness === null ? mark : 'unknown';
+  const shown = useWorstState().mark;
   const crumbs = crumbsOf(useRouteInfo(), (screen) => t(`shell:nav.${screen}`));
   const product = t('shell:product');
   const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), product]);

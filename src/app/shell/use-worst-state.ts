@@ -1,0 +1,20 @@
+import type { HealthMark } from '../../domain/cluster/model/cluster-model';
+import { worstMark } from '../../domain/cluster/model/marks';
+import { useStaleness } from '../../state/use-engine-state';
+import { useCluster } from '../../state/use-rows';
+
+export interface WorstState {
+  readonly mark: HealthMark;
+  /** The number of open findings. `null`: unknown. */
+  readonly problems: number | null;
+}
+
+/** The cluster's state, as every screen shows it. Stale data is unknown: never healthy, and not counted. */
+export function useWorstState(): WorstState {
+  const isStale = useStaleness() !== null;
+  const row = useCluster();
+  if (isStale || row === null) return { mark: 'unknown', problems: null };
+  const problems = row.findings.filter(({ phase }) => phase === 'open').length;
+  // Some problems, such as a full disk, are only known from the findings.
+  return { mark: worstMark([row.summary.mark, problems > 0 ? 'warn' : 'ok'], 'unknown'), problems };
+}
