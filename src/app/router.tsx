@@ -18,7 +18,7 @@ import {
   streamPlace,
   type StreamKey,
 } from '../domain/base/ids';
-import { bucketStream, type BucketKind } from '../domain/config/stream/bucket-names';
+import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
 import { useFlows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';

@@ -1,7 +1,7 @@
 import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamAddress } from '../domain/base/ids';
 import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { FindingSubject } from '../domain/cluster/model/finding';
-import { bucketOf, type BucketKind } from '../domain/config/stream/bucket-names';
+import { bucketOf, type BucketKind } from '../domain/base/bucket-names';
 
 /** Query parameters of a URL: sort, filter, tab. Empty values are omitted. */
 export type Search = Readonly<Record<string, string | undefined>>;

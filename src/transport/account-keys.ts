@@ -1,5 +1,5 @@
 import { MsgHdrsImpl, type KV, type KvEntry, type NatsConnection } from 'nats.ws';
-import { bucketOf } from '../domain/config/stream/bucket-names';
+import { bucketOf } from '../domain/base/bucket-names';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
 import type { Transport } from './transport';

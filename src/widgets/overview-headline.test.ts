@@ -33,6 +33,7 @@ const quiet: Summary = {
   servers: 5,
   alone: [],
   streams: 34,
+  buckets: { keyValue: 0, objects: 0 },
   surviveOne: 26,
   replicated: 26,
   uncertain: 0,

@@ -1,6 +1,6 @@
 import { useLocation } from '@tanstack/react-router';
 import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/base/ids';
-import { bucketStream } from '../../domain/config/stream/bucket-names';
+import { bucketStream } from '../../domain/base/bucket-names';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
 import { navItems, type Screen } from './nav';

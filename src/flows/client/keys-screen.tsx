@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { isKeyFilter, maxKeys, type KeyRow } from '../../domain/account/queries/buckets';
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { bucketOf } from '../../domain/config/stream/bucket-names';
+import { bucketOf } from '../../domain/base/bucket-names';
 import { useKeptState } from '../../state/kept-input';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';

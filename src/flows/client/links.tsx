@@ -1,6 +1,6 @@
 import { streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { bucketOf } from '../../domain/config/stream/bucket-names';
+import { bucketOf } from '../../domain/base/bucket-names';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import * as v from 'valibot';
 import type { ObjectRow } from '../../domain/account/queries/buckets';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { bucketOf } from '../../domain/config/stream/bucket-names';
+import { bucketOf } from '../../domain/base/bucket-names';
 import { useKeptState } from '../../state/kept-input';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';

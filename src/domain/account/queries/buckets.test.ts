@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
 import { isSubject } from '../../config/schema/subjects';
-import { bucketOf, bucketStream } from '../../config/stream/bucket-names';
+import { bucketOf, bucketStream } from '../../base/bucket-names';
 import { isKey, isKeyFilter } from './buckets';
 
 describe('a bucket', () => {

@@ -58,6 +58,7 @@ export function nameOnlyRow(context: AssemblyContext, input: NameOnlyInput): Str
     replicas: [],
     spare: null,
     state: null,
+    clockShift: 0,
     consumers: null,
     asOf: null,
     created: null,

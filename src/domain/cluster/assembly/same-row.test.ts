@@ -126,7 +126,7 @@ describe('a row changes', () => {
     ).toBe(false);
   });
 
-  it.each(['messages', 'bytes', 'firstSeq', 'lastSeq', 'subjects', 'deleted', 'consumers'] as const)(
+  it.each(['messages', 'bytes', 'firstSeq', 'lastSeq', 'subjects', 'deleted', 'lost', 'consumers'] as const)(
     'when %s in its state differs',
     (field) => {
       const state = streamState(100);

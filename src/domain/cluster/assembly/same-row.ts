@@ -95,6 +95,7 @@ export function sameState(a: StreamState | null, b: StreamState | null): boolean
     a.lastTime === b.lastTime &&
     a.subjects === b.subjects &&
     a.deleted === b.deleted &&
+    a.lost === b.lost &&
     a.consumers === b.consumers
   );
 }

@@ -384,3 +384,14 @@ describe('the replicas of a stream', () => {
     expect(denied(3_000).group.quorum.have).toBe(2);
   });
 });
+
+describe('the clock of a stream', () => {
+  it('is shifted by as much as its server is ahead of the browser', () => {
+    expect(row(three.poll(0)).clockShift).toBe(-clockSkew);
+  });
+
+  it('keeps its shift while no server of the stream responds', () => {
+    const single = three.withStream('S', ['n3']);
+    expect(then(single, single.kill('n3')).clockShift).toBe(-clockSkew);
+  });
+});

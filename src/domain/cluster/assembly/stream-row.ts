@@ -3,6 +3,7 @@ import { streamKey, type AccountId, type DomainName, type ServerName, type Strea
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ReportedStreamConfig } from '../../replies/jsz';
 import { currentListing } from '../facts/listing';
+import { clockShift } from '../facts/stamp';
 import type { RememberedStream } from '../inventory/inventory';
 import type { ReplicaModel, StreamModel, StreamProvenance } from '../model/cluster-model';
 import { conditionMark, conditionOf, healthOf, intakeOf } from '../model/health';
@@ -84,12 +85,19 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
     spare:
       reported && quorum.have !== null && leadership.kind !== 'unknown' ? Math.max(0, quorum.have - quorum.need) : null,
     state,
+    clockShift: source === null ? (previous?.clockShift ?? 0) : clockShiftOf(source),
     consumers: consumerCount(records, replicas),
     asOf: source?.stamp.at ?? remembered?.lastSeen ?? null,
     created: createdBy(context, records) ?? source?.detail.created ?? remembered?.created ?? null,
     mirror,
     sources,
   };
+}
+
+/** In whole seconds, so that the latency of a reply does not move a time. STATSZ is small, and so the least delayed. */
+function clockShiftOf({ stamp, snapshot }: StreamRecord): DurationMs {
+  const shift = clockShift([stamp, ...(snapshot.facts?.statsz ?? []).map((report) => report.stamp)]);
+  return Math.round(shift / 1000) * 1000 || 0;
 }
 
 /** By the leader's own clock. An R1 stream has had its leader since the server started. */

@@ -271,6 +271,7 @@ describe('a stream that only its account lists', () => {
       replicas: [],
       spare: null,
       state: null,
+      clockShift: 0,
       consumers: null,
       asOf: null,
       created: null,

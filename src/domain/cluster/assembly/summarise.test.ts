@@ -206,6 +206,13 @@ describe('the summary', () => {
     });
   });
 
+  it('counts the streams of all accounts that clients can open as buckets', () => {
+    const cluster = ['KV_a', 'OBJ_a', 'KV_', 'KV_ü', 'KVS']
+      .reduce((all, name) => all.withStream(name, ['n1']), three)
+      .withStream('KV_a', ['n2'], { account: 'OTHER' });
+    expect(summaryOf(cluster.poll(0)).buckets).toEqual({ keyValue: 2, objects: 1 });
+  });
+
   it('lists accounts that may have missing streams, and none while every server responds', () => {
     const cluster = three.withStream('A', ['n1']).withStream('B', ['n2'], { account: 'OTHER' });
     expect(summaryOf(cluster.poll(0)).unseenAccounts).toEqual([]);

@@ -26,6 +26,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
     servers: parts.servers.size,
     alone: standaloneServers(parts),
     streams,
+    buckets: tally.buckets,
     surviveOne,
     replicated,
     uncertain,

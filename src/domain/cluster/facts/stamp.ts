@@ -1,5 +1,5 @@
 import type { ServerId } from '../../base/ids';
-import { serverMs, type LocalMs, type ServerMs } from '../../base/time';
+import { serverMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
 import type { ServerInfo } from '../../replies/server';
 
 /** When a server sent a message, by its own clock and counter, and when it was received. */
@@ -21,12 +21,16 @@ export function compareStamps(a: Stamp, b: Stamp): number {
 }
 
 /**
- * Converts a stamp to the browser's clock, so that servers with skewed clocks can be compared. Shifts by the smallest
- * apparent delay among the server's stamps, so the error is the latency of the fastest reply.
+ * How far a server's clock is behind the browser's: the smallest apparent delay among its stamps, so the error is the
+ * latency of the fastest reply.
  */
+export function clockShift(stamps: readonly Stamp[]): DurationMs {
+  return Math.min(...stamps.map(({ at, time }) => at - time));
+}
+
+/** Converts a stamp to the browser's clock, so that servers with skewed clocks can be compared. */
 function alignedTime(stamp: Stamp, stamps: readonly Stamp[]): ServerMs {
-  const shift = Math.min(...stamps.map(({ at, time }) => at - time));
-  return serverMs(stamp.time + shift);
+  return serverMs(stamp.time + clockShift(stamps));
 }
 
 /** The times of a server's latest and previous report, by the browser's clock. */

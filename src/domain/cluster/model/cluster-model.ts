@@ -11,7 +11,7 @@ import type {
   StreamKey,
   StreamName,
 } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
+import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type {
   ConsumerPosition,
   JszTotals,
@@ -240,6 +240,8 @@ export interface StreamModel {
    * last known.
    */
   readonly state: StreamState | null;
+  /** Added to the times in `state`, gives them by the browser's clock. 0 if the clocks agree or cannot be compared. */
+  readonly clockShift: DurationMs;
   /** Across all replicas; `null` until a replica is reported. */
   readonly consumers: ConsumerCount | null;
   /**

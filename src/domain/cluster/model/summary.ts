@@ -1,3 +1,4 @@
+import type { BucketKind } from '../../base/bucket-names';
 import type { AccountId, PeerId, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { HealthMark } from './cluster-model';
@@ -18,6 +19,8 @@ export interface Summary {
   /** Standalone JetStream servers, which are in no meta group. */
   readonly alone: readonly ServerName[];
   readonly streams: number;
+  /** Streams that are buckets. */
+  readonly buckets: Readonly<Record<BucketKind, number>>;
   /** Replicated streams that keep quorum if any one server fails. */
   readonly surviveOne: number;
   /** Streams with more than one replica. */

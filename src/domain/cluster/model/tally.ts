@@ -1,3 +1,4 @@
+import { bucketOf, type BucketKind } from '../../base/bucket-names';
 import type { ServerName } from '../../base/ids';
 import type { HealthMark, StreamModel } from './cluster-model';
 import { failureGroups, type FailureGroup } from './failure-groups';
@@ -6,6 +7,8 @@ import { isReplicated } from './votes';
 /** Totals over a set of streams. */
 export interface StreamTally {
   readonly streams: number;
+  /** Streams that are buckets. */
+  readonly buckets: Readonly<Record<BucketKind, number>>;
   /** Streams with more than one replica. */
   readonly replicated: number;
   /** Replicated streams that keep quorum if any one server fails. */
@@ -55,7 +58,8 @@ export function tallyOf(sets: Iterable<StreamsByKey>): StreamTally {
 }
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
-interface Sum extends Mutable<Omit<StreamTally, 'unreachable' | 'marks' | 'servers'>> {
+interface Sum extends Mutable<Omit<StreamTally, 'buckets' | 'unreachable' | 'marks' | 'servers'>> {
+  readonly buckets: Record<BucketKind, number>;
   readonly unreachable: StreamModel[];
   readonly marks: Set<HealthMark>;
   readonly servers: Map<ServerName, Mutable<ServerTally>>;
@@ -74,11 +78,13 @@ function emptyTally(): Sum {
     consumers: 0,
     unreadConsumers: 0,
   };
-  return { ...numbers, unreachable: [], marks: new Set(), servers: new Map() };
+  return { ...numbers, buckets: { keyValue: 0, objects: 0 }, unreachable: [], marks: new Set(), servers: new Map() };
 }
 
 function add(sum: Sum, tally: StreamTally): void {
   sum.streams += tally.streams;
+  sum.buckets.keyValue += tally.buckets.keyValue;
+  sum.buckets.objects += tally.buckets.objects;
   sum.replicated += tally.replicated;
   sum.surviveOne += tally.surviveOne;
   sum.uncertain += tally.uncertain;
@@ -115,6 +121,8 @@ function count(rows: StreamsByKey): StreamTally {
     if (isReplicated(stream)) countReplicated(sum, stream);
     else countSingle(sum, stream);
     countReplicas(sum, stream);
+    const bucket = bucketOf(stream.name);
+    if (bucket !== null) sum.buckets[bucket.kind] += 1;
     sum.consumers += stream.consumers?.count ?? 0;
     sum.unreadConsumers += unloadedConsumerCount(stream);
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { limitsOf } from '../../../testing/server-limits';
 import { minute, second } from '../schema/duration';
-import { bucketOf } from './bucket-names';
+import { bucketOf } from '../../base/bucket-names';
 import { bucketPath, bucketProblems, emptyBuckets, keyValueStream, objectStream } from './buckets';
 import { effectiveStream } from './effective';
 import { streamTemplates } from './templates';

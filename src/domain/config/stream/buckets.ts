@@ -1,7 +1,7 @@
 import { defaults } from '../schema/config';
 import type { ConfigFields, ConfigOf, EditRule } from '../schema/field';
 import { byteLimit, choice, count, duration, entries, flag, name, part, text, texts } from '../schema/shape';
-import type { BucketKind } from './bucket-names';
+import type { BucketKind } from '../../base/bucket-names';
 import { streamConfig, type StreamConfig } from './fields';
 
 /*

@@ -6,7 +6,7 @@ import { goDuration } from '../schema/duration';
 import type { NatsCommand } from '../schema/export';
 import { jsonText } from '../schema/json-text';
 import { writeConfig } from '../schema/write';
-import { bucketOf } from './bucket-names';
+import { bucketOf } from '../../base/bucket-names';
 import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
 import { sourceFields, type StreamSourceConfig } from './source-fields';

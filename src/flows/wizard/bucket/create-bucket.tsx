@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { accountId, domainName, streamName } from '../../../domain/base/ids';
 import type { ConfigFields, ConfigOf } from '../../../domain/config/schema/field';
-import type { BucketKind } from '../../../domain/config/stream/bucket-names';
+import type { BucketKind } from '../../../domain/base/bucket-names';
 import {
   bucketPath,
   bucketProblems,
