@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { dismissedIds, dismissId } from './dismissed';
-import { withMemoryFallback } from './storage';
+import { withMemoryFallback } from '../lib/storage';
 
 const blocked = () =>
   withMemoryFallback(() => {

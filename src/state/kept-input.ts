@@ -1,6 +1,6 @@
 import { useEffect, useState, type Dispatch, type SetStateAction } from 'react';
 import * as v from 'valibot';
-import { tabStorage } from './storage';
+import { tabStorage } from '../lib/storage';
 
 /**
  * Carries what was typed across the reload that an upgrade needs. It is in storage only from the end of one page until the

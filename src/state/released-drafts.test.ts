@@ -8,7 +8,7 @@ import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamConfig, streamFields } from '../domain/config/stream/fields';
 import released from '../testing/first-release/session-storage.json';
 import { draftKeys, loadSavedDraft } from './saved-drafts';
-import type { PreferenceStorage } from './storage';
+import type { PreferenceStorage } from '../lib/storage';
 
 const texts = new Map<string, string>(Object.entries(released));
 const shelf: PreferenceStorage = {

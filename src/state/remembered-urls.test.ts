@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { forgetUrl, rememberedUrls, rememberUrls } from './remembered-urls';
-import { withMemoryFallback, type PreferenceStorage } from './storage';
+import { withMemoryFallback, type PreferenceStorage } from '../lib/storage';
 
 const blocked = () =>
   withMemoryFallback(() => {

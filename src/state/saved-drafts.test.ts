@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { draftKeys, forgetDraft, loadSavedDraft, saveDraft } from './saved-drafts';
-import type { PreferenceStorage } from './storage';
+import type { PreferenceStorage } from '../lib/storage';
 
 function memory(): PreferenceStorage & { readonly texts: Map<string, string> } {
   const texts = new Map<string, string>();

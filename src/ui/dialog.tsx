@@ -2,6 +2,7 @@ import { clsx } from 'clsx';
 import { X } from 'lucide-react';
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import { IconButton } from './button';
+import { ToolsSlotContext, useToolsSlot } from './data-table/tools-slot';
 
 export interface DialogProps {
   readonly title: ReactNode;
@@ -35,6 +36,7 @@ export function Dialog(props: DialogProps) {
   // Dragging a text selection out of the dialog ends in a click outside it, which must not close it.
   const pressed = useRef<EventTarget | null>(null);
   const heading = useId();
+  const [slot, slotRef] = useToolsSlot(true);
   useEffect(() => {
     const element = dialog.current;
     const before = document.activeElement;
@@ -73,13 +75,16 @@ export function Dialog(props: DialogProps) {
           <h2 id={heading} className="type-section truncate">
             {title}
           </h2>
+          <div ref={slotRef} className="ml-auto flex" />
           {!bare && (
             <IconButton label={closeLabel} onClick={onClose}>
               <X size={16} aria-hidden />
             </IconButton>
           )}
         </header>
-        <div className={clsx('min-h-0 flex-1 overflow-y-auto', !bare && 'p-4')}>{children}</div>
+        <div className={clsx('min-h-0 flex-1 overflow-y-auto', !bare && 'p-4')}>
+          <ToolsSlotContext value={slot}>{children}</ToolsSlotContext>
+        </div>
         {actions !== undefined && (
           <footer className="flex shrink-0 items-center justify-end gap-2 border-t border-line px-4 py-3">
             {actions}

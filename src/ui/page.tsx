@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
+import { ToolsSlotContext, useToolsSlot } from './data-table/tools-slot';
 
 export interface PageProps {
   readonly title: ReactNode;
@@ -13,8 +14,7 @@ export interface PageProps {
 
 /** The shared layout of all screens, so that the title is in the same position everywhere. */
 export function Page({ title, lead, actions, fill = false, children }: PageProps) {
-  // Conditional actions that render nothing leave no gap.
-  const hasActions = actions !== undefined && actions !== null && actions !== false;
+  const [slot, slotRef] = useToolsSlot(false);
   return (
     <div className={clsx('@container flex flex-col gap-4 p-3 sm:p-5', fill && 'h-full min-h-0')}>
       <header className="flex flex-wrap items-start justify-between gap-x-4 gap-y-2">
@@ -24,9 +24,13 @@ export function Page({ title, lead, actions, fill = false, children }: PageProps
           </h1>
           {lead !== undefined && <p className="text-text-2">{lead}</p>}
         </div>
-        {hasActions && <div className="flex flex-wrap items-center gap-2">{actions}</div>}
+        {/* Without actions and without a table, this leaves no gap. */}
+        <div className="flex flex-wrap items-center gap-2 has-[>:only-child:empty]:hidden">
+          {actions}
+          <div ref={slotRef} className="flex gap-2 empty:hidden" />
+        </div>
       </header>
-      {children}
+      <ToolsSlotContext value={slot}>{children}</ToolsSlotContext>
     </div>
   );
 }

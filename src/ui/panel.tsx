@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import { useId, type ReactNode } from 'react';
+import { ToolsSlotContext, useToolsSlot } from './data-table/tools-slot';
 
 export interface PanelProps {
   readonly title: ReactNode;
@@ -16,6 +17,7 @@ export interface PanelProps {
 /** A titled region with a hairline border and no shadow. */
 export function Panel({ title, meta, right, padding = 'normal', className, children }: PanelProps) {
   const heading = useId();
+  const [slot, slotRef] = useToolsSlot(true);
   return (
     <section
       aria-labelledby={heading}
@@ -26,11 +28,19 @@ export function Panel({ title, meta, right, padding = 'normal', className, child
           {title}
         </h2>
         {meta !== undefined && <div className="type-label min-w-0 truncate text-text-3">{meta}</div>}
-        {right !== undefined && (
-          <div className="ml-auto flex max-w-full flex-wrap items-center justify-end gap-2">{right}</div>
-        )}
+        <div
+          className={clsx(
+            'ml-auto flex max-w-full flex-wrap items-center justify-end gap-2',
+            right === undefined && 'has-[>:empty]:hidden',
+          )}
+        >
+          {right}
+          <div ref={slotRef} className="-my-1.5 -mr-1.5 flex empty:hidden" />
+        </div>
       </header>
-      <div className={clsx('flex min-h-0 min-w-0 flex-1 flex-col', padding === 'normal' && 'p-3')}>{children}</div>
+      <div className={clsx('flex min-h-0 min-w-0 flex-1 flex-col', padding === 'normal' && 'p-3')}>
+        <ToolsSlotContext value={slot}>{children}</ToolsSlotContext>
+      </div>
     </section>
   );
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
 import type { EngineClient } from '../../state/engine-client';
-import { tabStorage } from '../../state/storage';
+import { tabStorage } from '../../lib/storage';
 import { DemoFailed, DemoOffer } from './demo-offer';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { preferences } from '../../state/storage';
+import { preferences } from '../../lib/storage';
 import { preferredLanguage, rememberLanguage } from './language';
 
 afterEach(() => preferences.remove('conclave.language'));

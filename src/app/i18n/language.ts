@@ -1,4 +1,4 @@
-import { preferences } from '../../state/storage';
+import { preferences } from '../../lib/storage';
 import { languages, type Language } from '../../ui/locale';
 
 const storageKey = 'conclave.language';

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { preferences } from '../../state/storage';
+import { preferences } from '../../lib/storage';
 
 export type Theme = 'dark' | 'light';
 

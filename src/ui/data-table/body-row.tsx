@@ -1,7 +1,8 @@
 import { clsx } from 'clsx';
-import { memo, type MouseEvent, type ReactNode } from 'react';
-import type { Column, RowData, RowTone } from './column';
+import { memo, type MouseEvent } from 'react';
+import type { RowData, RowTone } from './column';
 import type { Layout } from './layout';
+import { RowCells } from './row-cells';
 
 interface BodyRowProps<Row> {
   readonly row: Row;
@@ -56,34 +57,18 @@ function BodyRowInner<Row>({
       )}
       style={{ transform: `translateY(${String(top)}px)`, height: layout.rowHeight }}
     >
-      <div role="presentation" className="grid items-center" style={{ gridTemplateColumns: layout.template }}>
-        {layout.line1.map((column, at) => (
-          <Cell key={column.id} column={column}>
-            {at === 0 && href !== undefined ? (
-              <a href={href} tabIndex={-1} className="block truncate text-inherit no-underline hover:underline">
-                {column.cell(row)}
-              </a>
-            ) : (
-              column.cell(row)
-            )}
-          </Cell>
-        ))}
-      </div>
-      {layout.line2.length > 0 && (
-        <div role="presentation" className="type-small flex gap-3 overflow-hidden px-3 whitespace-nowrap text-text-2">
-          {layout.line2.map((column) => (
-            <div
-              role="gridcell"
-              key={column.id}
-              // A truncated name is still recognisable, but a truncated number reads as a different number.
-              className={clsx('flex min-w-0 items-center gap-1', column.align === 'end' ? 'shrink-0' : 'shrink')}
-            >
-              <span className="text-text-3">{column.header}</span>
-              <span className="min-w-0 truncate">{column.cell(row)}</span>
-            </div>
-          ))}
-        </div>
-      )}
+      <RowCells
+        layout={layout}
+        content={(column) =>
+          column === layout.line1[0] && href !== undefined ? (
+            <a href={href} tabIndex={-1} className="block truncate text-inherit no-underline hover:underline">
+              {column.cell(row)}
+            </a>
+          ) : (
+            column.cell(row)
+          )
+        }
+      />
     </div>
   );
 }
@@ -92,18 +77,6 @@ function BodyRowInner<Row>({
 // `memo` drops a component's type parameter; the cast restores it.
 // oxlint-disable-next-line typescript/consistent-type-assertions
 export const BodyRow = memo(BodyRowInner) as typeof BodyRowInner;
-
-function Cell<Row>({ column, children }: { readonly column: Column<Row>; readonly children: ReactNode }) {
-  return (
-    <div
-      role="gridcell"
-      className={clsx('min-w-0 truncate px-3', column.align === 'end' && 'text-right')}
-      data-column={column.id}
-    >
-      {children}
-    </div>
-  );
-}
 
 /** The whole row acts as a link, but text stays selectable and nested controls and dialogs keep their own clicks. */
 function follow(event: MouseEvent<HTMLElement>) {

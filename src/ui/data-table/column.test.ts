@@ -71,14 +71,14 @@ describe('filtering', () => {
 describe('layout', () => {
   const ids = (list: readonly Column<Row>[]) => list.map((column) => column.id);
   it('shows every column if there is room, and before the first measurement', () => {
-    expect(ids(arrange(columns, 1200).line1)).toEqual(['name', 'size', 'note']);
-    expect(ids(arrange(columns, 0).line1)).toEqual(['name', 'size', 'note']);
+    expect(ids(arrange(columns, 1200, new Map()).line1)).toEqual(['name', 'size', 'note']);
+    expect(ids(arrange(columns, 0, new Map()).line1)).toEqual(['name', 'size', 'note']);
   });
   it('hides priority 3 columns in a narrow window', () => {
-    expect(ids(arrange(columns, 700).line1)).toEqual(['name', 'size']);
+    expect(ids(arrange(columns, 700, new Map()).line1)).toEqual(['name', 'size']);
   });
   it('uses two lines on a phone', () => {
-    const phone = arrange(columns, 390);
+    const phone = arrange(columns, 390, new Map());
     expect([ids(phone.line1), ids(phone.line2), phone.rowHeight]).toEqual([['name'], ['size'], 56]);
   });
 });

@@ -6,8 +6,11 @@ export interface Column<Row> {
   readonly header: string;
   /** Must depend only on the row. Anything that ticks, such as an age, is a component with its own clock. */
   readonly cell: (row: Row) => ReactNode;
-  /** What an export contains: numbers in their base unit, times in ISO 8601. `null`: unknown. Omitted for drawings. */
-  readonly value?: (row: Row) => string | number | boolean | null;
+  /**
+   * What an export contains, under the column's id. A cell that shows several things names a field for each:
+   * `{ stream: …, account: … }`. `null` for drawings and buttons.
+   */
+  readonly value?: ReadValue<Row> | Readonly<Record<string, ReadValue<Row>>> | null;
   /** The cell of the last row, which sums up the rows that pass the filter. */
   readonly total?: (rows: readonly Row[]) => ReactNode;
   /** Not shown until the user chooses it. */
@@ -27,6 +30,11 @@ export interface Column<Row> {
   /** Sort direction of the first click. Numbers usually start with the largest. */
   readonly first?: Direction;
 }
+
+/** Numbers are exact and in their base unit, times in ISO 8601, states untranslated. `null`: unknown. */
+export type ExportedValue = string | number | bigint | boolean | null;
+
+type ReadValue<Row> = (row: Row) => ExportedValue;
 
 type Direction = 'ascending' | 'descending';
 

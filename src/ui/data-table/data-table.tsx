@@ -3,9 +3,14 @@ import { clsx } from 'clsx';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useWidth } from '../use-width';
 import { filterRows, sortRows, type Column, type RowData, type RowTone, type Sort } from './column';
+import { useColumnChoice } from './column-choice';
+import { ColumnMenu } from './column-menu';
+import { ExportMenu } from './export-menu';
 import { HeaderRow } from './header-row';
 import { BodyRow } from './body-row';
 import { arrange } from './layout';
+import { TableTools } from './table-tools';
+import { TotalsRow } from './totals-row';
 import { useTableKeys } from './use-table-keys';
 
 export interface DataTableProps<Row> {
@@ -30,14 +35,16 @@ export interface DataTableProps<Row> {
   readonly fill?: boolean;
   /** Called when the last row becomes visible, and again after rows are added. For lists that load page by page. */
   readonly onEnd?: (() => void) | undefined;
+  /** Rows may be missing, because not all are loaded or a server did not respond. Exports say so. */
+  readonly isPartial?: boolean;
   /** Shown when there are no rows after filtering. */
   readonly empty?: ReactNode;
   readonly className?: string;
 }
 
 /**
- * A table of any length, with virtual rows, sorting, keyboard navigation (j, k, arrows, Home, End, Enter) and two-line
- * rows on a phone.
+ * A table of any length, with virtual rows, sorting, keyboard navigation (j, k, arrows, Home, End, Enter), two-line
+ * rows on a phone, totals, a choice of columns and export.
  */
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const {
@@ -53,17 +60,19 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     fill = false,
     className,
   } = props;
-  const { sort = null, onSort } = props;
+  const { name = '', sort = null, onSort, isPartial = false } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
   // Rows wait for the width, which decides their columns. Otherwise all of them would be rendered twice.
   const [isMeasured, setMeasured] = useState(false);
   useLayoutEffect(() => setMeasured(true), []);
-  const layout = useMemo(() => arrange(columns, width), [columns, width]);
+  const choice = useColumnChoice(name);
+  const layout = useMemo(() => arrange(columns, width, choice), [columns, width, choice]);
   const shown = useMemo(
     () => sortRows(filterText === undefined ? rows : filterRows(rows, filterText, filter), columns, sort),
     [rows, columns, sort, filter, filterText],
   );
+  const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);
   const found = activeKey === null ? -1 : shown.findIndex((row) => rowKey(row) === activeKey);
   const active = Math.max(found, 0);
@@ -76,6 +85,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     estimateSize: () => layout.rowHeight,
     overscan: 8,
     scrollPaddingStart: layout.headHeight,
+    scrollPaddingEnd: hasTotals ? layout.headHeight + layout.rowHeight : 0,
     initialRect: { width: 1200, height: 800 },
   });
   // A new width may change the row height, which the library reads only once.
@@ -95,45 +105,49 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const onKeys = useTableKeys(scroller, virtual, shown, rowKey, active, setActiveKey);
 
   return (
-    <div
-      ref={scroller}
-      role="grid"
-      aria-label={label}
-      aria-rowcount={shown.length + 1}
-      aria-colcount={columns.length}
-      onKeyDown={onKeys}
-      className={clsx('relative min-w-0 overflow-auto', fill ? 'h-full min-h-0 flex-1' : 'max-h-[70vh]', className)}
-    >
-      <HeaderRow
-        columns={layout.line1}
-        template={layout.template}
-        sort={sort}
-        onSort={onSort}
-        padded={layout.headHeight}
-      />
-      <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize() }}>
-        {items.map((item) => {
-          const row = shown[item.index];
-          if (row === undefined) return null;
-          const key = rowKey(row);
-          return (
-            <BodyRow
-              key={key}
-              row={row}
-              rowId={key}
-              index={item.index}
-              top={item.start}
-              layout={layout}
-              href={rowHref?.(row)}
-              tone={rowTone?.(row) ?? 'normal'}
-              data={rowData}
-              tabbable={item.index === active}
-              onActive={setActiveKey}
-            />
-          );
-        })}
+    <>
+      {name !== '' && (
+        <TableTools
+          label={label}
+          columnMenu={() => <ColumnMenu table={name} columns={columns} layout={layout} choice={choice} />}
+          exportMenu={(close) => <ExportMenu table={{ name, rows: shown, columns, isPartial }} onSaved={close} />}
+        />
+      )}
+      <div
+        ref={scroller}
+        role="grid"
+        aria-label={label}
+        aria-rowcount={shown.length + (hasTotals ? 2 : 1)}
+        aria-colcount={layout.line1.length + layout.line2.length}
+        onKeyDown={onKeys}
+        className={clsx('relative min-w-0 overflow-auto', fill ? 'h-full min-h-0 flex-1' : 'max-h-[70vh]', className)}
+      >
+        <HeaderRow layout={layout} sort={sort} onSort={onSort} />
+        <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize(), minWidth: layout.minWidth }}>
+          {items.map((item) => {
+            const row = shown[item.index];
+            if (row === undefined) return null;
+            const key = rowKey(row);
+            return (
+              <BodyRow
+                key={key}
+                row={row}
+                rowId={key}
+                index={item.index}
+                top={item.start}
+                layout={layout}
+                href={rowHref?.(row)}
+                tone={rowTone?.(row) ?? 'normal'}
+                data={rowData}
+                tabbable={item.index === active}
+                onActive={setActiveKey}
+              />
+            );
+          })}
+        </div>
+        {hasTotals && <TotalsRow rows={shown} layout={layout} />}
+        {shown.length === 0 && props.empty}
       </div>
-      {shown.length === 0 && props.empty}
-    </div>
+    </>
   );
 }

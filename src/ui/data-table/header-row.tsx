@@ -1,25 +1,24 @@
 import { clsx } from 'clsx';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { nextSort, type Column, type Sort } from './column';
+import type { Layout } from './layout';
 
 interface HeaderRowProps<Row> {
-  readonly columns: readonly Column<Row>[];
-  readonly template: string;
+  readonly layout: Layout<Row>;
   readonly sort: Sort | null;
   readonly onSort: ((sort: Sort) => void) | undefined;
-  readonly padded: number;
 }
 
-export function HeaderRow<Row>({ columns, template, sort, onSort, padded }: HeaderRowProps<Row>) {
+export function HeaderRow<Row>({ layout, sort, onSort }: HeaderRowProps<Row>) {
   return (
-    <div role="rowgroup" className="sticky top-0 z-10">
+    <div role="rowgroup" className="sticky top-0 z-10" style={{ minWidth: layout.minWidth }}>
       <div
         role="row"
         aria-rowindex={1}
         className="grid items-stretch border-b border-line bg-panel"
-        style={{ gridTemplateColumns: template, height: padded }}
+        style={{ gridTemplateColumns: layout.template, height: layout.headHeight }}
       >
-        {columns.map((column) => (
+        {layout.line1.map((column) => (
           <HeaderCell key={column.id} column={column} sort={sort} onSort={onSort} />
         ))}
       </div>

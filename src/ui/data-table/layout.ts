@@ -1,11 +1,16 @@
 import type { Column } from './column';
+import type { ColumnChoice } from './column-choice';
 
 /** The column layout at one width. */
 export interface Layout<Row> {
   readonly line1: readonly Column<Row>[];
   /** Columns of the second line, on narrow screens only. */
   readonly line2: readonly Column<Row>[];
+  /** The columns that this width shows unless the user chooses otherwise. */
+  readonly defaults: readonly Column<Row>[];
   readonly template: string;
+  /** In px. A narrower table scrolls sideways. */
+  readonly minWidth: number;
   /** In px. */
   readonly rowHeight: number;
   /** In px. */
@@ -17,26 +22,38 @@ const wide = 900;
 const wider = 1340;
 const pxPerRem = 16;
 
-/** Rows take two lines below 600 px. Priority 3 columns need 900 px, priority 4 columns 1340 px. */
-export function arrange<Row>(columns: readonly Column<Row>[], width: number): Layout<Row> {
-  const rank = (column: Column<Row>) => column.priority ?? 1;
-  if (width > 0 && width < narrow) {
-    const line1 = columns.filter((column) => rank(column) === 1);
-    const line2 = columns.filter((column) => rank(column) === 2);
-    return { line1, line2, template: template(line1), rowHeight: line2.length > 0 ? 56 : 40, headHeight: 32 };
-  }
+/**
+ * Rows take two lines below 600 px. The user's choice overrides the defaults at any width, and never moves another
+ * column in or out. The first column names the row and holds its link, so it is always shown.
+ */
+export function arrange<Row>(columns: readonly Column<Row>[], width: number, choice: ColumnChoice): Layout<Row> {
+  const isNarrow = width > 0 && width < narrow;
+  const defaults = defaultColumns(columns, width);
+  const shown = columns.filter((column, at) => at === 0 || (choice.get(column.id) ?? defaults.includes(column)));
+  const line2 = isNarrow ? shown.filter(({ priority }) => priority === 2) : [];
+  const line1 = shown.filter((column) => !line2.includes(column));
+  return {
+    line1,
+    line2,
+    defaults,
+    template: line1.map((column) => column.width).join(' '),
+    minWidth: minimumWidth(line1),
+    rowHeight: line2.length > 0 ? 56 : isNarrow ? 40 : 32,
+    headHeight: 32,
+  };
+}
+
+/** Priority 3 columns need 900 px, priority 4 columns 1340 px. */
+function defaultColumns<Row>(columns: readonly Column<Row>[], width: number): readonly Column<Row>[] {
   const maxPriority = width === 0 || width >= wider ? 4 : width >= wide ? 3 : 2;
-  const ranked = columns.filter((column) => rank(column) <= maxPriority);
-  const fits = width === 0 || minimumWidth(ranked) <= width;
-  const line1 = fits ? ranked : ranked.filter((column) => column.isOptional !== true);
-  return { line1, line2: [], template: template(line1), rowHeight: 32, headHeight: 32 };
+  const ranked = columns.filter(({ priority = 1, isHidden = false }) => !isHidden && priority <= maxPriority);
+  const fits = width < narrow || minimumWidth(ranked) <= width;
+  return fits ? ranked : ranked.filter((column) => column.isOptional !== true);
 }
 
 /** In px. A track's minimum is the length that it starts with: `6rem`, `minmax(10rem, 2fr)`. */
 function minimumWidth(columns: readonly { readonly width: string }[]): number {
-  return columns.reduce((sum, { width }) => sum + Number(/([\d.]+)rem/u.exec(width)?.[1] ?? 0) * pxPerRem, 0);
-}
-
-function template(columns: readonly { readonly width: string }[]): string {
-  return columns.map((column) => column.width).join(' ');
+  return (
+    columns.reduce((sum, { width }) => sum + Number(/^(?:minmax\()?([\d.]+)rem/u.exec(width)?.[1] ?? 0), 0) * pxPerRem
+  );
 }

@@ -5,4 +5,17 @@ export default {
   copied: 'Copied',
   loading: 'Loading',
   retry: 'Try again',
+  table: {
+    total: 'Total',
+    columns: 'Columns',
+    reset: 'Reset to default',
+    isDefault: 'These are the default columns',
+    export: 'Export',
+    contents_one: '{{count}} row, with all columns',
+    contents_other: '{{count}} rows, with all columns',
+    partial: 'This list may be incomplete. The file is marked as partial.',
+    writing: 'Writing the file',
+    csv: 'Save as CSV',
+    json: 'Save as JSON',
+  },
 } as const;

@@ -5,7 +5,7 @@ import { placed } from '../../../testing/placement';
 import { fc, test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { placementCsv } from './csv';
-import { escapeCsvField } from './csv-field';
+import { escapeCsvField } from '../../../lib/csv-field';
 
 describe('the matrix as CSV', () => {
   it("has one line per stream, with each replica's state under its server", () => {

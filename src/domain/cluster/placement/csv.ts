@@ -1,6 +1,6 @@
 import { furthestBehind } from './arrange';
 import type { PlacementColumn } from './columns';
-import { escapeCsvField } from './csv-field';
+import { escapeCsvField } from '../../../lib/csv-field';
 import type { PlacementRow } from './row';
 
 /**

@@ -1,0 +1,51 @@
+import { Button } from '../button';
+import { useTranslation } from '../translate';
+import type { Column } from './column';
+import { defaultChoice, saveChoice, type ColumnChoice } from './column-choice';
+import type { Layout } from './layout';
+
+interface ColumnMenuProps<Row> {
+  readonly table: string;
+  readonly columns: readonly Column<Row>[];
+  readonly layout: Layout<Row>;
+  readonly choice: ColumnChoice;
+}
+
+/** One checkbox for each column, ticked if the table shows it now. */
+export function ColumnMenu<Row>({ table, columns, layout, choice }: ColumnMenuProps<Row>) {
+  const { t } = useTranslation();
+  const choose = (column: Column<Row>, isShown: boolean) => {
+    const next = new Map(choice).set(column.id, isShown);
+    if (isShown === layout.defaults.includes(column)) next.delete(column.id);
+    saveChoice(table, next);
+  };
+  return (
+    <>
+      {columns.map((column, at) => (
+        <label
+          key={column.id}
+          className="flex min-h-7 items-center gap-2 rounded-control px-2 has-enabled:cursor-pointer has-enabled:hover:bg-raised pointer-coarse:min-h-10"
+        >
+          <input
+            type="checkbox"
+            className="shrink-0 accent-accent"
+            checked={layout.line1.includes(column) || layout.line2.includes(column)}
+            disabled={at === 0}
+            onChange={({ target }) => choose(column, target.checked)}
+          />
+          {column.header}
+        </label>
+      ))}
+      <div className="mt-1 border-t border-line pt-1">
+        <Button
+          look="quiet"
+          className="w-full"
+          refused={choice.size === 0 ? t('ui:table.isDefault') : undefined}
+          onClick={() => saveChoice(table, defaultChoice)}
+        >
+          {t('ui:table.reset')}
+        </Button>
+      </div>
+    </>
+  );
+}

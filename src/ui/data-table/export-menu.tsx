@@ -1,0 +1,44 @@
+import { useId, useState } from 'react';
+import { Button } from '../button';
+import { saveFile } from '../save-file';
+import { useTranslation } from '../translate';
+import { currentTime } from '../use-now';
+import { exportFormats, exportTable, type ExportFormat, type TableSnapshot } from './export';
+
+interface ExportMenuProps<Row> {
+  readonly table: TableSnapshot<Row>;
+  readonly onSaved: () => void;
+}
+
+/** Says what a file will contain, and saves it. */
+export function ExportMenu<Row>({ table, onSaved }: ExportMenuProps<Row>) {
+  const { t } = useTranslation();
+  const note = useId();
+  const [isWriting, setWriting] = useState(false);
+  const save = async (format: ExportFormat) => {
+    setWriting(true);
+    const { content, name } = await exportTable(table, format, currentTime()).finally(() => setWriting(false));
+    saveFile(content, name);
+    onSaved();
+  };
+  return (
+    <div className="flex flex-col gap-2 p-2">
+      <div id={note} className="flex flex-col gap-1">
+        <p>{t('ui:table.contents', { count: table.rows.length })}</p>
+        {table.isPartial && <p className="type-small text-warn-ink">{t('ui:table.partial')}</p>}
+      </div>
+      <div className="grid grid-cols-2 gap-2">
+        {exportFormats.map((format) => (
+          <Button
+            key={format}
+            aria-describedby={note}
+            refused={isWriting ? t('ui:table.writing') : undefined}
+            onClick={() => void save(format)}
+          >
+            {t(`ui:table.${format}`)}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}

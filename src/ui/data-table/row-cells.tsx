@@ -1,0 +1,53 @@
+import { clsx } from 'clsx';
+import type { ReactNode } from 'react';
+import type { Column } from './column';
+import type { Layout } from './layout';
+
+interface RowCellsProps<Row> {
+  readonly layout: Layout<Row>;
+  /** `undefined` leaves the column out of the second line. */
+  readonly content: (column: Column<Row>) => ReactNode;
+}
+
+/** The cells of one row, in one line or two. */
+export function RowCells<Row>({ layout, content }: RowCellsProps<Row>) {
+  return (
+    <>
+      <div role="presentation" className="grid items-center" style={{ gridTemplateColumns: layout.template }}>
+        {layout.line1.map((column) => (
+          <div
+            role="gridcell"
+            key={column.id}
+            className={clsx('min-w-0 truncate px-3', column.align === 'end' && 'text-right')}
+            data-column={column.id}
+          >
+            {content(column)}
+          </div>
+        ))}
+      </div>
+      {layout.line2.length > 0 && (
+        <div role="presentation" className="type-small flex gap-3 overflow-hidden px-3 whitespace-nowrap text-text-2">
+          {layout.line2.map((column) => (
+            <LabelledCell key={column.id} column={column}>
+              {content(column)}
+            </LabelledCell>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+function LabelledCell<Row>({ column, children }: { readonly column: Column<Row>; readonly children: ReactNode }) {
+  if (children === undefined) return null;
+  return (
+    <div
+      role="gridcell"
+      // A truncated name is still recognisable, but a truncated number reads as a different number.
+      className={clsx('flex min-w-0 items-center gap-1', column.align === 'end' ? 'shrink-0' : 'shrink')}
+    >
+      <span className="text-text-3">{column.header}</span>
+      <span className="min-w-0 truncate">{children}</span>
+    </div>
+  );
+}
