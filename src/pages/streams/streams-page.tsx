@@ -7,13 +7,13 @@ import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../st
 import { useCluster, useStreamList } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
-import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
@@ -95,7 +95,7 @@ export function StreamsPage() {
       )}
       <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
         {shown === null ? (
-          <Skeleton label={t('model:loading')} lines={12} />
+          <TableSkeleton label={t('model:loading')} lines={12} />
         ) : (
           <StreamTable
             fill
@@ -104,6 +104,7 @@ export function StreamsPage() {
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
             filter={filter}
+            isPartial={!streams.loaded || isReading || unseen.length > 0}
             empty={
               isReading ? (
                 <EmptyState title={t('model:reading.none')} />

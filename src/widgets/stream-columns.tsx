@@ -1,0 +1,187 @@
+import { compare, type Count } from '../domain/base/count';
+import type { HealthMark, StreamModel } from '../domain/cluster/model/cluster-model';
+import { conditionOf } from '../domain/cluster/model/health';
+import { compareStreams } from '../domain/cluster/model/stream-order';
+import { compareNames } from '../lib/compare-names';
+import type { Column, RowTone } from '../ui/data-table/column';
+import { formatMoment } from '../ui/locale';
+import { useTranslation, type Translate } from '../ui/translate';
+import { Age } from './age';
+import { leaderOf } from './data-attributes';
+import { formatTallyParts, unknownText, type FormattedValue } from './format';
+import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time';
+import { Name } from './name';
+import { provenanceLabel } from './provenance';
+import { Quantity } from './quantity';
+import { ReplicaSummary } from './replica-summary';
+import { Status } from './status';
+
+/* The parts that all lists of streams share, whether they show them as streams or as buckets. */
+
+export type StreamColumn = Column<StreamModel>;
+
+export function streamTone(stream: StreamModel): RowTone {
+  if (stream.mark === 'crit') return 'crit';
+  return isLastKnown(stream) ? 'silent' : 'normal';
+}
+
+/** The first column. Includes the domain, if any, because a leaf node may have a stream with the same name. */
+export function nameColumn(id: string, header: string, read: (stream: StreamModel) => string): StreamColumn {
+  return {
+    id,
+    header,
+    width: 'minmax(8.5rem, 2fr)',
+    compare: (a, b) => compareNames(a.name, b.name),
+    value: { [id]: read, domain: ({ domain }) => domain },
+    cell: (stream) =>
+      stream.domain === '' ? (
+        <Name text={read(stream)} className="type-strong" />
+      ) : (
+        <span className="inline-flex min-w-0 items-baseline gap-2">
+          <Name text={read(stream)} className="type-strong min-w-0 truncate" />
+          <Name text={stream.domain} className="type-mono shrink-0 text-text-3" />
+        </span>
+      ),
+  };
+}
+
+export function countColumn(
+  id: string,
+  header: string,
+  read: (stream: StreamModel) => Count | null,
+  format: (value: Count | null) => FormattedValue = formatTallyParts,
+): StreamColumn {
+  return {
+    id,
+    header,
+    width: '6rem',
+    align: 'end',
+    priority: 3,
+    first: 'descending',
+    compare: (a, b) => compare(read(a) ?? -1, read(b) ?? -1),
+    value: read,
+    cell: (stream) => <ReportedValue stream={stream} reading={format(read(stream))} />,
+  };
+}
+
+/** A column of text that is hidden until chosen. `read` returns `null` while the text is unknown. */
+export function textColumn(id: string, header: string, read: (stream: StreamModel) => string | null): StreamColumn {
+  return {
+    id,
+    header,
+    width: 'minmax(8rem, 2fr)',
+    isHidden: true,
+    compare: (a, b) => compareNames(read(a) ?? '', read(b) ?? ''),
+    value: read,
+    cell: (stream) => <Name text={read(stream) ?? unknownText} className="text-text-2" />,
+  };
+}
+
+/** The first click puts the streams that have been silent longest on top. */
+export function messageTimeColumn(id: string, header: string, end: StreamEnd): StreamColumn {
+  return {
+    id,
+    header,
+    width: '8rem',
+    align: 'end',
+    priority: 3,
+    compare: byMessageTime(end),
+    value: (stream) => {
+      const time = messageTime(stream, end);
+      return time === 'none' ? '' : isoTime(time);
+    },
+    cell: (stream) => <MessageTime stream={stream} end={end} />,
+  };
+}
+
+const isoTime = (time: number | null) => (time === null ? null : new Date(time).toISOString());
+
+const severity: Readonly<Record<HealthMark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
+
+/** The columns that read the same in every list. */
+export function commonColumns(t: Translate) {
+  return {
+    account: {
+      id: 'account',
+      header: t('streams:account'),
+      width: 'minmax(5.5rem, 1fr)',
+      priority: 3,
+      compare: compareStreams,
+      value: ({ accountName }) => accountName,
+      cell: ({ accountName }) => <Name text={accountName} className="text-text-2" />,
+    },
+    state: {
+      id: 'state',
+      header: t('streams:state'),
+      width: 'minmax(10rem, 1fr)',
+      first: 'descending',
+      compare: (a, b) => severity[a.mark] - severity[b.mark],
+      value: { state: conditionOf, reportedAt: ({ asOf }) => isoTime(asOf) },
+      cell: (stream) => <Health stream={stream} />,
+    },
+    replicaCount: {
+      ...countColumn('replicas', t('streams:replicasShort'), (stream) => stream.configuredReplicas),
+      width: '2.75rem',
+    },
+    replicas: {
+      id: 'copies',
+      header: t('streams:replicas'),
+      width: 'minmax(12rem, 3fr)',
+      priority: 2,
+      compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
+      value: {
+        leader: (stream) => leaderOf(stream) || null,
+        servers: ({ replicas }) => replicas.flatMap(({ server }) => server ?? []).join(' ') || null,
+      },
+      cell: ({ replicas, offline }) => {
+        if (offline !== null) return <Name text={offline} className="truncate text-text-2" />;
+        return replicas.length === 0 ? unknownText : <ReplicaSummary copies={replicas} />;
+      },
+    },
+    storage: {
+      ...textColumn('storage', t('streams:storage'), ({ config }) => config?.storage ?? null),
+      width: '6rem',
+      cell: ({ config }) => (
+        <span className="text-text-2">
+          {config?.storage == null ? unknownText : t(`streams:storages.${config.storage}`)}
+        </span>
+      ),
+    },
+    cluster: { ...textColumn('cluster', t('streams:cluster'), ({ cluster }) => cluster), width: 'minmax(6rem, 1fr)' },
+    created: {
+      ...textColumn('created', t('streams:created'), ({ created }) => isoTime(created)),
+      width: '10rem',
+      compare: (a, b) => (a.created ?? 0) - (b.created ?? 0),
+      cell: ({ created }) => (
+        <span className="text-text-2">{created === null ? unknownText : formatMoment(created)}</span>
+      ),
+    },
+    description: textColumn('description', t('streams:description'), ({ config }) => config?.description ?? null),
+  } satisfies Record<string, StreamColumn>;
+}
+
+function Health({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  return (
+    <span className="inline-flex items-center gap-2">
+      <Status mark={stream.mark} word={t(`model:health.${conditionOf(stream)}`)} />
+      {stream.source !== 'reported' && stream.asOf !== null && (
+        <span className="type-small text-text-3">
+          <Age at={stream.asOf} />
+        </span>
+      )}
+    </span>
+  );
+}
+
+/** A stream's value, with its source on hover. Muted if it is stale. */
+export function ReportedValue({ stream, reading }: { readonly stream: StreamModel; readonly reading: FormattedValue }) {
+  const { t } = useTranslation();
+  const isStale = isLastKnown(stream);
+  const provenance = provenanceLabel(t, { by: leaderOf(stream), at: stream.asOf, isStale });
+  return (
+    <span className={isStale ? 'text-text-3' : undefined}>
+      <Quantity reading={reading} provenance={provenance} />
+    </span>
+  );
+}
