@@ -8,6 +8,8 @@ export const mainPages = {
   streams: ['streams', '[data-testid="stream-row"]'],
   stream: ['streams/ORDERS/ORDERS', '[data-testid="raft-lane"]'],
   consumer: ['streams/ORDERS/ORDERS/consumers/billing', '[data-testid="consumer-title"]'],
+  kv: ['kv', 'main:has([href$="/create/kv"]) [role="grid"]'],
+  objects: ['objects', 'main:has([href$="/create/objects"]) [role="grid"]'],
   topology: ['topology', '[data-testid="topology-server"]'],
   'what-if': ['what-if?servers=n1,n4', '[data-testid="what-if-streams"]'],
   wizard: ['create/stream?account=APP&step=essentials', '[data-testid="wizard-check"]'],

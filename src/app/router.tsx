@@ -27,6 +27,7 @@ import { useTranslation } from '../ui/translate';
 import {
   AccessPage,
   ActivityPage,
+  BucketsPage,
   ConsumerPage,
   FailureImpactPage,
   LagPage,
@@ -70,7 +71,9 @@ export function makeRouter(root: () => ReactNode) {
     at('/c/$cluster/streams/$account/$stream', Stream),
     at('/c/$cluster/streams/$account/$stream/consumers/$consumer', Consumer),
     at('/c/$cluster/streams/$account/$stream/publish', Publish),
+    at('/c/$cluster/kv', () => <BucketsPage kind="keyValue" />),
     at('/c/$cluster/kv/$account/$bucket', KeyValue),
+    at('/c/$cluster/objects', () => <BucketsPage kind="objects" />),
     at('/c/$cluster/objects/$account/$bucket', Objects),
     at('/c/$cluster/streams/$account/$stream/consumers/$consumer/fetch', Fetch),
     at('/c/$cluster/streams/$account/$stream/messages', Messages),

@@ -14,6 +14,7 @@ export const FailureImpactPage = screen(
 );
 export const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
 export const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
+export const BucketsPage = screen(async () => (await import('../pages/buckets/buckets-page')).BucketsPage);
 export const StreamContentPage = screen(
   async () => (await import('../pages/streams/stream-content-page')).StreamContentPage,
 );

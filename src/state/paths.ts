@@ -50,6 +50,7 @@ export const paths = {
       }
     }
   },
+  buckets: (cluster: string, kind: BucketKind, search?: Search) => place(cluster, [bucketPlaces[kind]], search),
   /** `bucket`: the bucket's underlying stream. */
   bucket: (cluster: string, kind: BucketKind, bucket: StreamAddress, search?: Search) => {
     const name = bucketOf(bucket.name)?.name ?? bucket.name;

@@ -4,6 +4,7 @@ import activity from './zh-CN/activity';
 import audit from './zh-CN/audit';
 import backup from './zh-CN/backup';
 import bucketFields from './zh-CN/bucket-fields';
+import bucketList from './zh-CN/bucket-list';
 import buckets from './zh-CN/buckets';
 import checks from './zh-CN/checks';
 import client from './zh-CN/client';
@@ -43,6 +44,7 @@ export const chinese = {
   audit,
   backup,
   'bucket-fields': bucketFields,
+  'bucket-list': bucketList,
   buckets,
   checks,
   client,

@@ -3,6 +3,7 @@ import actions from './en/actions';
 import activity from './en/activity';
 import audit from './en/audit';
 import backup from './en/backup';
+import bucketList from './en/bucket-list';
 import buckets from './en/buckets';
 import checks from './en/checks';
 import client from './en/client';
@@ -29,6 +30,7 @@ export const pageMessages = {
   audit,
   backup,
   checks,
+  'bucket-list': bucketList,
   buckets,
   client,
   consumer,

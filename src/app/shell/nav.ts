@@ -1,5 +1,7 @@
 import {
+  Archive,
   Boxes,
+  Braces,
   ChartLine,
   FlaskConical,
   History,
@@ -21,6 +23,8 @@ export type Screen =
   | 'servers'
   | 'placement'
   | 'streams'
+  | 'kv'
+  | 'objects'
   | 'lag'
   | 'topology'
   | 'activity'
@@ -43,6 +47,20 @@ export const navGroups: readonly (readonly NavItem[])[] = [
   [
     { screen: 'servers', key: 's', icon: Server, href: paths.servers, count: (c) => formatCount(c.summary.servers) },
     { screen: 'streams', key: 't', icon: Layers, href: paths.streams, count: (c) => formatCount(c.summary.streams) },
+    {
+      screen: 'kv',
+      key: 'v',
+      icon: Braces,
+      href: (c) => paths.buckets(c, 'keyValue'),
+      count: (c) => formatCount(c.summary.buckets.keyValue),
+    },
+    {
+      screen: 'objects',
+      key: 'b',
+      icon: Archive,
+      href: (c) => paths.buckets(c, 'objects'),
+      count: (c) => formatCount(c.summary.buckets.objects),
+    },
     { screen: 'access', key: 'c', icon: KeyRound, href: paths.access },
   ],
   [

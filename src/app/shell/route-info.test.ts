@@ -37,10 +37,15 @@ describe('breadcrumbs', () => {
       `reader ${stream}/consumers/reader`,
       'fetch',
     ]);
-    expect(crumbs('/c/C1/kv/APP/settings')).toEqual([...streams, 'KV_settings #/c/C1/streams/APP/KV_settings', 'keys']);
-    expect(parseRoute('/c/C1/objects/APP/files')).toMatchObject({ screen: 'streams', part: 'objects' });
     const inLeaf = crumbsOf(parseRoute('/c/C1/streams/APP/ORDERS/publish'), (screen) => screen, { domain: 'leaf' });
     expect(inLeaf.at(-2)?.href).toBe(`${stream}?domain=leaf`);
+  });
+
+  it.each(['kv', 'objects'])('lead from a bucket and its wizard to the list under %s', (screen) => {
+    const list = ['C1 #/c/C1/overview', `${screen} #/c/C1/${screen}`];
+    expect(crumbs(`/c/C1/${screen}`)).toEqual(['C1 #/c/C1/overview', screen]);
+    expect(crumbs(`/c/C1/${screen}/APP/files`)).toEqual([...list, `APP #/c/C1/${screen}?account=APP`, 'files']);
+    expect(crumbs(`/c/C1/create/${screen}`)).toEqual([...list, 'create']);
   });
 
   it('start with the cluster name if known, because the URL spells it differently', () => {

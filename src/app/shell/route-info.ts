@@ -1,6 +1,5 @@
 import { useLocation } from '@tanstack/react-router';
 import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/base/ids';
-import { bucketStream } from '../../domain/base/bucket-names';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
 import { navItems, type Screen } from './nav';
@@ -9,12 +8,13 @@ import { navItems, type Screen } from './nav';
 export interface RouteInfo {
   readonly cluster: string | null;
   readonly screen: Screen | null;
-  /** Path segments below the screen: a server, or an account, a stream and a consumer. */
+  /** Path segments below the screen: a server, or an account and a bucket, or a stream and a consumer. */
   readonly rest: readonly string[];
   /** The sub-screen, if any. */
   readonly part: SubScreen | null;
 }
 
+const bucketScreens = ['kv', 'objects'] as const;
 const streamParts = ['messages', 'subjects', 'publish', 'edit', 'create'] as const;
 const consumerParts = ['fetch', 'edit'] as const;
 
@@ -22,8 +22,6 @@ type SubScreen =
   | 'take-out'
   | 'rolling-restart'
   | 'restore'
-  | 'keys'
-  | 'objects'
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
 
@@ -36,17 +34,11 @@ export function parseRoute(pathname: string): RouteInfo {
   switch (screen) {
     case 'create':
       // The new asset does not exist yet, so the screen goes under the list that will contain it.
-      return { cluster, screen: 'streams', rest: [], part: 'create' };
+      return { cluster, screen: oneOf(bucketScreens, first) ?? 'streams', rest: [], part: 'create' };
     case 'restore':
       return { cluster, screen: 'streams', rest: [], part: screen };
     case 'rolling-restart':
       return { cluster, screen: 'servers', rest: [], part: screen };
-    case 'kv':
-    case 'objects': {
-      const kind = screen === 'kv' ? 'keyValue' : 'objects';
-      const stream = bucketStream(kind, second);
-      return { cluster, screen: 'streams', rest: [first ?? '', stream], part: screen === 'kv' ? 'keys' : screen };
-    }
     case 'servers':
       if (first === undefined || second !== 'take-out') break;
       return { cluster, screen, rest: [first], part: second };
@@ -106,6 +98,9 @@ export function crumbsOf(
     );
     if (consumer !== undefined)
       crumbs.push({ text: literal(consumer), href: paths.consumer(cluster, stream, consumerName(consumer)) });
+  } else if ((screen === 'kv' || screen === 'objects') && account !== undefined && name !== undefined) {
+    const list = paths.buckets(cluster, screen === 'kv' ? 'keyValue' : 'objects', { account });
+    crumbs.push({ text: literal(account), href: list }, { text: literal(name), href: null });
   } else if (screen === 'servers') {
     crumbs.push(...rest.map((text) => ({ text: literal(text), href: paths.server(cluster, serverName(text)) })));
   } else {
