@@ -53,7 +53,7 @@ const domainFolders = [
   'replies',
   ...within('session', 'installation access'),
   ...within('cluster', 'facts raft model inventory diagnosis assembly'),
-  ...within('cluster', 'known-clusters meta placement topology lag raft-log failure-impact incidents'),
+  ...within('cluster', 'known-clusters meta placement topology lag raft-log failure-impact incidents trends'),
   ...within('config', 'schema stream consumer form'),
   ...within('actions', 'commands preconditions audit evacuation balance rules checklists'),
   ...within('account', 'bodies backup queries'),

@@ -19,6 +19,7 @@ const budgets = {
   raftLog: 5,
   lag: 8,
   incidents: 5,
+  trends: 12,
   clusterStorage: 7,
   commands: 24,
   evacuation: 4,
@@ -53,6 +54,7 @@ budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLo
 // Loaded right after the first model is built.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
 budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
+budget('trends, both engines', startingWith('trend-view-'), budgets.trends);
 budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
 // Loaded by the full engine when the first plan is requested.
 budget('commands', startingWith('create-commands-'), budgets.commands);
@@ -116,7 +118,7 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|incident)-view|seal|cluster-storage)-/.test(file);
+  return /(^|\/)((topology|raft-log|lag|incident|trend)-view|seal|cluster-storage)-/.test(file);
 }
 
 /**

@@ -66,6 +66,7 @@ export class Collector {
   #started = false;
   #visible = true;
   #details: ReadonlySet<AccountId> = new Set();
+  #hasConsumerList = false;
   #placed = false;
   #streamTotal = 0;
   #unread: { readonly count: number; readonly latest: Undecodable | null } = { count: 0, latest: null };
@@ -73,13 +74,8 @@ export class Collector {
   constructor(deps: CollectorDeps) {
     const { transport, clock } = deps;
     this.#deps = deps;
-    const take = createIngest(deps.recording, (observations, urgent) => this.#observed(observations, urgent));
-    this.#take = (entry, urgent) => {
-      const taken = take(entry, urgent);
-      if (taken.problem?.kind === 'undecodable')
-        this.#unread = { count: this.#unread.count + 1, latest: taken.problem.undecodable };
-      return taken;
-    };
+    const count = (latest: Undecodable) => (this.#unread = { count: this.#unread.count + 1, latest });
+    this.#take = createIngest(deps.recording, (observations, urgent) => this.#observed(observations, urgent), count);
     this.#access = new AccountAccessProbe({
       transport,
       clock,
@@ -123,11 +119,7 @@ export class Collector {
       deps.onError,
     );
     const common = { clock, isVisible: () => this.#visible, round: ask, onError: deps.onError };
-    this.#topology = new TopologyPoll({
-      ...common,
-      lane: this.#lane,
-      servers: () => this.#roster.known().size,
-    });
+    this.#topology = new TopologyPoll({ ...common, lane: this.#lane, servers: () => this.#roster.known().size });
     this.#tiers = createTiers(
       {
         clock,
@@ -136,6 +128,7 @@ export class Collector {
         isNew: () => this.#link.isNew,
         replicaCount: () => this.#index.replicaCount(),
         hasDetails: () => this.#details.size > 0,
+        hasConsumerList: () => this.#hasConsumerList,
         hasUnresponsivePeer: () => this.#roster.hasUnresponsivePeer(),
         isAccessOpen: () => this.#access.isOpen,
       },
@@ -212,6 +205,13 @@ export class Collector {
     const added = [...accounts].some((account) => !this.#details.has(account));
     this.#details = accounts;
     if (added && this.#started) this.#tiers.details.kick();
+  }
+
+  /** Sets whether the list of all consumers is on screen. Only a small cluster is polled at once for it. */
+  setConsumerList(watched: boolean): void {
+    const isOpened = watched && !this.#hasConsumerList;
+    this.#hasConsumerList = watched;
+    if (isOpened && this.#placed && this.#streams.fitsOneRequest) this.#tiers.configuration.kick();
   }
 
   /** Sets the new streams whose configuration has not been reported yet. */

@@ -1,4 +1,4 @@
-import type { Observation } from '../domain/replies/observation';
+import type { Observation, Undecodable } from '../domain/replies/observation';
 import type { IntakeEntry } from './intake';
 import { IntakeDecoder, type DecodedEntry } from './intake-decoder';
 import type { IntakeRecording } from './recording';
@@ -10,12 +10,17 @@ export type Ingest = (entry: IntakeEntry, urgent: boolean) => DecodedEntry;
 export type ObservationSink = (observations: readonly Observation[], urgent: boolean) => void;
 
 /** The single entry point for input: records, decodes and forwards each entry. */
-export function createIngest(recording: IntakeRecording, sink: ObservationSink): Ingest {
+export function createIngest(
+  recording: IntakeRecording,
+  sink: ObservationSink,
+  onUndecodable?: (undecodable: Undecodable) => void,
+): Ingest {
   const decoder = new IntakeDecoder();
   return (entry, urgent) => {
     recording.add(entry);
     const taken = decoder.take(entry);
     if (taken.observations.length > 0) sink(taken.observations, urgent);
+    if (taken.problem?.kind === 'undecodable') onUndecodable?.(taken.problem.undecodable);
     return taken;
   };
 }

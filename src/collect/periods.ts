@@ -20,10 +20,11 @@ export const newConnectionMs: DurationMs = 60_000;
 
 /**
  * This poll includes consumers and is about ten times as large as placement. In a small cluster it runs often enough to
- * spot consumer problems.
+ * spot consumer problems, and more often while their list is on screen.
  */
-export function configurationPeriod(replicaCount: number): DurationMs {
-  return replicaCount <= maxReplicasPerRequest / 10 ? 15_000 : 60_000;
+export function configurationPeriod(replicaCount: number, isListed = false): DurationMs {
+  if (replicaCount <= maxReplicasPerRequest / 10) return isListed ? 5000 : 15_000;
+  return isListed && replicaCount <= maxReplicasPerRequest ? 15_000 : 60_000;
 }
 
 /** Scales with the number of replicas, as the cost of a poll does. */

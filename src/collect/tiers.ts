@@ -17,6 +17,8 @@ export interface TierFacts {
   readonly replicaCount: () => number;
   /** Consumers are on screen. */
   readonly hasDetails: () => boolean;
+  /** The list of all consumers is on screen. */
+  readonly hasConsumerList: () => boolean;
   readonly hasUnresponsivePeer: () => boolean;
   /** It is still unknown how to reach some account. */
   readonly isAccessOpen: () => boolean;
@@ -34,7 +36,9 @@ export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => P
     placement: cadence('placement', () =>
       isVisible() || facts.isNew() ? placementPeriod(facts.replicaCount()) : null,
     ),
-    configuration: cadence('configuration', () => whileVisible(configurationPeriod(facts.replicaCount()))),
+    configuration: cadence('configuration', () =>
+      whileVisible(configurationPeriod(facts.replicaCount(), facts.hasConsumerList())),
+    ),
     details: cadence('details', () => (facts.hasDetails() ? whileVisible(periods.details) : null)),
     names: cadence('names', () => whileVisible(namesPeriod(facts))),
   };

@@ -54,7 +54,7 @@ export class EngineSession {
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
-  #watched: WatchedData = { streams: [], consumers: false, raftLogs: [], topology: false };
+  #watched: WatchedData = { streams: [], consumers: false, consumerList: false, raftLogs: [], topology: false };
 
   constructor(deps: SessionDeps) {
     const { engine, transport, onError } = deps;
@@ -155,6 +155,7 @@ export class EngineSession {
   /** Sets what is on screen and therefore has to be polled. */
   setWatched(watched: WatchedData): void {
     this.#watched = watched;
+    this.#collector.setConsumerList(watched.consumerList);
     this.#collector.setTopology(watched.topology);
     this.#applyWatched(this.#host.model);
   }

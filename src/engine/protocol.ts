@@ -21,6 +21,8 @@ import type { Finding } from '../domain/cluster/model/finding';
 import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
+import type { ConsumerRow } from '../domain/cluster/trends/consumer-row';
+import type { RowTrend, Trend, TrendQuery } from '../domain/cluster/trends/trend';
 import type { ConnectionState } from '../domain/replies/observation';
 import type { AccessReport, AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { Credentials } from '../domain/session/access/credentials';
@@ -115,6 +117,12 @@ export interface Topics {
    * details.
    */
   readonly consumers: ConsumerModel;
+  /** The same consumers as small rows with their trends. Watching all of them only shortens the usual poll's period. */
+  readonly consumerList: ConsumerRow;
+  /** At most one row: the history that the filter's `trend` selects. */
+  readonly trend: Trend;
+  /** One row for each subject of the kind in the filter's `trend`. */
+  readonly rowTrends: RowTrend;
   readonly activity: ActivityRow;
   /** The latest outages, and times in which a server was down. */
   readonly incidents: Incident;
@@ -136,6 +144,7 @@ export interface Topics {
 export type TopicName = keyof Topics;
 export interface TopicFilter {
   readonly stream?: StreamKey;
+  readonly trend?: TrendQuery;
 }
 
 /** What every screen needs. It is small, and sent in full when any part changes. */

@@ -8,6 +8,7 @@ import type { LagView } from './lag-view';
 import { Lazy } from './lazy';
 import { LeadershipView } from './leadership-view';
 import type { EngineView } from './topics';
+import type { TrendView } from './trend-view';
 
 export interface SessionHistoryDeps {
   /** When the session started. */
@@ -19,7 +20,10 @@ export interface SessionHistoryDeps {
   readonly onError: (error: unknown) => void;
 }
 
-type HistoryTopics = Pick<EngineView, 'activity' | 'leaderships' | 'incidents' | 'evacuation' | 'lag' | 'lagHistory'>;
+type HistoryTopics = Pick<
+  EngineView,
+  'activity' | 'leaderships' | 'incidents' | 'evacuation' | 'lag' | 'lagHistory' | 'trends'
+>;
 
 const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 
@@ -28,9 +32,10 @@ export class SessionHistory {
   readonly since: LocalMs;
   readonly activity = new Activity();
   readonly leaderships = new LeadershipView();
-  /** These two are loaded right after the first model, which does not wait for them. */
+  /** These three are loaded right after the first model, which does not wait for them. */
   readonly lag: Lazy<LagView>;
   readonly incidents: Lazy<IncidentView>;
+  readonly trends: Lazy<TrendView>;
   /** The unfinished evacuation of an earlier run. Nothing drives it. */
   earlierEvacuation: EvacuationRun | null = null;
   readonly #ownEvacuation: SessionHistoryDeps['evacuation'];
@@ -40,6 +45,7 @@ export class SessionHistory {
     this.#ownEvacuation = evacuation;
     this.lag = new Lazy(async () => new (await import('./lag-view')).LagView(), onChange, onError);
     this.incidents = new Lazy(async () => new (await import('./incident-view')).IncidentView(), onChange, onError);
+    this.trends = new Lazy(async () => new (await import('./trend-view')).TrendView(), onChange, onError);
   }
 
   get evacuation(): EvacuationRun | null {
@@ -57,6 +63,7 @@ export class SessionHistory {
     this.leaderships.compare(next);
     this.lag.get()?.observe(next);
     this.incidents.get()?.observe(next);
+    this.trends.get()?.observe(next);
   }
 
   topics(model: ClusterModel): HistoryTopics {
@@ -67,6 +74,7 @@ export class SessionHistory {
       leaderships: this.leaderships.rows,
       incidents: this.incidents.get()?.rows ?? noEntries,
       evacuation: evacuation ? new Map([['', evacuation]]) : noEntries,
+      trends: this.trends.get(),
       lag: () => lag?.board(model) ?? null,
       lagHistory: (stream) => lag?.series(model, stream) ?? noEntries,
     };

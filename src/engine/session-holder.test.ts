@@ -59,11 +59,29 @@ describe('a session with several pages', () => {
     second.watch('consumers', { stream: a });
     second.watch('consumers', { stream: b });
     second.watch('consumers');
-    expect(setWatched).toHaveBeenLastCalledWith({ streams: [a, b], raftLogs: [a], consumers: true, topology: true });
+    expect(setWatched).toHaveBeenLastCalledWith({
+      streams: [a, b],
+      raftLogs: [a],
+      consumers: true,
+      consumerList: false,
+      topology: true,
+    });
     first.close();
-    expect(setWatched).toHaveBeenLastCalledWith({ streams: [a, b], raftLogs: [], consumers: true, topology: false });
+    expect(setWatched).toHaveBeenLastCalledWith({
+      streams: [a, b],
+      raftLogs: [],
+      consumers: true,
+      consumerList: false,
+      topology: false,
+    });
     second.close();
-    expect(setWatched).toHaveBeenLastCalledWith({ streams: [], raftLogs: [], consumers: false, topology: false });
+    expect(setWatched).toHaveBeenLastCalledWith({
+      streams: [],
+      raftLogs: [],
+      consumers: false,
+      consumerList: false,
+      topology: false,
+    });
     expect(holder.session).toBe(session);
   });
 

@@ -120,6 +120,7 @@ export class SessionHolder {
       streams: [...new Set(watched.flatMap(({ streams }) => streams))],
       raftLogs: [...new Set(watched.flatMap(({ raftLogs }) => raftLogs))],
       consumers: watched.some(({ consumers }) => consumers),
+      consumerList: watched.some(({ consumerList }) => consumerList),
       topology: watched.some(({ topology }) => topology),
     });
   }

@@ -11,6 +11,7 @@ import { firstStreams } from '../domain/cluster/model/stream-order';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
+import type { TrendView } from './trend-view';
 
 /** A snapshot of everything that topics show. */
 export interface EngineView {
@@ -26,6 +27,8 @@ export interface EngineView {
   readonly raftLog: (stream: StreamKey) => RaftLog | null;
   readonly lag: () => LagBoard | null;
   readonly lagHistory: (stream: StreamKey | undefined) => ReadonlyMap<string, LagSeries>;
+  /** `null` until its code is loaded. */
+  readonly trends: TrendView | null;
 }
 
 export type TopicRows = ReadonlyMap<string, unknown>;
@@ -35,8 +38,8 @@ const screenful = 70;
 
 const noRows: TopicRows = new Map();
 
-/** A topic's rows by stable key. Unchanged rows keep their identity from one view to the next. */
-export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter): TopicRows {
+/** A topic's rows by stable key; `null` if they are not known yet. Unchanged rows keep their identity. */
+export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter): TopicRows | null {
   switch (topic) {
     case 'activity':
     case 'incidents':
@@ -54,6 +57,12 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
       return new Map(firstStreams(view.model.streams.values(), screenful).map((stream) => [stream.key, stream]));
     case 'consumers':
       return filter.stream === undefined ? view.model.consumers : consumersOf(view.model, filter.stream);
+    case 'consumerList':
+      return view.trends?.consumers(view.model, filter.stream) ?? null;
+    case 'trend':
+      return view.trends && atMostOne(filter.trend ? view.trends.trend(view.model, filter.trend) : null);
+    case 'rowTrends':
+      return view.trends && (filter.trend ? view.trends.rows(view.model, filter.trend) : noRows);
     case 'topology':
       return atMostOne(view.topology());
     case 'raftLog':

@@ -13,6 +13,7 @@ const order: readonly TopicName[] = [
   'cluster',
   'servers',
   'firstStreams',
+  'trend',
   'incidents',
   'activity',
   'audit',
@@ -23,6 +24,8 @@ const order: readonly TopicName[] = [
   'consumers',
   'lagHistory',
   'streams',
+  'consumerList',
+  'rowTrends',
 ];
 /** Topics that are still sent to a hidden page. */
 const whileHidden: readonly TopicName[] = ['cluster', 'activity'];
@@ -33,6 +36,8 @@ export interface WatchedData {
   readonly streams: readonly StreamKey[];
   /** Every account is polled with consumers. */
   readonly consumers: boolean;
+  /** The list of all consumers is on screen. */
+  readonly consumerList: boolean;
   /** The logs of their Raft groups are polled. */
   readonly raftLogs: readonly StreamKey[];
   /** The links between servers are polled. */
@@ -72,7 +77,8 @@ export class WatchBoard {
   watched(): WatchedData {
     return {
       streams: this.watchedStreams(),
-      consumers: [...this.#watches.values()].some(({ topic, filter }) => topic === 'consumers' && !filter.stream),
+      consumers: this.#watchesAll('consumers'),
+      consumerList: this.#watchesAll('consumerList'),
       raftLogs: this.watchedStreams('raftLog'),
       topology: this.watches('topology'),
     };
@@ -103,6 +109,10 @@ export class WatchBoard {
   setVisible(visible: boolean): void {
     this.#visible = visible;
     this.#pump();
+  }
+
+  #watchesAll(of: TopicName): boolean {
+    return [...this.#watches.values()].some(({ topic, filter }) => topic === of && filter.stream === undefined);
   }
 
   #pump(): void {

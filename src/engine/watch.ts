@@ -29,8 +29,9 @@ export class TopicWatch {
     return this.#dirty;
   }
 
-  update(rows: TopicRows): void {
-    if (rows === this.#current && !this.#fresh) return;
+  /** `null`: the rows are not known yet, which is not the same as none. */
+  update(rows: TopicRows | null): void {
+    if (rows === null || (rows === this.#current && !this.#fresh)) return;
     this.#current = rows;
     this.#dirty = true;
   }

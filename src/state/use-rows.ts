@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
@@ -14,58 +14,25 @@ import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import { toStaleRaftLog } from '../domain/cluster/raft-log/stale-raft-log';
 import { toStaleTopology } from '../domain/cluster/topology/stale-topology';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
-import type { ClusterRow, TopicName, Topics } from '../engine/protocol';
+import type { ClusterRow } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import type { TopicListing } from './row-store';
 import { useStaleness } from './use-engine-state';
+import { eachOf, useSelected, useStaleIfEngineLost, whole } from './use-topic';
 
-/** With a `null` stream, nothing is watched and there are no rows. */
-function useSelected<Topic extends TopicName, Part>(
-  topic: Topic,
-  stream: StreamKey | null | undefined,
-  select: (listing: TopicListing<Topics[Topic]>) => Part,
-): Part {
-  const client = useEngine();
-  const subscribe = useCallback(
-    (listener: () => void) =>
-      stream === null ? notWatched : client.subscribe(topic, stream === undefined ? {} : { stream }, listener),
-    [client, topic, stream],
-  );
-  return useSyncExternalStore(subscribe, () =>
-    select(stream === null ? nothing : client.rows(topic, stream === undefined ? {} : { stream }).listing.getState()),
-  );
-}
-
-const nothing = { rows: [], loaded: false } as const;
-const notWatched = () => undefined;
-
-const whole = <Row>(listing: TopicListing<Row>) => listing;
-
-/**
- * While the engine is lost, its last rows stay but are marked stale. This is not needed when only the connection is
- * down, because the engine then marks each row itself.
- */
-function useStaleIfEngineLost<Part>(part: Part, toStale: (part: NonNullable<Part>) => Part): Part {
-  const isLost = useStaleness() === 'engine';
-  return useMemo(() => (isLost && part != null ? toStale(part) : part), [isLost, part, toStale]);
-}
-
-/** The same for rows that describe a period: whatever is open was last seen at the time of the last model. */
+/** For rows that describe a period: while the engine is lost, whatever is open was last seen at the time of the last model. */
 function useUnseenIfEngineLost<Row>(
   listing: TopicListing<Row>,
   toStale: (row: Row, lastSeen: LocalMs) => Row,
 ): TopicListing<Row> {
   const isLost = useStaleness() === 'engine';
-  const lastSeen = useSelected('cluster', undefined, ({ rows }) => (isLost ? rows[0]?.now : undefined));
+  const lastSeen = useSelected('cluster', {}, ({ rows }) => (isLost ? rows[0]?.now : undefined));
   return useMemo(
     () => (lastSeen === undefined ? listing : { ...listing, rows: listing.rows.map((row) => toStale(row, lastSeen)) }),
     [lastSeen, listing, toStale],
   );
 }
 
-const eachOf =
-  <Row>(toStale: (row: Row) => Row) =>
-  (listing: TopicListing<Row>): TopicListing<Row> => ({ ...listing, rows: listing.rows.map(toStale) });
 const toStaleServers = eachOf(toStaleServer);
 const toStaleStreams = eachOf(toStaleStream);
 const toStaleConsumers = eachOf(toStaleConsumer);
@@ -77,7 +44,7 @@ const toStaleCluster = (row: ClusterRow): ClusterRow => ({
 
 /** The overall cluster state. `null` until the first model. */
 export function useCluster(): ClusterRow | null {
-  const row = useSelected('cluster', undefined, (listing) => listing.rows[0] ?? null);
+  const row = useSelected('cluster', {}, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<ClusterRow | null>(row, toStaleCluster);
 }
 
@@ -85,7 +52,7 @@ const storeOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.store ?? null;
 
 /** Whether the cluster has been identified, and with it the browser's stored data for it. */
 export function useIsRecognised(): boolean {
-  return useSelected('cluster', undefined, storeOf) !== null;
+  return useSelected('cluster', {}, storeOf) !== null;
 }
 
 /**
@@ -94,26 +61,26 @@ export function useIsRecognised(): boolean {
  * open.
  */
 export function useStoreKey(): string | null {
-  const store = useSelected('cluster', undefined, storeOf);
+  const store = useSelected('cluster', {}, storeOf);
   const [last, setLast] = useState(store);
   if (store !== null && store !== last) setLast(store);
   return store ?? last;
 }
 
 export function useServers(): TopicListing<ServerModel> {
-  return useStaleIfEngineLost(useSelected('servers', undefined, whole), toStaleServers);
+  return useStaleIfEngineLost(useSelected('servers', {}, whole), toStaleServers);
 }
 
 /** One server by name. `null`: not in the model. `undefined`: there is no model yet. */
 export function useServer(name: ServerName): ServerModel | null | undefined {
-  const row = useSelected('servers', undefined, (listing) =>
+  const row = useSelected('servers', {}, (listing) =>
     listing.loaded ? (listing.rows.find((server) => server.name === name) ?? null) : undefined,
   );
   return useStaleIfEngineLost<ServerModel | null | undefined>(row, toStaleServer);
 }
 
 export function useStreams(): TopicListing<StreamModel> {
-  return useStaleIfEngineLost(useSelected('streams', undefined, whole), toStaleStreams);
+  return useStaleIfEngineLost(useSelected('streams', {}, whole), toStaleStreams);
 }
 
 /**
@@ -122,8 +89,8 @@ export function useStreams(): TopicListing<StreamModel> {
  */
 export function useStreamList(): TopicListing<StreamModel> & { readonly first: readonly StreamModel[] | null } {
   const [wantsAll, setWantsAll] = useState(useEngine().rows('streams').listing.getState().loaded);
-  const all = useStaleIfEngineLost(useSelected('streams', wantsAll ? undefined : null, whole), toStaleStreams);
-  const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : undefined, whole), toStaleStreams);
+  const all = useStaleIfEngineLost(useSelected('streams', wantsAll ? {} : null, whole), toStaleStreams);
+  const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : {}, whole), toStaleStreams);
   useEffect(() => {
     if (!first.loaded) return;
     const frame = requestAnimationFrame(() => setWantsAll(true));
@@ -145,11 +112,11 @@ export function useFailureImpactRows() {
 
 /** One stream by key. `null`: not in the model. `undefined`: its account has not been read yet. */
 export function useStream(key: StreamKey): StreamModel | null | undefined {
-  const row = useSelected('streams', undefined, (listing) =>
+  const row = useSelected('streams', {}, (listing) =>
     listing.loaded ? (listing.rows.find((stream) => stream.key === key) ?? null) : undefined,
   );
   const { account } = streamPlace(key);
-  const isBeingRead = useSelected('cluster', undefined, ({ rows }) =>
+  const isBeingRead = useSelected('cluster', {}, ({ rows }) =>
     rows.some(({ accounts }) => accounts.some(({ id, streams }) => id === account && streams === 'reading')),
   );
   return useStaleIfEngineLost<StreamModel | null | undefined>(
@@ -160,17 +127,17 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
 
 /** The consumers of one stream, or none for `null`. The engine polls the stream's details while this is mounted. */
 export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerModel> {
-  return useStaleIfEngineLost(useSelected('consumers', stream, whole), toStaleConsumers);
+  return useStaleIfEngineLost(useSelected('consumers', stream && { stream }, whole), toStaleConsumers);
 }
 
 /** The consumers of all streams. The engine polls every account's details while this is mounted. */
 export function useAllConsumers(): TopicListing<ConsumerModel> {
-  return useStaleIfEngineLost(useSelected('consumers', undefined, whole), toStaleConsumers);
+  return useStaleIfEngineLost(useSelected('consumers', {}, whole), toStaleConsumers);
 }
 
 /** The topology, which the engine polls while this is mounted. `null` until the first model. */
 export function useTopology(): TopologyModel | null {
-  const row = useSelected('topology', undefined, (listing) => listing.rows[0] ?? null);
+  const row = useSelected('topology', {}, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<TopologyModel | null>(row, toStaleTopology);
 }
 
@@ -178,42 +145,42 @@ export function useTopology(): TopologyModel | null {
  * The Raft log positions of a stream's replicas, which the engine polls while this is mounted. `null`: not known yet.
  */
 export function useRaftLog(stream: StreamKey): RaftLog | null {
-  const row = useSelected('raftLog', stream, (listing) => listing.rows[0] ?? null);
+  const row = useSelected('raftLog', { stream }, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<RaftLog | null>(row, toStaleRaftLog);
 }
 
 /** The lagging replicas, worst first. `null` until the first model. */
 export function useLagBoard(): LagBoard | null {
-  const row = useSelected('lag', undefined, (listing) => listing.rows[0] ?? null);
+  const row = useSelected('lag', {}, (listing) => listing.rows[0] ?? null);
   return useStaleIfEngineLost<LagBoard | null>(row, toStaleLagBoard);
 }
 
 /** Lag over time, for a stream's replicas or else the worst on the board. */
 export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
-  return useSelected('lagHistory', stream, whole);
+  return useSelected('lagHistory', stream === undefined ? {} : { stream }, whole);
 }
 
 /** The leader history of each meta group. */
 export function useLeaderships(): TopicListing<LeaderHistory> {
-  return useUnseenIfEngineLost(useSelected('leaderships', undefined, whole), toStaleLeaderHistory);
+  return useUnseenIfEngineLost(useSelected('leaderships', {}, whole), toStaleLeaderHistory);
 }
 
 /** The engine's current or most recent evacuation, or `null` if there is none. */
 export function useEvacuationRun(): EvacuationRun | null {
-  return useSelected('evacuation', undefined, (listing) => listing.rows[0] ?? null);
+  return useSelected('evacuation', {}, (listing) => listing.rows[0] ?? null);
 }
 
 /** Actions requested from this browser, unordered. */
 export function useAudit(): TopicListing<AuditEntry> {
-  return useSelected('audit', undefined, whole);
+  return useSelected('audit', {}, whole);
 }
 
 /** The timeline, in the engine's order. */
 export function useActivity(): TopicListing<ActivityRow> {
-  return useSelected('activity', undefined, whole);
+  return useSelected('activity', {}, whole);
 }
 
 /** The latest incidents, unordered. */
 export function useIncidents(): TopicListing<Incident> {
-  return useUnseenIfEngineLost(useSelected('incidents', undefined, whole), toStaleIncident);
+  return useUnseenIfEngineLost(useSelected('incidents', {}, whole), toStaleIncident);
 }

@@ -72,7 +72,7 @@ export class Watches {
   }
 
   #watch(topic: TopicName, filter: TopicFilter): SharedWatch {
-    const key = `${topic} ${filter.stream ?? ''}`;
+    const key = `${topic} ${JSON.stringify(filter)}`;
     const known = this.#watches.get(key);
     if (known !== undefined) return known;
     const watch: SharedWatch = { topic, filter, store: new RowStore(), readers: 0, id: null, leaving: null };

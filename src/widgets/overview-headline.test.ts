@@ -44,6 +44,8 @@ const quiet: Summary = {
   noQuorum: 0,
   electing: 0,
   leaderless: 0,
+  underReplicated: 0,
+  consumers: 0,
   reading: null,
   readingConsumers: null,
   nextLoss: [],

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { WebSocket } from 'ws';
+import { trendKinds, trendRanges } from '../../domain/cluster/trends/trend';
 import { Codec } from '../../engine/codec';
 import {
   protocolVersion,
@@ -24,10 +25,14 @@ let encodedRows = new WeakMap<object, unknown>();
 setInterval(() => (encodedRows = new WeakMap()), 10_000).unref();
 
 const id = v.pipe(v.number(), v.safeInteger());
+const filter = v.object({
+  stream: v.optional(v.string()),
+  trend: v.optional(v.object({ kind: v.picklist(trendKinds), id: v.string(), range: v.picklist(trendRanges) })),
+});
 const envelope = v.variant('type', [
   v.object({ type: v.literal('req'), id, op: v.string(), every: v.optional(id) }),
   v.object({ type: v.picklist(['abort', 'unwatch']), id }),
-  v.object({ type: v.literal('watch'), id, topic: v.string(), filter: v.object({ stream: v.optional(v.string()) }) }),
+  v.object({ type: v.literal('watch'), id, topic: v.string(), filter }),
   v.object({ type: v.literal('visible'), on: v.boolean() }),
   v.object({ type: v.literal('credit'), n: id }),
   v.object({ type: v.literal('unreadable'), address: v.string() }),

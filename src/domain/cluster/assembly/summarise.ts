@@ -37,6 +37,8 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
     noQuorum,
     electing,
     leaderless,
+    underReplicated: tally.underReplicated,
+    consumers,
     nextLoss: rankServers(tally, ({ stops }) => stops).map(([server, stops]) => ({ server, stops })),
     metaNextLoss: metaNextLoss(parts),
     resilience: resilience({

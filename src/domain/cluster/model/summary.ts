@@ -40,6 +40,9 @@ export interface Summary {
   readonly electing: number;
   /** Streams that have enough replicas but no leader, for longer than an election takes. */
   readonly leaderless: number;
+  /** Available streams that lack a replica. */
+  readonly underReplicated: number;
+  readonly consumers: number;
   /** Per responding server, the replicated streams that would lose quorum if it failed too. Most first; omits zeros. */
   readonly nextLoss: readonly { readonly server: ServerName; readonly stops: number }[];
   /** Responding servers whose failure would cost the meta group its quorum. */
@@ -59,4 +62,9 @@ export interface LoadProgress {
   readonly read: number;
   /** From the servers' own totals. */
   readonly of: number;
+}
+
+/** Streams that cannot be written to. An ordinary election does not count. */
+export function unavailableStreams({ unreachable, noQuorum, leaderless }: Summary): number {
+  return unreachable + noQuorum + leaderless;
 }

@@ -19,6 +19,7 @@ export interface StreamTally {
   readonly noQuorum: number;
   readonly electing: number;
   readonly leaderless: number;
+  readonly underReplicated: number;
   readonly consumers: number;
   /** Consumers that are counted but not loaded yet. */
   readonly unreadConsumers: number;
@@ -75,6 +76,7 @@ function emptyTally(): Sum {
     noQuorum: 0,
     electing: 0,
     leaderless: 0,
+    underReplicated: 0,
     consumers: 0,
     unreadConsumers: 0,
   };
@@ -92,6 +94,7 @@ function add(sum: Sum, tally: StreamTally): void {
   sum.noQuorum += tally.noQuorum;
   sum.electing += tally.electing;
   sum.leaderless += tally.leaderless;
+  sum.underReplicated += tally.underReplicated;
   sum.consumers += tally.consumers;
   sum.unreadConsumers += tally.unreadConsumers;
   for (const stream of tally.unreachable) sum.unreachable.push(stream);
@@ -138,6 +141,7 @@ function countHealth(sum: Sum, stream: StreamModel): void {
   if (stream.health === 'noQuorum') sum.noQuorum += 1;
   if (stream.health === 'electing') sum.electing += 1;
   if (stream.health === 'leaderless') sum.leaderless += 1;
+  if (stream.health === 'reduced') sum.underReplicated += 1;
 }
 
 function countReplicated(sum: Sum, { spare }: StreamModel): void {

@@ -1,0 +1,75 @@
+import { approximate, type Count, type Limit } from '../../base/count';
+import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '../../base/ids';
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { HealthMark } from '../model/cluster-model';
+import type { RowTrend } from './trend';
+
+/** A consumer in the list of all. Much smaller than its model, because there can be tens of thousands. */
+export interface ConsumerRow {
+  readonly key: ConsumerKey;
+  readonly name: ConsumerName;
+  readonly stream: StreamKey;
+  readonly streamName: StreamName;
+  readonly account: AccountId;
+  readonly accountName: string;
+  readonly mark: HealthMark;
+  readonly state: ConsumerState;
+  /** `null` until the configuration is known. */
+  readonly mode: 'pull' | 'push' | null;
+  readonly leader: ServerName | null;
+  /** `null` without a responding leader. */
+  readonly unprocessed: Count | null;
+  readonly outstanding: Count;
+  readonly maxOutstanding: Limit | null;
+  readonly redelivered: Count;
+  readonly waiting: Count;
+  /** Stream sequences. */
+  readonly delivered: Count;
+  readonly ackFloor: Count;
+  /** By the engine's clock. `null`: nothing was delivered since its leader took over. */
+  readonly lastDelivery: LocalMs | null;
+  readonly trend: Omit<RowTrend, 'id'>;
+  readonly drain: Drain;
+  readonly asOf: LocalMs;
+}
+
+/** Worst first. */
+export const consumerStates = [
+  'unavailable',
+  'electing',
+  'stalled',
+  'unbound',
+  'underReplicated',
+  'unknown',
+  'paused',
+  'healthy',
+] as const;
+export type ConsumerState = (typeof consumerStates)[number];
+
+/** Where a consumer's unprocessed messages are heading. */
+export type Drain =
+  /** `keepingUp`: they are delivered within seconds. `steady`: delivered as fast as new ones come. `idle`: not at all. */
+  | { readonly kind: 'unknown' | 'empty' | 'keepingUp' | 'steady' | 'growing' | 'idle' }
+  | { readonly kind: 'draining'; readonly in: DurationMs };
+
+/** A backlog that takes no longer to deliver is just the messages on their way (s). */
+const inFlightSeconds = 5;
+
+/** `rate`: deliveries per second. `change`: of the unprocessed messages, per second. */
+export function drainOf(unprocessed: Count | null, rate: number | null, change: number | null): Drain {
+  if (unprocessed === null) return { kind: 'unknown' };
+  const backlog = approximate(unprocessed);
+  if (backlog === 0) return { kind: 'empty' };
+  if (rate !== null && backlog <= rate * inFlightSeconds) return { kind: 'keepingUp' };
+  if (rate === null || change === null) return { kind: 'unknown' };
+  if (change < 0) return { kind: 'draining', in: (backlog / -change) * 1000 };
+  return { kind: change > 0 ? 'growing' : rate > 0 ? 'steady' : 'idle' };
+}
+
+/** The row once it is no longer updated. */
+export function toStaleConsumerRow(row: ConsumerRow): ConsumerRow {
+  const trend = { ...row.trend, rate: null, growth: null };
+  return { ...row, mark: 'unknown', state: 'unknown', leader: null, unprocessed: null, trend, drain: unknownDrain };
+}
+
+const unknownDrain: Drain = { kind: 'unknown' };

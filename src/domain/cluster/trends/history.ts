@@ -1,0 +1,141 @@
+import { localMs, type DurationMs, type LocalMs } from '../../base/time';
+import type { ClusterModel } from '../model/cluster-model';
+import { unavailableStreams } from '../model/summary';
+import { Sampler, type PollPeriods, type StreamTrouble } from './sampler';
+import { TrendTable } from './table';
+import { trendKinds, trendMetrics, trendRanges, trendSpans, type TrendKind, type TrendRange } from './trend';
+
+/** The memory for all of it. More streams and consumers get a longer step. */
+export const maxTrendBytes = 24 * 1024 * 1024;
+
+/** What a subject takes besides its frames: its places in maps, its meter and its last sample (measured). */
+const subjectBytes = 340;
+
+const rowSteps: readonly DurationMs[] = [5000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000];
+
+/** How many subjects of each kind are kept for a day. */
+export const maxKept: ByKind<number> = { cluster: 1, account: 500, server: 500, stream: 100, consumer: 100 };
+
+/** This many of the busiest streams and consumers displace others. The rest keep their place and so have no holes. */
+export const alwaysKept = 20;
+
+/** Once a minute, and first when there are rates. */
+const ranking = { every: 12, first: 4 } as const;
+
+const rowKinds = ['stream', 'consumer'] as const;
+
+type ByKind<Value> = Readonly<Record<TrendKind, Value>>;
+
+function byKind<Value>(make: (kind: TrendKind) => Value): ByKind<Value> {
+  return {
+    cluster: make('cluster'),
+    account: make('account'),
+    server: make('server'),
+    stream: make('stream'),
+    consumer: make('consumer'),
+  };
+}
+
+const noTrouble: StreamTrouble = { unavailable: NaN, underReplicated: NaN };
+
+/** Rates, storage and backlog over time: ten minutes of every row, and a day of the most important. */
+export class TrendHistory {
+  readonly tables = byKind((kind): Readonly<Record<TrendRange, TrendTable>> => {
+    const table = (range: TrendRange) => new TrendTable(trendMetrics[kind], trendSpans[range].length);
+    return { minutes: table('minutes'), hour: table('hour'), day: table('day') };
+  });
+  /** The last sample, where the tables have means. Empty if it could not be taken. */
+  readonly latest = byKind(() => new Map<string, readonly number[]>());
+  /** Changes whenever a sample is due. */
+  version = 0;
+  /** When a sample was last due. */
+  asOf = localMs(0);
+  periods: PollPeriods = { streams: 0, consumers: 0 };
+  readonly #sampler = new Sampler();
+  #rowStep = trendSpans.minutes.step;
+  #trouble = noTrouble;
+  #samples = 0;
+
+  /** When the oldest sample that is still kept was taken; `null` before the first. */
+  get since(): LocalMs | null {
+    const { day, hour, minutes } = this.tables.cluster;
+    const since = day.since ?? hour.since ?? minutes.since;
+    return since === null ? null : localMs(since);
+  }
+
+  stepOf(kind: TrendKind, range: TrendRange): DurationMs {
+    return range === 'minutes' && (kind === 'stream' || kind === 'consumer') ? this.#rowStep : trendSpans[range].step;
+  }
+
+  /** Call with every model. Takes a sample every five seconds. */
+  observe(model: ClusterModel, periods: PollPeriods): void {
+    const { step } = trendSpans.minutes;
+    const isLive = model.link === 'live' && model.servers.size > 0;
+    if (isLive) this.#trouble = worseOf(this.#trouble, model);
+    if (Math.floor(model.now / step) === Math.floor(this.asOf / step)) return;
+    this.asOf = model.now;
+    this.periods = periods;
+    this.version += 1;
+    for (const kind of trendKinds) this.latest[kind].clear();
+    if (isLive) this.#sample(model);
+    this.#trouble = noTrouble;
+  }
+
+  #sample(model: ClusterModel): void {
+    const { now, accounts, servers, streams, consumers } = model;
+    const [account, server] = [accounts.size, servers.size];
+    const counts = { cluster: 1, account, server, stream: streams.size, consumer: consumers.size };
+    this.#rowStep = rowStepFor(byKind((kind) => Math.max(counts[kind], this.tables[kind].minutes.size)));
+    for (const kind of trendKinds)
+      for (const range of trendRanges)
+        this.tables[kind][range].begin(now, this.stepOf(kind, range), range === 'minutes' ? counts[kind] : 0);
+    this.#samples += 1;
+    if (this.#samples % ranking.every === ranking.first) this.#rank(model);
+    this.#sampler.sample(model, this.periods, this.#trouble, (kind, id, values) => {
+      const { minutes, hour, day } = this.tables[kind];
+      this.latest[kind].set(id, values);
+      minutes.put(id, values);
+      if (day.size >= maxKept[kind] && !day.has(id)) return;
+      hour.put(id, values);
+      day.put(id, values);
+    });
+  }
+
+  /** Makes room for the busiest streams and consumers, at the cost of those that are gone or least busy. */
+  #rank({ summary }: ClusterModel): void {
+    if (summary.reading !== null || summary.readingConsumers !== null) return;
+    for (const kind of rowKinds) {
+      const meters = this.#sampler.meters[kind];
+      const { hour, day } = this.tables[kind];
+      const busy = [...meters].filter(([, { score }]) => score > 0).sort(([, a], [, b]) => b.score - a.score);
+      const wanted = new Set([...busy.slice(0, alwaysKept).map(([id]) => id), ...day.ids]);
+      const scoreOf = (id: string) => meters.get(id)?.score ?? 0;
+      const ranked = [...wanted].filter((id) => meters.has(id)).sort((a, b) => scoreOf(b) - scoreOf(a));
+      const kept = new Set(ranked.slice(0, maxKept[kind]));
+      for (const table of [hour, day]) {
+        for (const id of [...table.ids]) if (!kept.has(id)) table.drop(id);
+        for (const id of kept) table.put(id, []);
+      }
+    }
+  }
+}
+
+/** The shortest step at which the last ten minutes of all streams and consumers fit beside the rest. */
+function rowStepFor(counts: ByKind<number>): DurationMs {
+  const framesOf = (range: TrendRange, step = trendSpans[range].step) => trendSpans[range].length / step + 2;
+  const bytesAt = (rowStep: DurationMs) =>
+    trendKinds.reduce((sum, kind) => {
+      const recent = framesOf('minutes', kind === 'stream' || kind === 'consumer' ? rowStep : undefined);
+      const long = Math.min(counts[kind], maxKept[kind]) * (framesOf('hour') + framesOf('day'));
+      return sum + counts[kind] * subjectBytes + 4 * trendMetrics[kind].length * (counts[kind] * recent + long);
+    }, 0);
+  return rowSteps.find((step) => bytesAt(step) <= maxTrendBytes) ?? trendSpans.minutes.length;
+}
+
+function worseOf(known: StreamTrouble, { summary }: ClusterModel): StreamTrouble {
+  if (summary.reading !== null) return known;
+  return {
+    unavailable: Math.max(known.unavailable || 0, unavailableStreams(summary)),
+    underReplicated: Math.max(known.underReplicated || 0, summary.underReplicated),
+  };
+}

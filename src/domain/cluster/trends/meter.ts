@@ -1,0 +1,44 @@
+import { approximate, compare, subtract, type Count } from '../../base/count';
+import type { DurationMs } from '../../base/time';
+import type { Stamp } from '../facts/stamp';
+
+/** Replies that are closer together give no usable rate (ms). */
+const minSpan: DurationMs = 1500;
+
+/** A score is halved after about an hour of samples. */
+const decay = 0.999;
+
+/** Turns the counter of one stream or consumer into a rate. */
+export class Meter {
+  /** Per second, between the last two replies. NaN: unknown. */
+  rate = NaN;
+  /** How busy it has been lately. Decides whose history is kept for a day. */
+  score = 0;
+  /** The last known number of unprocessed messages. */
+  unprocessed = NaN;
+  /** The number of the sample that it was last part of. */
+  sample = 0;
+  #counter: Count = 0;
+  #stamp: Stamp | null = null;
+
+  /** After more than `maxSpan` without a reply, the difference says nothing about the present. */
+  read(counter: Count, stamp: Stamp, maxSpan: DurationMs): void {
+    const before = this.#stamp;
+    // A server's own clock is free of the delays on the way, but cannot be compared with another's.
+    const span = before === null ? Infinity : before.id === stamp.id ? stamp.time - before.time : stamp.at - before.at;
+    if (Math.abs(span) < minSpan) return;
+    const isContinuous = span > 0 && span <= maxSpan && compare(counter, this.#counter) >= 0;
+    this.rate = isContinuous ? (approximate(subtract(counter, this.#counter)) * 1000) / span : NaN;
+    this.#counter = counter;
+    this.#stamp = stamp;
+  }
+
+  /** A stream's first message can have any sequence: a mirror starts where its upstream does. */
+  skipTo(counter: Count): void {
+    if (compare(this.#counter, counter) < 0 && this.#counter === 0) this.#counter = counter;
+  }
+
+  rank(activity: number): void {
+    this.score = Math.max(this.score * decay, Number.isNaN(activity) ? 0 : activity);
+  }
+}

@@ -1,0 +1,119 @@
+import { localMs, type DurationMs } from '../../base/time';
+import type { ClusterModel } from '../model/cluster-model';
+import { storageForecast } from './forecast';
+import type { TrendHistory } from './history';
+import { pointsOf, windowOf, type TrendWindow } from './points';
+import { encodeSpark } from './spark';
+import {
+  trendMetrics,
+  type RowTrend,
+  type Trend,
+  type TrendKind,
+  type TrendLine,
+  type TrendMetric,
+  type TrendQuery,
+  type TrendRange,
+  type TrendShare,
+  type TrendValues,
+} from './trend';
+
+/** More layers cannot be told apart. The last one is "others" if there are more. */
+const maxShares = 4;
+
+/** `null`: nothing has been recorded yet. */
+export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, range }: TrendQuery): Trend | null {
+  const { since, asOf } = history;
+  if (since === null) return null;
+  const window = windowOf(history, kind, range);
+  const lines = new Map(trendMetrics[kind].map((metric) => [metric, lineOf(history, kind, id, metric, window)]));
+  const total = lines.get(kind === 'cluster' ? 'rate' : 'unprocessed');
+  const servers = [...model.servers.values()].filter(({ name }) => kind === 'cluster' || name === id);
+  return {
+    since,
+    asOf,
+    from: localMs(window.from),
+    step: window.step,
+    isRecentOnly: !history.tables[kind].day.has(id) && history.tables[kind].minutes.has(id),
+    lines: Object.fromEntries(lines),
+    shares: total === undefined ? [] : sharesOf(partsOf(history, model, { kind, id }, window), total),
+    forecast: kind === 'cluster' || kind === 'server' ? storageForecast(history, servers) : null,
+  };
+}
+
+export function rowTrendOf(history: TrendHistory, kind: TrendKind, id: string, range: TrendRange): RowTrend {
+  const recent = windowOf(history, kind, 'minutes');
+  const growing = pointsOf(history, kind, id, kind === 'consumer' ? 'unprocessed' : 'storage', recent);
+  const drawn =
+    kind === 'consumer' && range === 'minutes'
+      ? growing
+      : pointsOf(history, kind, id, kind === 'consumer' ? 'unprocessed' : 'rate', windowOf(history, kind, range));
+  return {
+    id,
+    rate: latestOf(history, kind, id, 'rate'),
+    growth: growthOf(growing, recent.step),
+    spark: encodeSpark(drawn),
+  };
+}
+
+/** Per second, from the first known point to the last. */
+export function growthOf(values: TrendValues, step: DurationMs): number | null {
+  const [first, last] = [values.findIndex((value) => value !== null), values.findLastIndex((value) => value !== null)];
+  if (last <= first || last < values.length - 2) return null;
+  return (((values[last] ?? 0) - (values[first] ?? 0)) * 1000) / ((last - first) * step);
+}
+
+function lineOf(history: TrendHistory, kind: TrendKind, id: string, metric: TrendMetric, window: TrendWindow) {
+  return { values: pointsOf(history, kind, id, metric, window), latest: latestOf(history, kind, id, metric) };
+}
+
+function latestOf({ latest }: TrendHistory, kind: TrendKind, id: string, metric: TrendMetric): number | null {
+  const metrics: readonly TrendMetric[] = trendMetrics[kind];
+  const value = latest[kind].get(id)?.[metrics.indexOf(metric)] ?? NaN;
+  return Number.isNaN(value) ? null : value;
+}
+
+/** The accounts' rates of the cluster, or the consumers' backlogs of a stream. */
+function partsOf(
+  history: TrendHistory,
+  model: ClusterModel,
+  { kind, id }: Pick<TrendQuery, 'kind' | 'id'>,
+  window: TrendWindow,
+): readonly TrendShare[] {
+  if (kind === 'cluster')
+    return [...model.accounts.values()].map((account) => ({
+      id: account.id,
+      name: account.name,
+      ...lineOf(history, 'account', account.id, 'rate', window),
+    }));
+  if (kind !== 'stream') return [];
+  const parts: TrendShare[] = [];
+  for (const { key, stream, name } of model.consumers.values())
+    if (stream === id) parts.push({ id: key, name, ...lineOf(history, 'consumer', key, 'unprocessed', window) });
+  return parts;
+}
+
+/** The largest parts, and the rest of the total as one. A part that was always 0 is left out. */
+function sharesOf(parts: readonly TrendShare[], total: TrendLine): readonly TrendShare[] {
+  const sized = parts.map((part) => ({ part, size: sum(part.values) })).filter(({ size }) => size > 0);
+  const largest = sized.sort((a, b) => b.size - a.size).map(({ part }) => part);
+  const named = largest.length > maxShares ? largest.slice(0, maxShares - 1) : largest;
+  const restOf = (whole: number | null, shares: TrendValues) =>
+    whole === null ? null : Math.max(0, whole - sum(shares));
+  const values = total.values.map((whole, index) =>
+    restOf(
+      whole,
+      named.map((part) => part.values[index] ?? null),
+    ),
+  );
+  // A rest also remains of parts that were deleted, or are not kept for this long. Rounding leaves a trace too.
+  if (named.length === largest.length && sum(values) <= sum(total.values) / 100) return named;
+  const latest = restOf(
+    total.latest,
+    named.map((part) => part.latest),
+  );
+  return [...named, { id: '', name: null, values, latest }];
+}
+
+function sum(values: TrendValues): number {
+  return values.reduce<number>((all, value) => all + (value ?? 0), 0);
+}

@@ -1,0 +1,183 @@
+import type { DurationMs } from '../../base/time';
+import type { TrendMetric } from './trend';
+
+/** The values of all of a table's subjects for one step of time: each subject's metrics side by side. NaN: unknown. */
+export interface Frame {
+  readonly at: number;
+  readonly step: DurationMs;
+  /** When its first sample was taken. */
+  readonly sampledAt: number;
+  /** How many samples it is the mean of. */
+  samples: number;
+  values: Float32Array;
+}
+
+/** A table as plain data. `ids` has the order of the values in a frame; `null` is an unused place. */
+export interface SavedTable {
+  readonly ids: readonly (string | null)[];
+  readonly frames: readonly Frame[];
+}
+
+/** A short outage must not vanish in the mean of a long step, so these keep their maximum. */
+const peaks: ReadonlySet<TrendMetric> = new Set(['unavailable', 'underReplicated']);
+
+/**
+ * The history of many subjects over one length of time. It takes four bytes per value, and no object per subject: a
+ * cluster has tens of thousands of them.
+ */
+export class TrendTable {
+  readonly #metrics: readonly TrendMetric[];
+  readonly #length: DurationMs;
+  readonly #places = new Map<string, number>();
+  readonly #ids: (string | null)[] = [];
+  /** By place, in whole seconds: when the subject was last sampled. */
+  readonly #seen: number[] = [];
+  /** Highest first. */
+  #unused: number[] = [];
+  #frames: Frame[] = [];
+  #now = 0;
+
+  constructor(metrics: readonly TrendMetric[], length: DurationMs) {
+    this.#metrics = metrics;
+    this.#length = length;
+  }
+
+  get ids(): Iterable<string> {
+    return this.#places.keys();
+  }
+
+  get size(): number {
+    return this.#places.size;
+  }
+
+  /** When the oldest sample was taken, or `null` if there is none. */
+  get since(): number | null {
+    return this.#frames[0]?.sampledAt ?? null;
+  }
+
+  get saved(): SavedTable {
+    return { ids: this.#ids, frames: this.#frames };
+  }
+
+  has(id: string): boolean {
+    return this.#places.has(id);
+  }
+
+  /** Starts a sample, which `put` then fills. A new frame gets room for `subjects` at least. */
+  begin(now: number, step: DurationMs, subjects = 0): void {
+    this.#now = now;
+    const last = this.#frames.at(-1);
+    if (last !== undefined && last.at <= now && now < last.at + last.step) {
+      last.samples += 1;
+      return;
+    }
+    // If the clock went back, what seems to lie in the future is dropped.
+    this.#frames = this.#frames.filter(
+      (frame) => frame.at + frame.step <= now && frame.at >= now - this.#length - step,
+    );
+    this.#forgetUnseen();
+    const start = Math.floor(now / step) * step;
+    const before = this.#frames.at(-1);
+    const at = before === undefined ? start : Math.max(start, before.at + before.step);
+    const values = this.#unknowns(Math.max(subjects, this.#ids.length));
+    this.#frames.push({ at, step: start + step - at, sampledAt: now, samples: 1, values });
+  }
+
+  /** `values` has the order of the metrics. */
+  put(id: string, values: readonly number[]): void {
+    const frame = this.#frames.at(-1);
+    if (frame === undefined) return;
+    const first = this.#placeOf(id) * this.#metrics.length;
+    if (first >= frame.values.length) frame.values = this.#grown(frame.values);
+    for (const [index, metric] of this.#metrics.entries()) {
+      const [known, value] = [frame.values[first + index] ?? NaN, values[index] ?? NaN];
+      if (Number.isNaN(value)) continue;
+      if (Number.isNaN(known)) frame.values[first + index] = value;
+      else if (peaks.has(metric)) frame.values[first + index] = Math.max(known, value);
+      else frame.values[first + index] = known + (value - known) / frame.samples;
+    }
+  }
+
+  drop(id: string): void {
+    const place = this.#places.get(id);
+    if (place === undefined) return;
+    const width = this.#metrics.length;
+    for (const { values } of this.#frames) values.fill(NaN, place * width, (place + 1) * width);
+    this.#places.delete(id);
+    this.#ids[place] = null;
+    this.#unused.push(place);
+  }
+
+  /** Fills the points that are still `null`; the first is at `from`. Frames within one point are merged. */
+  read(id: string, metric: TrendMetric, from: number, step: DurationMs, points: (number | null)[]): void {
+    const [place, offset] = [this.#places.get(id), this.#metrics.indexOf(metric)];
+    if (place === undefined || offset < 0) return;
+    const isPeak = peaks.has(metric);
+    let [filling, merged] = [-1, 0];
+    for (const frame of this.#frames) {
+      const value = frame.values[place * this.#metrics.length + offset] ?? NaN;
+      if (Number.isNaN(value)) continue;
+      const end = Math.min(points.length, Math.ceil((frame.at + frame.step - from) / step));
+      for (let index = Math.max(0, Math.floor((frame.at - from) / step)); index < end; index += 1) {
+        const known = points[index] ?? null;
+        if (known === null) {
+          filling = index;
+          merged = 1;
+          points[index] = value;
+        } else if (index === filling) {
+          merged += 1;
+          points[index] = isPeak ? Math.max(known, value) : known + (value - known) / merged;
+        }
+      }
+    }
+  }
+
+  /** Puts the frames of an earlier run before this run's. Where both have the same time, the earlier run's stays. */
+  restore({ ids, frames }: SavedTable, now: number): void {
+    this.#now = now;
+    const width = this.#metrics.length;
+    const kept = frames.filter(({ at, step }) => at <= now && at + step > now - this.#length);
+    const last = kept.at(-1);
+    if (last === undefined) return;
+    const places = ids.map((id) => (id === null ? null : this.#placeOf(id)));
+    const earlier = kept.map((frame) => {
+      const values = this.#unknowns(this.#ids.length);
+      for (const [index, value] of frame.values.entries()) {
+        const place = places[Math.floor(index / width)] ?? null;
+        if (place !== null) values[place * width + (index % width)] = value;
+      }
+      return { ...frame, values };
+    });
+    this.#frames = [...earlier, ...this.#frames.filter(({ at }) => at >= last.at + last.step)];
+  }
+
+  #placeOf(id: string): number {
+    let place = this.#places.get(id);
+    if (place === undefined) {
+      place = this.#unused.pop() ?? this.#ids.length;
+      this.#places.set(id, place);
+      this.#ids[place] = id;
+    }
+    this.#seen[place] = Math.floor(this.#now / 1000);
+    return place;
+  }
+
+  /** Also gives back the room of the last places, so that frames shrink again after many subjects have gone. */
+  #forgetUnseen(): void {
+    const oldest = (this.#now - this.#length) / 1000;
+    for (const [id, place] of this.#places) if ((this.#seen[place] ?? 0) < oldest) this.drop(id);
+    while (this.#ids.at(-1) === null) this.#ids.pop();
+    this.#seen.length = this.#ids.length;
+    this.#unused = this.#unused.filter((place) => place < this.#ids.length).sort((a, b) => b - a);
+  }
+
+  #unknowns(subjects: number): Float32Array {
+    return new Float32Array(subjects * this.#metrics.length).fill(NaN);
+  }
+
+  #grown(values: Float32Array): Float32Array {
+    const grown = this.#unknowns(Math.ceil(this.#ids.length * 1.1));
+    grown.set(values);
+    return grown;
+  }
+}

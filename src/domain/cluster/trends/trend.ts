@@ -1,0 +1,98 @@
+import type { ServerName } from '../../base/ids';
+import type { DurationMs, LocalMs } from '../../base/time';
+
+/**
+ * What is recorded for each kind of subject. `rate`: messages per second stored, or delivered by a consumer; a server
+ * counts the streams that it leads. `storage`: bytes. `cpu`: per cent of one core, for the cluster its servers' mean.
+ */
+export const trendMetrics = {
+  cluster: ['rate', 'storage', 'messages', 'cpu', 'unprocessed', 'unavailable', 'underReplicated'],
+  account: ['rate', 'storage', 'unprocessed'],
+  server: ['rate', 'storage', 'cpu', 'memory', 'connections'],
+  stream: ['rate', 'storage', 'unprocessed'],
+  consumer: ['rate', 'unprocessed', 'outstanding'],
+} as const;
+
+export const trendKinds = ['cluster', 'account', 'server', 'stream', 'consumer'] as const;
+export type TrendKind = (typeof trendKinds)[number];
+export type TrendMetric = (typeof trendMetrics)[TrendKind][number];
+
+export const trendRanges = ['minutes', 'hour', 'day'] as const;
+export type TrendRange = (typeof trendRanges)[number];
+
+const minute = 60_000;
+
+/** Each range's length, and the time that one of its points stands for. */
+export const trendSpans: Readonly<Record<TrendRange, { readonly length: DurationMs; readonly step: DurationMs }>> = {
+  minutes: { length: 10 * minute, step: 5000 },
+  hour: { length: 60 * minute, step: 15_000 },
+  day: { length: 24 * 60 * minute, step: 5 * minute },
+};
+
+/** Selects a history. `id`: an account id, a server name, a stream or consumer key; empty for the cluster. */
+export interface TrendQuery {
+  readonly kind: TrendKind;
+  readonly id: string;
+  readonly range: TrendRange;
+}
+
+/** Points at equal distances. `null`: unknown. */
+export type TrendValues = readonly (number | null)[];
+
+export interface TrendLine {
+  readonly values: TrendValues;
+  /** The current value, where the last point is a mean. */
+  readonly latest: number | null;
+}
+
+/** An account's share of the cluster's rate, or a consumer's share of its stream's unprocessed messages. */
+export interface TrendShare extends TrendLine {
+  readonly id: string;
+  /** `null`: all the others. */
+  readonly name: string | null;
+}
+
+/** The history of one subject over one range. */
+export interface Trend {
+  /** When the oldest sample that is still kept was taken. */
+  readonly since: LocalMs;
+  /** When the latest sample was taken. */
+  readonly asOf: LocalMs;
+  /** The first point stands for the time from `from` to `from + step`. */
+  readonly from: LocalMs;
+  readonly step: DurationMs;
+  /** Only the last ten minutes of this subject are kept. */
+  readonly isRecentOnly: boolean;
+  readonly lines: Readonly<Partial<Record<TrendMetric, TrendLine>>>;
+  /** Largest first. */
+  readonly shares: readonly TrendShare[];
+  /** For the cluster and for servers. `null`: too little history, or no limit. */
+  readonly forecast: StorageForecast | null;
+}
+
+export type StorageForecast =
+  | { readonly kind: 'steady'; readonly observed: DurationMs }
+  /** `server` is the first to reach its storage limit if growth goes on as in the `observed` time. */
+  | { readonly kind: 'full'; readonly observed: DurationMs; readonly server: ServerName; readonly in: DurationMs };
+
+/** What a list shows of a row's history. */
+export interface RowTrend {
+  readonly id: string;
+  /** Messages per second. */
+  readonly rate: number | null;
+  /** Per second over the last ten minutes: of a consumer's unprocessed messages, otherwise of the storage in bytes. */
+  readonly growth: number | null;
+  /** Of a consumer's unprocessed messages, otherwise of the rate. See `spark.ts`. */
+  readonly spark: string;
+}
+
+/** The history once it is no longer updated: the past stays, the present is unknown. */
+export function toStaleTrend(trend: Trend): Trend {
+  const past = <Line extends TrendLine>(line: Line): Line => ({ ...line, latest: null });
+  const lines = Object.fromEntries(Object.entries(trend.lines).map(([metric, line]) => [metric, past(line)]));
+  return { ...trend, lines, shares: trend.shares.map(past), forecast: null };
+}
+
+export function toStaleRowTrend(row: RowTrend): RowTrend {
+  return { ...row, rate: null, growth: null };
+}

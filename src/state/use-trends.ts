@@ -1,0 +1,35 @@
+import { useMemo } from 'react';
+import type { StreamKey } from '../domain/base/ids';
+import { toStaleConsumerRow, type ConsumerRow } from '../domain/cluster/trends/consumer-row';
+import {
+  toStaleRowTrend,
+  toStaleTrend,
+  type RowTrend,
+  type Trend,
+  type TrendKind,
+  type TrendRange,
+} from '../domain/cluster/trends/trend';
+import type { TopicListing } from './row-store';
+import { eachOf, useSelected, useStaleIfEngineLost, whole } from './use-topic';
+
+const toStaleRowTrends = eachOf(toStaleRowTrend);
+const toStaleConsumerRows = eachOf(toStaleConsumerRow);
+
+/** The history of one subject. `null`: nothing has been recorded yet. */
+export function useTrend(kind: TrendKind, id: string, range: TrendRange): Trend | null {
+  const row = useSelected('trend', { trend: { kind, id, range } }, (listing) => listing.rows[0] ?? null);
+  return useStaleIfEngineLost<Trend | null>(row, toStaleTrend);
+}
+
+/** The trends of all rows of a kind, by id. With `null`, nothing is watched. */
+export function useRowTrends(kind: TrendKind | null, range: TrendRange = 'minutes'): ReadonlyMap<string, RowTrend> {
+  const listing = useSelected('rowTrends', kind && { trend: { kind, id: '', range } }, whole);
+  const { rows } = useStaleIfEngineLost(listing, toStaleRowTrends);
+  return useMemo(() => new Map(rows.map((row) => [row.id, row])), [rows]);
+}
+
+/** The consumers of all streams, or of one, with their trends. */
+export function useConsumerList(stream?: StreamKey): TopicListing<ConsumerRow> {
+  const listing = useSelected('consumerList', stream === undefined ? {} : { stream }, whole);
+  return useStaleIfEngineLost(listing, toStaleConsumerRows);
+}
