@@ -1,5 +1,5 @@
 import type { ServerName, StreamName } from '../domain/base/ids';
-import type { LocalMs } from '../domain/base/time';
+import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { Observation, RequestKind, Undecodable } from '../domain/replies/observation';
 import { assertNever } from '../lib/invariant';
 import type { Decoded, ReplyProblem } from '../wire/decoded';
@@ -20,7 +20,7 @@ export interface DecodedEntry {
 interface OpenRound {
   readonly request: RequestKind;
   readonly startedAt: LocalMs;
-  readonly answered: Set<ServerName>;
+  readonly responseTimes: Map<ServerName, DurationMs>;
   readonly undecodable: Undecodable[];
 }
 
@@ -41,7 +41,7 @@ export class IntakeDecoder {
         this.#open.set(entry.round, {
           request: entry.request,
           startedAt: entry.at,
-          answered: new Set(),
+          responseTimes: new Map(),
           undecodable: [],
         });
         return nothing;
@@ -66,12 +66,12 @@ export class IntakeDecoder {
     const round = this.#open.get(entry.round);
     const decoded = decodeReply(entry.family, entry.payload, entry.at);
     if (decoded.ok) {
-      round?.answered.add(decoded.value.server);
+      noteResponse(round, decoded.value.server, entry.at);
       return { observations: decoded.value.observations, server: decoded.value.server, problem: null };
     }
     const problem = decoded.error;
     const server = problem.kind === 'refused' ? problem.refusal.server : problem.undecodable.server;
-    if (server !== null) round?.answered.add(server);
+    if (server !== null) noteResponse(round, server, entry.at);
     // A refusal is a valid response, not a decoding failure.
     if (problem.kind === 'undecodable') keep(round, problem.undecodable);
     return { observations: [], server, problem };
@@ -92,7 +92,8 @@ export class IntakeDecoder {
         request: round.request,
         startedAt: round.startedAt,
         endedAt: entry.at,
-        answered: [...round.answered],
+        answered: [...round.responseTimes.keys()],
+        responseTimes: round.responseTimes,
         undecodable: round.undecodable,
         interrupted: entry.interrupted,
       },
@@ -107,6 +108,11 @@ function reasonsOf(infos: Extract<IntakeEntry, { kind: 'untold' }>['infos']): Re
     if (reason !== null) reasons.set(stream, reason);
   }
   return reasons;
+}
+
+/** A server's first response counts. The clock may have been set back meanwhile. */
+function noteResponse(round: OpenRound | undefined, server: ServerName, at: LocalMs): void {
+  if (round && !round.responseTimes.has(server)) round.responseTimes.set(server, Math.max(at - round.startedAt, 0));
 }
 
 function keep(round: OpenRound | undefined, undecodable: Undecodable): void {

@@ -274,6 +274,7 @@ export class TestCluster {
       startedAt: at(ms),
       endedAt: at(ms + 5),
       answered: this.up,
+      responseTimes: new Map(this.up.map((name) => [name, 5])),
       undecodable: [],
       interrupted: false,
       ...spec,

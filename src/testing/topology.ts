@@ -222,5 +222,6 @@ function serverRow(server: TestServer): ServerModel {
     leads: null,
     replicaCount: null,
     singleReplicaCount: null,
+    responseTime: null,
   };
 }

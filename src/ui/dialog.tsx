@@ -2,7 +2,7 @@ import { clsx } from 'clsx';
 import { X } from 'lucide-react';
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import { IconButton } from './button';
-import { ToolsSlotContext, useToolsSlot } from './data-table/tools-slot';
+import { TableHostContext, useTableHost } from './data-table/table-context';
 
 export interface DialogProps {
   readonly title: ReactNode;
@@ -36,7 +36,7 @@ export function Dialog(props: DialogProps) {
   // Dragging a text selection out of the dialog ends in a click outside it, which must not close it.
   const pressed = useRef<EventTarget | null>(null);
   const heading = useId();
-  const [slot, slotRef] = useToolsSlot(true);
+  const [host, slotRef] = useTableHost(true);
   useEffect(() => {
     const element = dialog.current;
     const before = document.activeElement;
@@ -83,7 +83,7 @@ export function Dialog(props: DialogProps) {
           )}
         </header>
         <div className={clsx('min-h-0 flex-1 overflow-y-auto', !bare && 'p-4')}>
-          <ToolsSlotContext value={slot}>{children}</ToolsSlotContext>
+          <TableHostContext value={host}>{children}</TableHostContext>
         </div>
         {actions !== undefined && (
           <footer className="flex shrink-0 items-center justify-end gap-2 border-t border-line px-4 py-3">

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { useId, type ReactNode } from 'react';
-import { ToolsSlotContext, useToolsSlot } from './data-table/tools-slot';
+import { TableHostContext, useTableHost } from './data-table/table-context';
 
 export interface PanelProps {
   readonly title: ReactNode;
@@ -17,30 +17,30 @@ export interface PanelProps {
 /** A titled region with a hairline border and no shadow. */
 export function Panel({ title, meta, right, padding = 'normal', className, children }: PanelProps) {
   const heading = useId();
-  const [slot, slotRef] = useToolsSlot(true);
+  const [host, slotRef] = useTableHost(true);
   return (
     <section
       aria-labelledby={heading}
       className={clsx('@container flex min-w-0 flex-col rounded-panel border border-line bg-panel', className)}
     >
-      <header className="flex min-h-9 flex-wrap items-center gap-x-2.5 gap-y-1 border-b border-line px-3 py-1">
-        <h2 id={heading} className="type-section min-w-0 wrap-anywhere">
-          {title}
-        </h2>
-        {meta !== undefined && <div className="type-label min-w-0 truncate text-text-3">{meta}</div>}
-        <div
-          className={clsx(
-            'ml-auto flex max-w-full flex-wrap items-center justify-end gap-2',
-            right === undefined && 'has-[>:empty]:hidden',
-          )}
-        >
-          {right}
-          <div ref={slotRef} className="-my-1.5 -mr-1.5 flex empty:hidden" />
-        </div>
-      </header>
-      <div className={clsx('flex min-h-0 min-w-0 flex-1 flex-col', padding === 'normal' && 'p-3')}>
-        <ToolsSlotContext value={slot}>{children}</ToolsSlotContext>
-      </div>
+      <TableHostContext value={host}>
+        <header className="flex min-h-9 flex-wrap items-center gap-x-2.5 gap-y-1 border-b border-line px-3 py-1">
+          <h2 id={heading} className="type-section min-w-0 wrap-anywhere">
+            {title}
+          </h2>
+          {meta !== undefined && <div className="type-label min-w-0 truncate text-text-3">{meta}</div>}
+          <div
+            className={clsx(
+              'ml-auto flex max-w-full flex-wrap items-center justify-end gap-2',
+              right === undefined && 'has-[>:empty]:hidden',
+            )}
+          >
+            {right}
+            <div ref={slotRef} className="-my-1.5 -mr-1.5 flex empty:hidden" />
+          </div>
+        </header>
+        <div className={clsx('flex min-h-0 min-w-0 flex-1 flex-col', padding === 'normal' && 'p-3')}>{children}</div>
+      </TableHostContext>
     </section>
   );
 }

@@ -2,6 +2,7 @@ import type { RoundModel } from '../domain/cluster/model/cluster-model';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import type { ConnectionState, RequestKind } from '../domain/replies/observation';
 import { Chip } from '../ui/chip';
+import { MarkExportsPartial } from '../ui/data-table/table-context';
 import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { Tooltip } from '../ui/tooltip';
 import { useTranslation } from '../ui/translate';
@@ -46,6 +47,7 @@ export function PartialChip({ cluster, of }: PartialChipProps) {
         <Chip tone="unknown" className="normal-case">
           {t('model:partial.chip', { have, of: round.expected })}
         </Chip>
+        <MarkExportsPartial />
       </span>
     </Tooltip>
   );
@@ -59,6 +61,7 @@ function ReadingChip({ reading: { read, of } }: { readonly reading: LoadProgress
         <Chip tone="unknown" className="normal-case">
           {t('model:reading.chip', { share: formatShare(of === 0 ? 0 : read / of) })}
         </Chip>
+        <MarkExportsPartial />
       </span>
     </Tooltip>
   );

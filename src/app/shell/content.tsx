@@ -1,9 +1,11 @@
 import { Outlet, useRouterState } from '@tanstack/react-router';
-import { Fragment, Suspense } from 'react';
+import { Fragment, Suspense, useMemo } from 'react';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
+import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
 import { ButtonLink } from '../../ui/button';
+import { TableOriginContext } from '../../ui/data-table/table-context';
 import { EmptyState } from '../../ui/empty-state';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -21,14 +23,19 @@ export function Content() {
     select: ({ location, resolvedLocation }) => `${location.pathname}\n${resolvedLocation?.pathname ?? ''}`,
   });
   const { CommandHost = Fragment } = useFlows();
+  const cluster = row?.key ?? null;
+  const isStale = useStaleness() !== null;
+  const origin = useMemo(() => ({ cluster, isStale }), [cluster, isStale]);
   if (row === null) return <Skeleton label={t('shell:waiting')} lines={8} className="p-5" />;
   if (wanted !== null && wanted !== row.key) return <OtherCluster wanted={wanted} actual={row.key} />;
   return (
     <ErrorBoundary place={place}>
       <Suspense fallback={<Skeleton label={t('ui:loading')} lines={8} className="p-5" />}>
-        <CommandHost>
-          <Outlet />
-        </CommandHost>
+        <TableOriginContext value={origin}>
+          <CommandHost>
+            <Outlet />
+          </CommandHost>
+        </TableOriginContext>
       </Suspense>
     </ErrorBoundary>
   );

@@ -1,5 +1,5 @@
 import type { AccountId, ConsumerName, DomainName, PeerId, ServerId, ServerName, StreamName } from '../base/ids';
-import type { LocalMs, ServerMs } from '../base/time';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import type { AccountDetail, JszReply } from './jsz';
 import type { RaftzReply } from './raftz';
 import type { ServerInfo } from './server';
@@ -80,6 +80,8 @@ export interface PollRound {
   readonly startedAt: LocalMs;
   readonly endedAt: LocalMs;
   readonly answered: readonly ServerName[];
+  /** From the request to each server's response. */
+  readonly responseTimes: ReadonlyMap<ServerName, DurationMs>;
   readonly undecodable: readonly Undecodable[];
   /** The connection was not live throughout, so a missing response says nothing about a server. */
   readonly interrupted: boolean;

@@ -12,7 +12,7 @@ import { useTranslation } from '../../ui/translate';
 import { FaultToleranceLine } from '../../widgets/failure-impact/fault-tolerance-line';
 import { NoMeta } from '../../widgets/meta/no-meta';
 import { PartialChip } from '../../widgets/partial-chip';
-import { ServerTable } from '../../widgets/server-table';
+import { ServerTable, useServerColumns } from '../../widgets/server-table';
 import { ActivityPanel } from './activity-panel';
 import { Headline } from './headline';
 import { MetaPanel } from './meta-panel';
@@ -36,6 +36,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const servers = useServers();
+  const columns = useServerColumns(servers.rows, 'health');
   const { UnfinishedRestores } = useFlows();
   return (
     <Page title={<Headline cluster={cluster} />}>
@@ -63,6 +64,8 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       >
         {servers.loaded ? (
           <ServerTable
+            name="overview-servers"
+            columns={columns}
             servers={servers.rows}
             hrefOf={(server) => paths.server(key, server.name)}
             empty={<EmptyState title={t('servers:none')} />}

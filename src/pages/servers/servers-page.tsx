@@ -7,10 +7,10 @@ import { useCluster, useServers } from '../../state/use-rows';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
-import { Skeleton } from '../../ui/skeleton';
 import { sortOf, sortText } from '../../ui/data-table/column';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { PartialChip } from '../../widgets/partial-chip';
-import { ServerTable } from '../../widgets/server-table';
+import { ServerTable, useServerColumns } from '../../widgets/server-table';
 
 const search = v.object({ sort: searchText(''), view: searchChoice(['health', 'report'] as const) });
 
@@ -21,6 +21,7 @@ export function ServersPage() {
   const servers = useServers();
   const { FleetActions } = useFlows();
   const [{ sort, view }, set] = usePageSearch(search);
+  const columns = useServerColumns(servers.rows, view);
   return (
     <Page
       title={t('servers:title')}
@@ -47,12 +48,13 @@ export function ServersPage() {
     >
       <div className="rounded-panel border border-line bg-panel">
         {!servers.loaded ? (
-          <Skeleton label={t('model:loading')} />
+          <TableSkeleton label={t('model:loading')} />
         ) : (
           <ServerTable
+            name={view === 'report' ? 'servers-jetstream' : 'servers'}
             servers={servers.rows}
             hrefOf={(server) => paths.server(key, server.name)}
-            view={view}
+            columns={columns}
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
             empty={<EmptyState title={t('servers:none')} />}

@@ -2,7 +2,7 @@ import { approximate, type Count, type Limit } from '../../domain/base/count';
 import { isNearlyFull } from '../../domain/cluster/model/storage';
 import { Bar } from '../../ui/bar';
 import { useTranslation } from '../../ui/translate';
-import { describeUsage } from '../../widgets/server-table';
+import { describeUsage } from '../../widgets/usage-text';
 
 interface UsageProps {
   /** All three are in bytes. */

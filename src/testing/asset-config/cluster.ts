@@ -204,6 +204,7 @@ export function aServer(given: {
     leads: null,
     replicaCount: null,
     singleReplicaCount: null,
+    responseTime: null,
   };
 }
 

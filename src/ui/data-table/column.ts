@@ -23,7 +23,7 @@ export interface Column<Row> {
    * of 900 px. 4: from 1340 px.
    */
   readonly priority?: 1 | 2 | 3 | 4;
-  /** Left out, whatever its priority, while the minimum widths of the columns exceed the table's width. */
+  /** Left out while the minimum widths of the columns exceed the table's: priority 4 first, from the right. */
   readonly isOptional?: boolean;
   /** Ascending comparator. Only columns that have one are sortable. */
   readonly compare?: (a: Row, b: Row) => number;

@@ -35,7 +35,7 @@ export interface DataTableProps<Row> {
   readonly fill?: boolean;
   /** Called when the last row becomes visible, and again after rows are added. For lists that load page by page. */
   readonly onEnd?: (() => void) | undefined;
-  /** Rows may be missing, because not all are loaded or a server did not respond. Exports say so. */
+  /** Rows may be missing, for example because not all are loaded. Exports say so. */
   readonly isPartial?: boolean;
   /** Shown when there are no rows after filtering. */
   readonly empty?: ReactNode;

@@ -1,12 +1,13 @@
-import { useId, useState } from 'react';
+import { use, useId, useState } from 'react';
 import { Button } from '../button';
 import { saveFile } from '../save-file';
 import { useTranslation } from '../translate';
 import { currentTime } from '../use-now';
 import { exportFormats, exportTable, type ExportFormat, type TableSnapshot } from './export';
+import { TableHostContext, TableOriginContext, type TableOrigin } from './table-context';
 
 interface ExportMenuProps<Row> {
-  readonly table: TableSnapshot<Row>;
+  readonly table: Omit<TableSnapshot<Row>, keyof TableOrigin>;
   readonly onSaved: () => void;
 }
 
@@ -14,10 +15,14 @@ interface ExportMenuProps<Row> {
 export function ExportMenu<Row>({ table, onSaved }: ExportMenuProps<Row>) {
   const { t } = useTranslation();
   const note = useId();
+  const origin = use(TableOriginContext);
+  const isPartial = use(TableHostContext).isPartial || table.isPartial;
   const [isWriting, setWriting] = useState(false);
   const save = async (format: ExportFormat) => {
     setWriting(true);
-    const { content, name } = await exportTable(table, format, currentTime()).finally(() => setWriting(false));
+    const { content, name } = await exportTable({ ...table, ...origin, isPartial }, format, currentTime()).finally(() =>
+      setWriting(false),
+    );
     saveFile(content, name);
     onSaved();
   };
@@ -25,7 +30,8 @@ export function ExportMenu<Row>({ table, onSaved }: ExportMenuProps<Row>) {
     <div className="flex flex-col gap-2 p-2">
       <div id={note} className="flex flex-col gap-1">
         <p>{t('ui:table.contents', { count: table.rows.length })}</p>
-        {table.isPartial && <p className="type-small text-warn-ink">{t('ui:table.partial')}</p>}
+        {isPartial && <p className="type-small text-warn-ink">{t('ui:table.partial')}</p>}
+        {origin.isStale && <p className="type-small text-warn-ink">{t('ui:table.stale')}</p>}
       </div>
       <div className="grid grid-cols-2 gap-2">
         {exportFormats.map((format) => (

@@ -15,8 +15,9 @@ const columns: readonly Column<Row>[] = [
 ];
 const now = Date.UTC(2026, 10, 21, 1, 3, 46, 912);
 
-async function exported(rows: readonly Row[], format: ExportFormat, isPartial = false) {
-  const { name, content } = await exportTable({ name: 'streams', rows, columns, isPartial }, format, now);
+async function exported(rows: readonly Row[], format: ExportFormat, isInDoubt = false) {
+  const table = { name: 'streams', cluster: 'C1', rows, columns, isPartial: isInDoubt, isStale: isInDoubt };
+  const { name, content } = await exportTable(table, format, now);
   return { name, text: Buffer.from(await content.arrayBuffer()).toString() };
 }
 
@@ -30,7 +31,7 @@ const rows: readonly Row[] = [
 describe('an exported table', () => {
   it('is CSV for spreadsheets: marked as UTF-8, exact, empty where unknown and free of formulas', async () => {
     const { name, text } = await exported(rows, 'csv');
-    expect(name).toBe('streams-20261121T010346Z.csv');
+    expect(name).toBe('streams-C1-20261121T010346Z.csv');
     expect(text.split('\r\n')).toEqual([
       '\uFEFFstream,is_long,ack_floor',
       '订单,false,18446744073709551615',
@@ -45,7 +46,9 @@ describe('an exported table', () => {
     expect(JSON.parse((await exported(rows, 'json')).text)).toEqual({
       table: 'streams',
       exported_at: '2026-11-21T01:03:46.912Z',
+      cluster: 'C1',
       partial: false,
+      stale: false,
       rows: [
         { stream: '订单', is_long: false, ack_floor: '18446744073709551615' },
         { stream: '=cmd()', is_long: true, ack_floor: null },
@@ -55,16 +58,20 @@ describe('an exported table', () => {
     });
   });
 
-  it('says when rows may be missing', async () => {
-    expect((await exported([], 'csv', true)).name).toBe('streams-20261121T010346Z-partial.csv');
-    expect(JSON.parse((await exported([], 'json', true)).text)).toMatchObject({ partial: true, rows: [] });
+  it('says when rows may be missing or out of date', async () => {
+    expect((await exported([], 'csv', true)).name).toBe('streams-C1-20261121T010346Z-partial-stale.csv');
+    expect(JSON.parse((await exported([], 'json', true)).text)).toMatchObject({ partial: true, stale: true, rows: [] });
   });
 
   it('holds 20,000 rows in order, and lets other tasks run meanwhile', async () => {
     const many = Array.from({ length: 20_000 }, (_, amount) => ({ name: 's', amount }));
     const events: string[] = [];
     setTimeout(() => events.push('other task'));
-    const file = await exportTable({ name: 'streams', rows: many, columns, isPartial: false }, 'json', now);
+    const file = await exportTable(
+      { name: 'streams', rows: many, columns, cluster: null, isPartial: false, isStale: false },
+      'json',
+      now,
+    );
     expect(events).toEqual(['other task']);
     const parsed = JSON.parse(await file.content.text()) as { rows: { ack_floor: number }[] };
     expect(parsed.rows.map((row) => row.ack_floor)).toEqual(many.map(({ amount }) => amount));

@@ -1,13 +1,14 @@
 import { escapeCsvField } from '../../lib/csv-field';
 import { plainJson } from '../../lib/plain-json';
 import type { Column, ExportedValue } from './column';
+import type { TableOrigin } from './table-context';
 
 export const exportFormats = ['csv', 'json'] as const;
 
 export type ExportFormat = (typeof exportFormats)[number];
 
 /** A table as it is at one moment. */
-export interface TableSnapshot<Row> {
+export interface TableSnapshot<Row> extends TableOrigin {
   readonly name: string;
   /** Filtered and sorted. */
   readonly rows: readonly Row[];
@@ -42,7 +43,8 @@ export async function exportTable<Row>(
 ): Promise<ExportedFile> {
   const time = new Date(now).toISOString();
   const fields = fieldsOf(table.columns);
-  const about = { table: table.name, exported_at: time, partial: table.isPartial };
+  const { cluster, isPartial, isStale } = table;
+  const about = { table: table.name, cluster, exported_at: time, partial: isPartial, stale: isStale };
   const { type, head, line, foot } = format === 'csv' ? csvWriter(fields) : jsonWriter(fields, about);
   const parts: Blob[] = [];
   for (let start = 0; start < table.rows.length; start += rowsPerTask) {
@@ -50,7 +52,10 @@ export async function exportTable<Row>(
     const lines = table.rows.slice(start, start + rowsPerTask).map((row, at) => line(row, start + at));
     parts.push(new Blob([lines.join('')]));
   }
-  const name = [table.name, time.replace(/[-:]|\.\d+/gu, ''), ...(table.isPartial ? ['partial'] : [])].join('-');
+  // CSV has no other place for what applies to the whole table.
+  const name = [table.name, cluster, time.replace(/[-:]|\.\d+/gu, ''), isPartial && 'partial', isStale && 'stale']
+    .filter(Boolean)
+    .join('-');
   return { name: `${name}.${format}`, content: new Blob([head, ...parts, foot], { type }) };
 }
 

@@ -17,6 +17,16 @@ test('an optional column is shown only while all columns fit', () => {
   expect(shownAt(999)).toEqual(['name']);
 });
 
+test('only as many optional columns give way as must, the least important first', () => {
+  const optional = { ...blank, width: '30rem', isOptional: true };
+  const three: readonly Column<null>[] = [
+    { ...optional, id: 'a', priority: 3 },
+    { ...optional, id: 'b', priority: 4 },
+    { ...optional, id: 'c', priority: 3 },
+  ];
+  expect(arrange(three, 1400, new Map()).line1.map(({ id }) => id)).toEqual(['a', 'c']);
+});
+
 test('a chosen column is shown even if the table then scrolls, and displaces no other', () => {
   expect(shownAt(1000, { id: true })).toEqual(['name', 'tags', 'id']);
   expect(layoutAt(1000, { id: true }).minWidth).toBe(1320);

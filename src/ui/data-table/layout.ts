@@ -47,8 +47,14 @@ export function arrange<Row>(columns: readonly Column<Row>[], width: number, cho
 function defaultColumns<Row>(columns: readonly Column<Row>[], width: number): readonly Column<Row>[] {
   const maxPriority = width === 0 || width >= wider ? 4 : width >= wide ? 3 : 2;
   const ranked = columns.filter(({ priority = 1, isHidden = false }) => !isHidden && priority <= maxPriority);
-  const fits = width < narrow || minimumWidth(ranked) <= width;
-  return fits ? ranked : ranked.filter((column) => column.isOptional !== true);
+  const optional = ranked
+    .filter(({ isOptional }) => isOptional)
+    .toSorted((a, b) => (a.priority ?? 1) - (b.priority ?? 1));
+  let kept = ranked;
+  for (const last of optional.toReversed()) {
+    if (width >= narrow && minimumWidth(kept) > width) kept = kept.filter((column) => column !== last);
+  }
+  return kept;
 }
 
 /** In px. A track's minimum is the length that it starts with: `6rem`, `minmax(10rem, 2fr)`. */

@@ -3,7 +3,7 @@ import { use, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { PopoverButton } from '../popover-button';
 import { useTranslation } from '../translate';
-import { ToolsSlotContext } from './tools-slot';
+import { TableHostContext } from './table-context';
 
 interface TableToolsProps {
   /** The table's accessible name. */
@@ -15,8 +15,8 @@ interface TableToolsProps {
 /** The Columns and Export buttons, in the head of the nearest page, panel or dialog. Disabled without their menus. */
 export function TableTools({ label = '', columnMenu, exportMenu }: TableToolsProps) {
   const { t } = useTranslation();
-  const { element, isCompact } = use(ToolsSlotContext);
-  if (element === null) return null;
+  const { slot, isCompact } = use(TableHostContext);
+  if (slot === null) return null;
   const shared = { description: label, isCompact };
   return createPortal(
     <>
@@ -27,6 +27,6 @@ export function TableTools({ label = '', columnMenu, exportMenu }: TableToolsPro
         {exportMenu}
       </PopoverButton>
     </>,
-    element,
+    slot,
   );
 }

@@ -14,6 +14,7 @@ export default {
     contents_one: '{{count}} row, with all columns',
     contents_other: '{{count}} rows, with all columns',
     partial: 'This list may be incomplete. The file is marked as partial.',
+    stale: 'These are the last known values. The file is marked as stale.',
     writing: 'Writing the file',
     csv: 'Save as CSV',
     json: 'Save as JSON',

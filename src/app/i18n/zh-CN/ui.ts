@@ -12,6 +12,7 @@ export default {
     export: '导出',
     contents_other: '{{count}} 行，包含所有列',
     partial: '此列表可能不完整，文件会标记为 partial。',
+    stale: '这些是最后已知的值，文件会标记为 stale。',
     writing: '正在写入文件',
     csv: '保存为 CSV',
     json: '保存为 JSON',

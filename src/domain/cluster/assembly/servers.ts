@@ -9,6 +9,7 @@ import { isUnhealthy } from '../model/health';
 import { isInLameDuck } from '../model/presence';
 import { isNearlyFull } from '../model/storage';
 import type { ServerTally, StreamTally } from '../model/tally';
+import { responseTimeOf } from './response-time';
 import { serverHealthOf } from './server-health';
 import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
 
@@ -28,7 +29,7 @@ export function assembleServers(
 }
 
 function serverModel(
-  { facts: { alarms }, now }: AssemblyContext,
+  { facts: { alarms }, now, rounds }: AssemblyContext,
   snapshot: ServerSnapshot,
   meta: MetaGroup | undefined,
   own: ServerTally | undefined,
@@ -49,6 +50,7 @@ function serverModel(
     presence,
     mark: markOf(snapshot, metaRole, health),
     lastSeen,
+    responseTime: responseTimeOf(snapshot, rounds),
     jetstream: info?.jetstream ?? null,
     load: statsz?.reply.load ?? null,
     loadAt: statsz?.stamp.at ?? null,

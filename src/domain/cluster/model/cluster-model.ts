@@ -104,6 +104,8 @@ export interface ServerModel {
   readonly presence: Presence;
   readonly mark: HealthMark;
   readonly lastSeen: LocalMs | null;
+  /** How long it takes to respond to the engine's liveness polls; `null` while it is not responding. */
+  readonly responseTime: DurationMs | null;
   readonly jetstream: boolean | null;
   /** From STATSZ. A server that is not responding keeps its last values, with their age. */
   readonly load: ServerLoad | null;

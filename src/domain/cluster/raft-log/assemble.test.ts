@@ -143,6 +143,7 @@ describe('the source of positions', () => {
       startedAt: at(100),
       endedAt: at(1_100),
       answered: [],
+      responseTimes: new Map(),
       undecodable: [],
       interrupted: true,
     } as const;

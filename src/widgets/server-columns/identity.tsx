@@ -1,0 +1,96 @@
+import { clsx } from 'clsx';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { isInService, isResponding } from '../../domain/cluster/model/presence';
+import { compareNames } from '../../lib/compare-names';
+import { Mark } from '../../ui/mark';
+import type { Translate } from '../../ui/translate';
+import { Crown } from '../crown';
+import { exportedPresence, exportedTime } from '../exported';
+import { unknownText } from '../format';
+import { Name } from '../name';
+import { PresenceLabel, presenceTextClass } from '../presence';
+import type { ServerColumn } from './number-column';
+
+export function nameColumn(t: Translate): ServerColumn {
+  return {
+    id: 'server',
+    header: t('servers:server'),
+    width: 'minmax(12rem, 3fr)',
+    compare: (a, b) => compareNames(a.name, b.name),
+    value: {
+      server: ({ name }) => name,
+      state: ({ presence }) => exportedPresence(presence),
+      last_seen: ({ lastSeen }) => exportedTime(lastSeen),
+      meta_leader: ({ metaRole }) => (metaRole === 'unknown' ? null : metaRole === 'leader'),
+    },
+    cell: (server) => (
+      <span className="flex min-w-0 items-center gap-2">
+        <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />
+        <span className={clsx('type-strong truncate', !isInService(server.presence) && 'max-w-1/2 shrink-0')}>
+          <Name text={server.name} />
+        </span>
+        {server.metaRole === 'leader' && <Crown />}
+        {!isInService(server.presence) && (
+          <span className={clsx('truncate', presenceTextClass(server.presence))}>
+            <PresenceLabel presence={server.presence} />
+          </span>
+        )}
+      </span>
+    ),
+    total: (servers) => {
+      const have = servers.filter(({ presence }) => isResponding(presence)).length;
+      if (have === 0 || have === servers.length) return t('ui:table.total');
+      return <span className="text-warn-ink">{t('servers:total.partial', { have, of: servers.length })}</span>;
+    },
+  };
+}
+
+/** Shown by default only if the servers belong to several clusters. */
+export function clusterColumn(t: Translate, hasSeveral: boolean): ServerColumn {
+  const textOf = ({ cluster }: ServerModel) => cluster ?? unknownText;
+  return {
+    id: 'cluster',
+    header: t('servers:cluster'),
+    width: 'minmax(5rem, 0.7fr)',
+    priority: 2,
+    isHidden: !hasSeveral,
+    compare: (a, b) => compareNames(textOf(a), textOf(b)),
+    value: ({ cluster }) => cluster,
+    cell: (server) => <Name text={textOf(server)} className="type-mono text-text-2" />,
+  };
+}
+
+/** A version other than the `common` one gets a mark, not just a colour. */
+export function versionColumn(t: Translate, common: string | null): ServerColumn {
+  return {
+    id: 'version',
+    header: t('servers:version'),
+    width: 'minmax(5rem, 1fr)',
+    priority: 3,
+    value: ({ version }) => version,
+    cell: ({ version }) => {
+      const differs = version !== null && version !== common;
+      return (
+        <span className="flex min-w-0 items-center gap-1.5" title={differs ? t('servers:differs') : undefined}>
+          <Name
+            text={version ?? unknownText}
+            className={differs ? 'type-mono truncate text-warn-ink' : 'type-mono truncate text-text-2'}
+          />
+          {differs && <Mark tone="warn" size={10} label={t('servers:differs')} />}
+        </span>
+      );
+    },
+  };
+}
+
+export function tagsColumn(t: Translate): ServerColumn {
+  return {
+    id: 'tags',
+    header: t('servers:tags'),
+    width: 'minmax(5rem, 1fr)',
+    priority: 4,
+    isOptional: true,
+    value: ({ tags }) => tags.join(' '),
+    cell: ({ tags }) => <Name text={tags.join(' ')} className="type-mono text-text-3" />,
+  };
+}

@@ -1,0 +1,48 @@
+// @vitest-environment jsdom
+import { cleanup, render, screen } from '@testing-library/react';
+import { afterEach, beforeAll, expect, it } from 'vitest';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
+import { toStaleServer } from '../domain/cluster/model/stale-model';
+import { loadEnglishMessages } from '../testing/messages';
+import { modelFixture, type FixtureName } from '../testing/model-fixtures';
+import { stubWindowSize } from '../testing/window-size';
+import { ServerTable, useServerColumns } from './server-table';
+
+beforeAll(stubWindowSize);
+beforeAll(loadEnglishMessages);
+afterEach(cleanup);
+
+function Table({ servers, view }: { readonly servers: readonly ServerModel[]; readonly view: 'health' | 'report' }) {
+  const columns = useServerColumns(servers, view);
+  return <ServerTable name="test-servers" servers={servers} columns={columns} hrefOf={() => '#'} empty={null} />;
+}
+
+const serversOf = (fixture: FixtureName) => [...modelFixture(fixture).servers.values()];
+const total = (column: string) =>
+  screen.getByTestId('totals-row').querySelector(`[data-column="${column}"]`)?.textContent;
+const connections = (servers: readonly ServerModel[]) => servers.reduce((sum, { load }) => sum + load!.connections, 0);
+
+it('adds up the servers, and each stream has one leader', () => {
+  const servers = serversOf('healthy');
+  render(<Table servers={servers} view="health" />);
+  expect(total('server')).toBe('Total');
+  expect(total('connections')).toBe(String(connections(servers)));
+  expect(total('leads')).toBe(String(modelFixture('healthy').streams.size));
+});
+
+it('leaves a server that is not responding out of the totals, and says so', () => {
+  const servers = serversOf('oneSilent');
+  render(<Table servers={servers} view="health" />);
+  expect(total('server')).toBe('Total of 4 of 5 servers');
+  expect(total('connections')).toBe(`≥ ${String(connections(servers.filter(({ name }) => name !== 'n3')))}`);
+});
+
+it('has no totals from last known values', () => {
+  render(<Table servers={serversOf('healthy').map(toStaleServer)} view="report" />);
+  expect([total('streams'), total('messages')]).toEqual(['—', '—']);
+});
+
+it('does not call the sum of replicas a number of streams', () => {
+  render(<Table servers={serversOf('healthy')} view="report" />);
+  expect(total('streams')).toMatch(/^\d+\sreplicas$/u);
+});

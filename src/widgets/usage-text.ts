@@ -1,0 +1,15 @@
+import type { Count, Limit } from '../domain/base/count';
+import { joinFacts } from '../ui/locale';
+import type { Translate } from '../ui/translate';
+import { formatBytes } from './format';
+
+/** `1.2 GiB used · 4 GiB reserved · limit 10 GiB`. All values are bytes. */
+export function describeUsage(t: Translate, used: Count, reserved: Limit, limit: Limit): string {
+  return joinFacts([
+    t('servers:usage.used', { bytes: formatBytes(used) }),
+    reserved === 'unlimited'
+      ? t('servers:usage.reservedUnlimited')
+      : t('servers:usage.reserved', { bytes: formatBytes(reserved) }),
+    limit === 'unlimited' ? t('servers:usage.unlimited') : t('servers:usage.limit', { bytes: formatBytes(limit) }),
+  ]);
+}
