@@ -94,7 +94,7 @@ function Arm({ feed, mark, box: x, from: [x1, y1], to: [x2, y2] }: ArmProps) {
   const bend = (x1 + x2) / 2;
   const y = x < x1 ? y1 : y2;
   const [textX, anchor] = x < x1 ? [x1 + 8, 'start' as const] : [x2 - 8, 'end' as const];
-  const lagText = feed.lag === 0 ? '' : t('streams:feeds.behind', { lag: feed.lag });
+  const lagText = feed.lag === 0 || feed.lag === null ? '' : t('streams:feeds.behind', { lag: feed.lag });
   return (
     <g>
       <path

@@ -142,7 +142,7 @@ describe("a stream's configuration", () => {
       maxAge: 3_600_000,
     });
     const none = { max_msgs_per_subject: -1, max_msg_size: -1, max_consumers: -1, consumer_limits: {} };
-    expect(streamConfig({ ...least, ...none })).toEqual(streamConfig(least));
+    expect({ ...streamConfig({ ...least, ...none }), other: {} }).toEqual(streamConfig(least));
     const ofEach = { inactive_threshold: 60_000_000_000, max_ack_pending: 50 };
     const all = { max_msgs_per_subject: 1, max_msg_size: 1024, max_consumers: 5, consumer_limits: ofEach };
     expect(streamConfig({ ...least, ...all })).toMatchObject({
@@ -166,6 +166,7 @@ describe("a stream's configuration", () => {
       placementTags: ['ssd', 'az:a'],
       mirrorOf: 'ORIGIN',
       sourcesOf: ['A', 'B'],
+      other: { sources: config.sources },
     });
   });
 
@@ -183,6 +184,7 @@ describe("a stream's configuration", () => {
       retention: null,
       storage: null,
       discard: null,
+      other: { retention: 'forever', storage: 'tape', discard: 'random' },
     });
   });
 

@@ -84,22 +84,27 @@ function externalApi(value: unknown): string | null {
 const errorText: Decoder<string | null> = (value) =>
   typeof value === 'string' ? textOrNull(value) : optional(fields(value), 'description', textOrNull, null);
 
-const knownNames = new Set([
-  ...['name', 'subjects', 'description', 'retention', 'storage', 'num_replicas', 'max_msgs', 'max_bytes', 'max_age'],
-  ...['max_msgs_per_subject', 'max_msg_size', 'max_consumers', 'consumer_limits'],
-  ...['discard', 'placement', 'mirror', 'sources', 'sealed'],
-]);
+/** Fields that their properties hold completely. Nested ones have more members than are decoded, so they stay in `other`. */
+const knownNames = [
+  ...['name', 'subjects', 'description', 'num_replicas', 'max_msgs', 'max_bytes', 'max_age', 'sealed'],
+  ...['max_msgs_per_subject', 'max_msg_size', 'max_consumers'],
+];
 
 /** The stored configuration. Unlike the create request, it has every default filled in. */
 export function streamConfig(value: unknown): ReportedStreamConfig {
   const config = fields(value);
   const placement = optional(config, 'placement', fields, {});
   const ofConsumers = optional(config, 'consumer_limits', fields, {});
-  return {
-    subjects: rows(config, 'subjects', text),
-    description: optional(config, 'description', text, ''),
+  const choices = {
     retention: optional(config, 'retention', oneOf('limits', 'interest', 'workqueue'), null),
     storage: optional(config, 'storage', oneOf('file', 'memory'), null),
+    discard: optional(config, 'discard', oneOf('old', 'new'), null),
+  };
+  const knownChoices = Object.entries(choices).flatMap(([name, choice]) => (choice === null ? [] : name));
+  return {
+    ...choices,
+    subjects: rows(config, 'subjects', text),
+    description: optional(config, 'description', text, ''),
     replicas: field(config, 'num_replicas', size),
     maxMessages: optional(config, 'max_msgs', limit, 'unlimited'),
     maxBytes: optional(config, 'max_bytes', limit, 'unlimited'),
@@ -109,13 +114,12 @@ export function streamConfig(value: unknown): ReportedStreamConfig {
     maxConsumers: optional(config, 'max_consumers', limit, 0) || 'unlimited',
     consumerMaxAckPending: optional(ofConsumers, 'max_ack_pending', limit, 0) || 'unlimited',
     consumerMaxIdle: optional(ofConsumers, 'inactive_threshold', nanoseconds, 0) || 'unlimited',
-    discard: optional(config, 'discard', oneOf('old', 'new'), null),
     placementCluster: optional(placement, 'cluster', textOrNull, null),
     placementTags: rows(placement, 'tags', text),
     mirrorOf: optional(config, 'mirror', sourceName, null),
     sourcesOf: rows(config, 'sources', sourceName),
     sealed: optional(config, 'sealed', flag, false),
-    other: otherThan(knownNames, config),
+    other: otherThan(new Set([...knownNames, ...knownChoices]), config),
   };
 }
 

@@ -1,15 +1,19 @@
+import type { ReactNode } from 'react';
+import { approximate, type Count, type Limit } from '../../domain/base/count';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { ReportedStreamConfig } from '../../domain/replies/jsz';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { formatList, formatMoment, joinFacts } from '../../ui/locale';
+import { formatList, formatMoment } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatCount, unknownText } from '../../widgets/format';
+import { formatExactDuration } from '../../widgets/exact-duration';
+import { formatBytesParts, formatCount, unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { describeStreamLimits } from './limit-text';
+import { Quantity } from '../../widgets/quantity';
+import { OtherSettings } from './other-settings';
 
-/** Shows the stream's configuration in readable form. */
+/** Shows a stream's whole configuration: the key settings and all limits in readable form, then the rest. */
 export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const { config } = stream;
@@ -18,30 +22,50 @@ export function ConfigPanel({ stream }: { readonly stream: StreamModel }) {
       {config === null ? (
         <EmptyState title={t(stream.health === 'unreachable' ? 'streams:configUnreachable' : 'streams:noConfig')} />
       ) : (
-        <div className="grid gap-x-8 gap-y-1.5 @3xl:grid-cols-2">
-          <KeyValues items={configItems(t, config)} className="content-start" />
-          <KeyValues items={[...limitItems(t, config), ...stateItems(t, stream)]} className="content-start" />
+        <div data-testid="stream-config" className="grid items-start gap-x-8 gap-y-4 @2xl:grid-cols-2 @5xl:grid-cols-3">
+          <Section
+            title={t('streams:settings.general')}
+            items={[...configItems(t, config), ...placeItems(t, stream)]}
+          />
+          <Section title={t('streams:limits')} items={limitItems(t, config)} />
+          <div className="grid items-start gap-x-8 gap-y-4 @2xl:col-span-2 @2xl:grid-cols-2 @5xl:col-span-1 @5xl:grid-cols-1">
+            <OtherSettings config={config} />
+          </div>
         </div>
       )}
     </Panel>
   );
 }
 
-/** The rest are counted: a stream may have thousands. */
-const subjectsShown = 12;
-
-function Subjects({ subjects }: { readonly subjects: readonly string[] }) {
-  const { t } = useTranslation();
-  if (subjects.length === 0) return unknownText;
-  const hidden = subjects.length - subjectsShown;
+function Section({ title, items }: { readonly title: string; readonly items: readonly KeyValue[] }) {
   return (
-    <span className="flex flex-wrap gap-x-3">
-      {subjects.slice(0, subjectsShown).map((subject) => (
-        <Name key={subject} text={subject} className="type-mono break-all" />
+    <div className="flex min-w-0 flex-col gap-1.5">
+      <h3 className="type-strong">{title}</h3>
+      <KeyValues items={items} />
+    </div>
+  );
+}
+
+/** The rest are counted: a stream may have thousands of subjects or sources. */
+const namesShown = 12;
+
+function Names({ names }: { readonly names: readonly string[] }) {
+  const { t } = useTranslation();
+  const hidden = names.length - namesShown;
+  return (
+    <span className="flex flex-wrap items-baseline gap-x-3 pt-0.5">
+      {names.slice(0, namesShown).map((name, at) => (
+        <Name key={at} text={name} className="type-mono break-all" />
       ))}
       {hidden > 0 && <span className="text-text-3">{t('streams:moreSubjects', { more: hidden })}</span>}
     </span>
   );
+}
+
+/** A row that is left out if there are no names. */
+function named(label: string, ...names: readonly (string | null | readonly string[])[]): readonly KeyValue[] {
+  const given = names.flatMap((name) => name ?? []).filter((name) => name !== '');
+  return given.length === 0 ? [] : [{ label, value: <Names names={given} /> }];
 }
 
 function configItems(t: Translate, config: ReportedStreamConfig): readonly KeyValue[] {
@@ -50,13 +74,17 @@ function configItems(t: Translate, config: ReportedStreamConfig): readonly KeyVa
     ...(config.description === ''
       ? []
       : [{ label: t('streams:description'), value: <Name text={config.description} /> }]),
-    {
-      label: t('streams:subjects'),
-      value: <Subjects subjects={config.subjects} />,
-    },
+    ...named(t('streams:subjects'), config.subjects),
+    ...named(t('streams:mirror'), config.mirrorOf),
+    ...named(t('streams:sources'), config.sourcesOf),
+    ...(config.sealed ? [{ label: t('streams:sealed'), value: t('streams:isSealed') }] : []),
     {
       label: t('streams:retention'),
       value: config.retention === null ? unknownText : t(`streams:retentions.${config.retention}`),
+    },
+    {
+      label: t('streams:discard'),
+      value: config.discard === null ? unknownText : t(`streams:discards.${config.discard}`),
     },
     {
       label: t('streams:storage'),
@@ -70,36 +98,42 @@ function configItems(t: Translate, config: ReportedStreamConfig): readonly KeyVa
   ];
 }
 
-function limitItems(t: Translate, config: ReportedStreamConfig): readonly KeyValue[] {
+function placeItems(t: Translate, stream: StreamModel): readonly KeyValue[] {
   return [
-    { label: t('streams:limits'), value: describeStreamLimits(t, config) },
-    {
-      label: t('streams:discard'),
-      value: config.discard === null ? unknownText : t(`streams:discards.${config.discard}`),
-    },
+    ...named(t('streams:cluster'), stream.cluster),
+    // A domain is set only for leaf nodes that have their own. It distinguishes streams with the same name.
+    ...named(t('streams:domain'), stream.domain),
+    ...(stream.configuredReplicas === 1 && stream.group.name === null
+      ? [{ label: t('streams:raftGroup'), value: t('streams:noRaft') }]
+      : named(t('streams:raftGroup'), stream.group.name)),
+    { label: t('streams:created'), value: stream.created === null ? unknownText : formatMoment(stream.created) },
   ];
 }
 
-function stateItems(t: Translate, stream: StreamModel): readonly KeyValue[] {
-  const { mirror, sources } = stream;
-  const lagOf = ({ name, lag }: { name: string; lag: number | bigint }) =>
-    t('streams:sourceLag', { name, lag: formatCount(lag) });
-  return [
-    ...(mirror === null ? [] : [{ label: t('streams:mirror'), value: <Name text={lagOf(mirror)} /> }]),
-    ...(sources.length === 0
-      ? []
-      : [{ label: t('streams:sources'), value: <Name text={joinFacts(sources.map(lagOf))} /> }]),
-    ...(stream.cluster === null
-      ? []
-      : [{ label: t('streams:cluster'), value: <Name text={stream.cluster} className="type-mono" /> }]),
-    // A domain is set only for leaf nodes that have their own. It distinguishes streams with the same name.
-    ...(stream.domain === ''
-      ? []
-      : [{ label: t('streams:domain'), value: <Name text={stream.domain} className="type-mono" /> }]),
-    {
-      label: t('streams:raftGroup'),
-      value: <Name text={stream.group.name ?? t('streams:noRaft')} className="type-mono" />,
-    },
-    { label: t('streams:created'), value: stream.created === null ? unknownText : formatMoment(stream.created) },
-  ];
+const bytes = (limit: Count) => <Quantity reading={formatBytesParts(limit)} />;
+const duration = (limit: Count) => formatExactDuration(approximate(limit));
+
+const limitFormats = [
+  ['maxMessages', formatCount],
+  ['maxMessagesPerSubject', formatCount],
+  ['maxBytes', bytes],
+  ['maxAge', duration],
+  ['maxMessageSize', bytes],
+  ['maxConsumers', formatCount],
+  ['consumerMaxAckPending', formatCount],
+  ['consumerMaxIdle', duration],
+] as const satisfies readonly (readonly [keyof ReportedStreamConfig, (limit: Count) => ReactNode])[];
+
+/** Every limit, those that are set first. */
+function limitItems(t: Translate, config: ReportedStreamConfig): readonly KeyValue[] {
+  const isUnset = (limit: Limit) => Number(limit === 'unlimited');
+  return limitFormats
+    .toSorted(([a], [b]) => isUnset(config[a]) - isUnset(config[b]))
+    .map(([name, format]) => {
+      const limit = config[name];
+      return {
+        label: t(`streams:limit.${name}`),
+        value: limit === 'unlimited' ? <span className="text-text-3">{t('streams:unlimited')}</span> : format(limit),
+      };
+    });
 }

@@ -90,7 +90,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       width: '7rem',
       align: 'end',
       priority: 2,
-      compare: (a, b) => compare(a.lag, b.lag),
+      compare: (a, b) => compare(a.lag ?? -1, b.lag ?? -1),
       cell: (row) => formatCount(row.lag),
     },
     {
@@ -112,5 +112,5 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
 }
 
 function describeState(t: Translate, { state, lag }: UpstreamLink): string {
-  return t(`streams:feeds.states.${state}`, { count: lag });
+  return t(`streams:feeds.states.${state}`, { count: lag ?? 0 });
 }

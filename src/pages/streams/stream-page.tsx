@@ -7,18 +7,16 @@ import { useClusterKey } from '../../state/use-page-search';
 import { useStream } from '../../state/use-rows';
 import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
-import { StatRow } from '../../ui/key-values';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
-import { useTranslation, type Translate } from '../../ui/translate';
+import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { leaderOf, streamAttributes } from '../../widgets/data-attributes';
-import { formatBytesParts, formatCount, unknownText } from '../../widgets/format';
+import { unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
-import { Quantity } from '../../widgets/quantity';
 import { QuorumText } from '../../widgets/quorum';
 import { StreamTabs } from '../../widgets/stream-tabs';
 import { ConfigPanel } from './config-panel';
@@ -27,6 +25,7 @@ import { LagHistoryPanel } from './lag-history-panel';
 import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
 import { RaftLogPanel } from './raft-log-panel';
 import { ReplicasTable } from './replicas-table';
+import { StreamStats } from './stream-stats';
 import { streamSummaryKey } from './stream-summary-key';
 
 /** Shows one stream: its state, its replicas and their lag, its configuration and its consumers. */
@@ -58,29 +57,11 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { StreamMessages, UnfinishedRestores } = useFlows();
-  const { state } = stream;
   return (
     <Page title={<Title stream={stream} />} lead={<Lead stream={stream} />} actions={<Actions stream={stream} />}>
       {StreamMessages !== undefined && <StreamTabs current="overview" hrefs={streamHrefs(cluster, stream)} />}
       {UnfinishedRestores !== undefined && <UnfinishedRestores stream={stream.key} />}
-      <StatRow
-        items={[
-          { label: t('streams:messages'), value: formatCount(state?.messages ?? null) },
-          { label: t('streams:bytes'), value: <Quantity reading={formatBytesParts(state?.bytes ?? null)} /> },
-          { label: t('streams:first'), value: formatCount(state?.firstSeq ?? null) },
-          { label: t('streams:last'), value: formatCount(state?.lastSeq ?? null) },
-          { label: t('streams:deletedMessages'), value: formatCount(state?.deleted ?? null) },
-          { label: t('streams:lostMessages'), value: <Lost messages={state?.lost ?? null} /> },
-          {
-            label: t('streams:spare.title'),
-            value: (
-              <span className={stream.spare === 0 ? 'type-section text-warn-ink' : 'type-section'}>
-                {spareText(t, stream.spare)}
-              </span>
-            ),
-          },
-        ]}
-      />
+      <StreamStats stream={stream} />
       <Panel
         title={t('streams:replicas')}
         meta={stream.group.name === null ? undefined : <Name text={stream.group.name} />}
@@ -161,14 +142,4 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
       )}
     </>
   );
-}
-
-/** Messages lost on disk are gone for good, so the count is highlighted. */
-function Lost({ messages }: { readonly messages: number | null }) {
-  return <span className={messages ? 'text-crit-ink' : undefined}>{formatCount(messages)}</span>;
-}
-
-function spareText(t: Translate, spare: number | null): string {
-  if (spare === null) return unknownText;
-  return spare <= 0 ? t('streams:spare.none') : t('streams:spare.servers', { count: spare });
 }

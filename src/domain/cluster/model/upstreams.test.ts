@@ -49,6 +49,14 @@ describe('mirrors and sources', () => {
     ).toEqual([]);
   });
 
+  it.each([{ active: null }, { active: 10_001 }, { error: 'stream not found' }])(
+    'have an unknown lag, not 0, with %j',
+    (lost) => {
+      expect(upstreamLinksOf(stream('B', { mirror: fact('A', lost) }), []).into[0]?.lag).toBeNull();
+      expect(upstreamLinksOf(stream('B', { mirror: fact('A') }), []).into[0]?.lag).toBe(0);
+    },
+  );
+
   it('are not responding after ten seconds, and unknown while the receiving stream has no leader', () => {
     const behind = fact('A', { lag: 1, active: 10_001 });
     expect(upstreamLinksOf(stream('B', { sources: [behind] }), []).into[0]?.state).toBe('silent');

@@ -14,8 +14,8 @@ export interface UpstreamLink {
   readonly stream: StreamKey | null;
   /** The API prefix of the other stream's account or domain. */
   readonly external: string | null;
-  /** Messages not yet received. */
-  readonly lag: Count;
+  /** Messages not yet received. `null`: unknown, because without contact a server reports 0 whatever it is missing. */
+  readonly lag: Count | null;
   /** Time since the upstream was last seen; `null`: never. */
   readonly active: DurationMs | null;
   readonly error: string | null;
@@ -73,7 +73,8 @@ function upstreamLink(
   isReported: boolean,
 ): UpstreamLink {
   const state = isReported ? stateOf(lag, active, error) : 'unknown';
-  return { kind, name, stream, external: external ?? null, lag, active, error, state };
+  const isKnown = lag !== 0 || state === 'even';
+  return { kind, name, stream, external: external ?? null, lag: isKnown ? lag : null, active, error, state };
 }
 
 function stateOf(lag: Count, active: DurationMs | null, error: string | null): UpstreamState {

@@ -48,7 +48,7 @@ function userMetadata(entries: Readonly<Record<string, unknown>>): readonly (rea
 }
 
 /** Converts a value to JSON; `null` for anything that JSON cannot represent. */
-function plain(value: unknown): Json {
+export function plain(value: unknown): Json {
   if (Array.isArray(value)) return list(value).map(plain);
   if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item)]));
   if (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'bigint') return value;

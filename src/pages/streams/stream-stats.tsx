@@ -1,0 +1,69 @@
+import type { ReactNode } from 'react';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { StatRow } from '../../ui/key-values';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { formatBytes, formatBytesParts, formatCount, unknownText } from '../../widgets/format';
+import { MessageTime } from '../../widgets/message-time';
+import { Quantity } from '../../widgets/quantity';
+
+/** A stream's state, as in `nats stream state`, and its fault tolerance. */
+export function StreamStats({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const { state, config, spare } = stream;
+  const lost = state?.lost ?? null;
+  const maxBytes = config?.maxBytes ?? 'unlimited';
+  return (
+    <StatRow
+      items={[
+        {
+          label: t('streams:messages'),
+          value: withNote(
+            formatCount(state?.messages ?? null),
+            state !== null && t('streams:inSubjects', { count: state.subjects }),
+          ),
+        },
+        {
+          label: t('streams:bytes'),
+          value: withNote(
+            <Quantity reading={formatBytesParts(state?.bytes ?? null)} />,
+            maxBytes !== 'unlimited' && t('streams:ofLimit', { limit: formatBytes(maxBytes) }),
+          ),
+        },
+        {
+          label: t('streams:first'),
+          value: withNote(formatCount(state?.firstSeq ?? null), state && <MessageTime stream={stream} end="first" />),
+        },
+        {
+          label: t('streams:last'),
+          value: withNote(formatCount(state?.lastSeq ?? null), state && <MessageTime stream={stream} end="last" />),
+        },
+        { label: t('streams:deletedMessages'), value: formatCount(state?.deleted ?? null) },
+        {
+          label: t('streams:lostMessages'),
+          // Messages lost on disk are gone for good.
+          value: <span className={lost ? 'text-crit-ink' : undefined}>{formatCount(lost)}</span>,
+        },
+        {
+          label: t('streams:spare.title'),
+          value: (
+            <span className={spare === 0 ? 'type-section text-warn-ink' : 'type-section'}>{spareText(t, spare)}</span>
+          ),
+        },
+      ]}
+    />
+  );
+}
+
+function withNote(value: ReactNode, note: ReactNode) {
+  return (
+    <>
+      {value}
+      <small className="type-small block text-text-2">{note}</small>
+    </>
+  );
+}
+
+function spareText(t: Translate, spare: number | null): string {
+  if (spare === null) return unknownText;
+  return spare <= 0 ? t('streams:spare.none') : t('streams:spare.servers', { count: spare });
+}
