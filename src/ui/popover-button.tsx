@@ -6,7 +6,7 @@ export interface PopoverButtonProps {
   /** Tells screen readers what the button applies to. */
   readonly description?: string;
   readonly icon: ReactNode;
-  /** Shows only the icon. */
+  /** Shows only the icon, as it always does in a narrow container. */
   readonly isCompact: boolean;
   /** Called only while the popover is open. Without it, the button is disabled. */
   readonly children?: ((close: () => void) => ReactNode) | undefined;
@@ -50,7 +50,7 @@ export function PopoverButton({ label, description, icon, isCompact, children }:
       ) : (
         <Button {...trigger}>
           {icon}
-          {label}
+          <span className="@max-lg:sr-only">{label}</span>
         </Button>
       )}
       <div

@@ -33,7 +33,7 @@ it('adds up the servers, and each stream has one leader', () => {
 it('leaves a server that is not responding out of the totals, and says so', () => {
   const servers = serversOf('oneSilent');
   render(<Table servers={servers} view="health" />);
-  expect(total('server')).toBe('Total of 4 of 5 servers');
+  expect(total('server')).toBe('Total (4 of 5 servers)');
   expect(total('connections')).toBe(`≥ ${String(connections(servers.filter(({ name }) => name !== 'n3')))}`);
 });
 

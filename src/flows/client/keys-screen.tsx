@@ -19,6 +19,7 @@ import { formatExact, formatMoment } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { exportedTime } from '../../widgets/exported';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
@@ -145,6 +146,8 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
           )}
           {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: maxKeys })}</p>}
           <DataTable
+            name="keys"
+            isPartial={!keys.complete || keys.cut || isOver || own !== 'live'}
             label={t('buckets:keys.list')}
             rows={shown}
             columns={columns}
@@ -202,6 +205,7 @@ function keyColumns(t: Translate): readonly Column<KeyRow>[] {
       header: t('buckets:keys.key'),
       width: 'minmax(8rem, 2fr)',
       compare: (a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)),
+      value: { key: ({ key }) => key, operation: ({ operation }) => operation },
       cell: ({ key, operation }) => (
         <span className="flex min-w-0 items-center gap-2">
           <Name text={key} className={operation === 'put' ? 'type-mono truncate' : 'type-mono truncate text-text-3'} />
@@ -219,6 +223,7 @@ function keyColumns(t: Translate): readonly Column<KeyRow>[] {
       priority: 2,
       first: 'descending',
       compare: (a, b) => compare(a.revision, b.revision),
+      value: ({ revision }) => revision,
       cell: ({ revision }) => formatCount(revision),
     },
     {
@@ -229,6 +234,7 @@ function keyColumns(t: Translate): readonly Column<KeyRow>[] {
       priority: 2,
       first: 'descending',
       compare: (a, b) => (a.size ?? -1) - (b.size ?? -1),
+      value: { bytes: ({ size }) => size },
       cell: ({ size }) => formatBytes(size),
     },
     {
@@ -238,6 +244,7 @@ function keyColumns(t: Translate): readonly Column<KeyRow>[] {
       priority: 3,
       first: 'descending',
       compare: (a, b) => a.at - b.at,
+      value: ({ at }) => exportedTime(at),
       cell: ({ at }) => (
         <span className="text-text-2" title={formatExact(at)}>
           {formatMoment(at)}

@@ -12,14 +12,15 @@ import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-s
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText, type Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
 import { joinSentences } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
+import { exportedTime } from '../../widgets/exported';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
@@ -113,9 +114,11 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
             </p>
           )}
           {isLive && list === null ? (
-            <Skeleton label={t('model:loading')} />
+            <TableSkeleton label={t('model:loading')} />
           ) : (
             <DataTable
+              name="objects"
+              isPartial={found === null || found.cut || found.unreadable > 0 || list?.ok !== true}
               label={t('buckets:objects.list')}
               rows={rows}
               columns={columns}
@@ -161,6 +164,11 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
       header: t('buckets:objects.name'),
       width: 'minmax(9rem, 2fr)',
       compare: (a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)),
+      value: {
+        name: ({ name }) => name,
+        description: ({ description }) => description,
+        link: ({ link }) => link && `${link.bucket}/${link.name}`,
+      },
       cell: ({ name, link, misnamed }) => (
         <span className="flex min-w-0 items-center gap-2">
           <Name text={name} className="type-strong truncate" />
@@ -181,6 +189,7 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
       priority: 2,
       first: 'descending',
       compare: (a, b) => a.size - b.size,
+      value: { bytes: ({ size }) => size, chunks: ({ chunks }) => chunks, digest: ({ digest }) => digest },
       cell: ({ size }) => formatBytes(size),
     },
     {
@@ -190,6 +199,7 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
       priority: 3,
       first: 'descending',
       compare: (a, b) => (a.modified < b.modified ? -1 : Number(a.modified > b.modified)),
+      value: ({ modified }) => exportedTime(Date.parse(modified)),
       cell: ({ modified }) => <span className="text-text-2">{formatModified(modified)}</span>,
     },
   ];

@@ -7,6 +7,7 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { exportedTime } from '../../widgets/exported';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
@@ -25,6 +26,7 @@ export function EvacuationTable({ server, rows }: EvacuationTableProps) {
   const sorted = useMemo(() => rows.toSorted(byPhase), [rows]);
   return (
     <DataTable
+      name="evacuation"
       label={t('evacuate:table', { server: literal(server) })}
       rows={sorted}
       columns={columns}
@@ -54,12 +56,22 @@ const byPhase = (a: EvacuationRow, b: EvacuationRow) =>
   compareNames(a.stream.accountName, b.stream.accountName) ||
   compareNames(a.stream.name, b.stream.name);
 
+const phaseNames: Readonly<Record<EvacuationRow['phase']['kind'], string>> = {
+  failed: 'failed',
+  moves: 'moving',
+  fills: 'catching_up',
+  stays: 'staying',
+  waits: 'waiting',
+  gone: 'done',
+};
+
 function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
   return [
     {
       id: 'stream',
       header: t('evacuate:column.stream'),
       width: 'minmax(9rem, 3fr)',
+      value: { stream: ({ stream }) => stream.name, account: ({ stream }) => stream.accountName },
       cell: ({ stream }) => (
         <>
           <Name text={stream.name} /> <Name text={stream.accountName} className="text-text-3" />
@@ -71,6 +83,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       header: t('evacuate:column.phase'),
       width: 'minmax(9rem, 5fr)',
       priority: 2,
+      value: ({ phase }) => phaseNames[phase.kind],
       cell: ({ phase }) => {
         const { tone, text } = describeEvacuationPhase(t, phase);
         return (
@@ -84,6 +97,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       id: 'copies',
       header: t('evacuate:column.replicas'),
       width: '9rem',
+      value: { replicas: ({ stream }) => stream.configuredReplicas, is_leader: ({ leads }) => leads },
       cell: (row) => <ReplicasCell row={row} />,
     },
     {
@@ -92,6 +106,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       width: '6rem',
       align: 'end',
       priority: 3,
+      value: { bytes: ({ stream }) => stream.state?.bytes ?? null, as_of: ({ stream }) => exportedTime(stream.asOf) },
       cell: ({ stream }) => formatBytes(stream.state?.bytes ?? null),
     },
     {
@@ -99,6 +114,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       header: t('evacuate:column.candidate'),
       width: 'minmax(7rem, 2fr)',
       priority: 3,
+      value: { candidates: ({ candidates }) => candidates.join(' ') },
       cell: ({ candidates }) => candidateText(t, candidates),
     },
   ];

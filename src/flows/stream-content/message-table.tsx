@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { Preview } from '../../domain/account/bodies/preview';
 import type { StreamFacts } from '../../domain/account/queries/messages';
 import { add, subtract, type Count } from '../../domain/base/count';
 import type { Column } from '../../ui/data-table/column';
@@ -7,6 +8,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { PreviewText } from '../../widgets/body/preview-text';
+import { exportedTime } from '../../widgets/exported';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import type { MessageListRow } from './message-rows';
@@ -28,6 +30,8 @@ export function MessageTable({ rows, selected, href, onEnd, search, state }: Mes
   return (
     <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
       <DataTable
+        name="messages"
+        isPartial={rows.filter(({ kind }) => kind === 'message').length < state.messages}
         fill
         label={t('messages:title')}
         rows={rows}
@@ -64,12 +68,18 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       header: t('messages:seq'),
       width: 'minmax(6.5rem, max-content)',
       align: 'end',
+      value: {
+        kind: ({ kind }) => kind,
+        seq: (row) => (row.kind === 'message' ? row.message.seq : row.from),
+        last_seq: (row) => (row.kind === 'message' ? null : row.to),
+      },
       cell: (row) => <span className="type-mono">{sequenceText(row)}</span>,
     },
     {
       id: 'subject',
       header: t('messages:subject'),
       width: 'minmax(8rem, 2fr)',
+      value: (row) => (row.kind === 'message' ? row.message.subject : null),
       cell: (row) =>
         row.kind === 'message' ? <Name text={row.message.subject} className="type-mono" /> : goneText(t, row),
     },
@@ -80,6 +90,7 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       align: 'end',
       priority: 2,
       // Compares server time with the browser's clock, so clock skew affects the age.
+      value: (row) => (row.kind === 'message' ? exportedTime(row.message.time) : null),
       cell: (row) => row.kind === 'message' && <Age at={row.message.time} />,
     },
     {
@@ -88,6 +99,7 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       width: '6rem',
       align: 'end',
       priority: 2,
+      value: { bytes: (row) => (row.kind === 'message' ? row.message.size : null) },
       cell: (row) => row.kind === 'message' && formatBytes(row.message.size),
     },
     {
@@ -95,6 +107,12 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       header: t('messages:preview'),
       width: 'minmax(10rem, 3fr)',
       priority: 3,
+      value: {
+        preview: (row) => (row.kind === 'message' ? previewText(row.message.preview) : null),
+        preview_kind: (row) => (row.kind === 'message' ? row.message.preview.kind : null),
+        preview_is_cut: (row) =>
+          row.kind === 'message' ? row.message.preview.kind !== 'empty' && row.message.preview.cut : null,
+      },
       cell: (row) => row.kind === 'message' && <PreviewText preview={row.message.preview} />,
     },
   ];
@@ -103,6 +121,10 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
 function sequenceText(row: MessageListRow): string {
   if (row.kind === 'message') return formatCount(row.message.seq);
   return row.from === row.to ? formatCount(row.from) : `${formatCount(row.from)}–${formatCount(row.to)}`;
+}
+
+function previewText(preview: Preview): string {
+  return preview.kind === 'empty' ? '' : preview.kind === 'text' ? preview.text : preview.hex;
 }
 
 function goneText(t: Translate, { kind, from, to }: Exclude<MessageListRow, { kind: 'message' }>): string {

@@ -10,12 +10,12 @@ import { Bar } from '../../ui/bar';
 import { Button, ButtonLink } from '../../ui/button';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
 import { Message } from '../../ui/message';
 import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
-import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { currentTime } from '../../ui/use-now';
 import { useThrottled } from '../../ui/use-throttled';
@@ -106,12 +106,14 @@ function Branch({ query, place, cluster, onRead }: BranchProps) {
   if (failure !== null && last === null) {
     return <AccountQueryErrorNotice problem={failure} account={place.account} onRetry={more} />;
   }
-  if (last === null) return <Skeleton label={t('ui:loading')} lines={10} />;
+  if (last === null) return <TableSkeleton label={t('ui:loading')} lines={10} />;
   return (
     <>
       {failure !== null && <AccountQueryErrorNotice problem={failure} account={place.account} onRetry={more} />}
       <div className="flex min-h-60 flex-1 flex-col rounded-panel border border-line bg-panel">
         <DataTable
+          name="subjects"
+          isPartial={last.read < last.total || rows.length < last.count}
           fill
           label={t('messages:tree.title')}
           rows={rows}
@@ -190,6 +192,7 @@ function subjectColumns(
       id: 'token',
       header: t('messages:tree.token'),
       width: 'minmax(8rem, 2fr)',
+      value: { subject: ({ path }) => path },
       cell: (row) => (
         <span className="type-mono">
           <Name text={row.label} />
@@ -202,6 +205,7 @@ function subjectColumns(
       header: t('messages:tree.count'),
       width: '7rem',
       align: 'end',
+      value: ({ messages }) => messages,
       cell: (row) => formatCount(row.messages),
     },
     {
@@ -209,6 +213,7 @@ function subjectColumns(
       header: t('messages:tree.share'),
       width: 'minmax(6rem, 1fr)',
       priority: 3,
+      value: null,
       cell: (row) => (
         <Bar
           label={t('messages:tree.shareOf', { messages: formatCount(row.messages), all: formatCount(whole) })}
@@ -223,6 +228,7 @@ function subjectColumns(
       width: '7rem',
       align: 'end',
       priority: 2,
+      value: { subjects_below: ({ below }) => below },
       cell: (row) => formatCount(row.below),
     },
     {
@@ -231,6 +237,7 @@ function subjectColumns(
       width: '7rem',
       align: 'end',
       priority: 3,
+      value: null,
       cell: (row) =>
         row.below > 0 && (
           <a href={messagesOf(`${row.path}.>`)} className="text-accent hover:underline">

@@ -9,6 +9,7 @@ import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Crown } from '../../widgets/crown';
 import { peerAttributes } from '../../widgets/data-attributes';
+import { exportedContact, exportedLogLag, peerFields } from '../../widgets/exported';
 import { Name } from '../../widgets/name';
 import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
 
@@ -29,6 +30,7 @@ export function PeersTable({ meta, servers, tagOf }: PeersTableProps) {
   const columns = useMemo(() => peerColumns(t, tagOf, (server) => clusterOf.get(server) ?? ''), [t, tagOf, clusterOf]);
   return (
     <DataTable
+      name="meta-peers"
       label={t('meta:peers')}
       rows={meta.peers}
       columns={columns}
@@ -50,6 +52,7 @@ function peerColumns(
       id: 'server',
       header: t('meta:server'),
       width: 'minmax(9rem, 2fr)',
+      value: peerFields,
       cell: (peer) => (
         <span className="inline-flex items-center gap-2">
           <Mark tone={peer.mark} label={t(`model:mark.${peer.mark}`)} />
@@ -65,12 +68,20 @@ function peerColumns(
         </span>
       ),
     },
-    { id: 'role', header: t('meta:role'), width: '7rem', priority: 3, cell: (peer) => t(`model:role.${peer.role}`) },
+    {
+      id: 'role',
+      header: t('meta:role'),
+      width: '7rem',
+      priority: 3,
+      value: null,
+      cell: (peer) => t(`model:role.${peer.role}`),
+    },
     {
       id: 'cluster',
       header: t('meta:cluster'),
       width: 'minmax(5rem, 1fr)',
       priority: 3,
+      value: (peer) => clusterOf(peer.server ?? '') || null,
       cell: (peer) => <Name text={clusterOf(peer.server ?? '')} className="text-text-2" />,
     },
     {
@@ -78,12 +89,14 @@ function peerColumns(
       header: t('meta:tags'),
       width: 'minmax(6rem, 1fr)',
       priority: 3,
+      value: (peer) => tagOf(peer.server ?? ''),
       cell: (peer) => <Name text={tagOf(peer.server ?? '')} className="type-mono text-text-3" />,
     },
     {
       id: 'contact',
       header: t('meta:contact'),
       width: 'minmax(13rem, 1.5fr)',
+      value: { seen_ms_ago: ({ contact }) => exportedContact(contact) },
       cell: (peer) => <ContactIndicator status={peer.contact} presence={peer.presence} />,
     },
     {
@@ -91,6 +104,7 @@ function peerColumns(
       header: t('meta:log'),
       width: 'minmax(15rem, 2fr)',
       priority: 2,
+      value: { entries_behind: ({ log }) => exportedLogLag(log) },
       cell: (peer) => <RaftLogIndicator status={peer.log} />,
     },
   ];

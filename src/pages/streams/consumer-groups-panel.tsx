@@ -7,6 +7,7 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { formatMoment } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 
@@ -26,6 +27,7 @@ export function ConsumerGroupsPanel({ consumer, groups }: GroupsProps) {
   return (
     <Panel title={t('consumer:groups')} padding="none">
       <DataTable
+        name="priority-groups"
         label={t('consumer:groups')}
         rows={groups}
         columns={columns}
@@ -42,12 +44,14 @@ function groupColumns(t: Translate): readonly Column<PriorityGroup>[] {
       id: 'group',
       header: t('consumer:group'),
       width: 'minmax(6rem, 1fr)',
+      value: ({ name }) => name,
       cell: ({ name }) => <Name text={name} className="type-strong" />,
     },
     {
       id: 'client',
       header: t('consumer:client'),
       width: 'minmax(9rem, 2fr)',
+      value: { pinned_client: ({ client }) => client },
       cell: ({ client }) =>
         client === null ? (
           <span className="text-text-3">{t('consumer:notPinned')}</span>
@@ -60,6 +64,7 @@ function groupColumns(t: Translate): readonly Column<PriorityGroup>[] {
       header: t('consumer:since'),
       width: '12rem',
       priority: 3,
+      value: { pinned_since: ({ since }) => exportedTime(since) },
       cell: ({ since }) => (since === null ? unknownText : formatMoment(since)),
     },
   ];
@@ -77,6 +82,7 @@ function unpinColumn(
       header: t('consumer:actions'),
       width: '6rem',
       align: 'end',
+      value: null,
       cell: ({ name, client }) => (client === null ? null : <Unpin consumer={consumer} group={name} />),
     },
   ];

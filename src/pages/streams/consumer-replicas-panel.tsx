@@ -7,6 +7,7 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { replicaAttributes } from '../../widgets/data-attributes';
+import { exportedContact, exportedLogLag, exportedTime, peerFields } from '../../widgets/exported';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
 import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
@@ -30,6 +31,7 @@ export function ConsumerReplicasPanel({ consumer }: { readonly consumer: Consume
       padding="none"
     >
       <DataTable
+        name="consumer-replicas"
         label={t('consumer:replicas')}
         rows={consumer.replicas}
         columns={columns}
@@ -48,12 +50,14 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'server',
       header: t('streams:server'),
       width: 'minmax(13rem, 2fr)',
+      value: { ...peerFields, as_of: ({ asOf }) => exportedTime(asOf) },
       cell: (replica) => <ReplicaName replica={replica} since={since} />,
     },
     {
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(7rem, 2fr)',
+      value: { seen_ms_ago: ({ contact }) => exportedContact(contact) },
       cell: (replica) => <ContactIndicator status={replica.contact} presence={replica.presence} />,
     },
     {
@@ -61,6 +65,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       header: t('streams:log'),
       width: 'minmax(7rem, 2fr)',
       priority: 2,
+      value: { entries_behind: ({ log }) => exportedLogLag(log) },
       cell: (replica) => <RaftLogIndicator status={replica.log} />,
     },
   ];

@@ -25,6 +25,14 @@ const marks: Readonly<Record<UpstreamState, HealthMark>> = {
   unknown: 'unknown',
 };
 
+const stateNames: Readonly<Record<UpstreamState, string>> = {
+  even: 'in_sync',
+  behind: 'behind',
+  silent: 'not_seen',
+  failing: 'failing',
+  unknown: 'unknown',
+};
+
 /** Shows a stream's mirrors and sources in both directions, with the lag of each. */
 export function MirrorsAndSourcesPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
@@ -42,6 +50,7 @@ export function MirrorsAndSourcesPanel({ stream }: { readonly stream: StreamMode
     <Panel title={t('streams:feeds.title')} meta={formatCount(rows.length)} padding="none">
       <MirrorsAndSourcesDiagram name={stream.name} feeds={feeds} markOf={({ state }) => marks[state]} />
       <DataTable
+        name="mirrors-and-sources"
         label={t('streams:feeds.title')}
         rows={rows}
         columns={columns}
@@ -59,6 +68,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       id: 'name',
       header: t('streams:stream'),
       width: 'minmax(8rem, 2fr)',
+      value: { stream: ({ name }) => name, external_api: ({ external }) => external },
       cell: (row) => (
         <>
           <Name text={row.name} className="type-strong" />
@@ -76,12 +86,14 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       header: t('streams:feeds.way'),
       width: 'minmax(11.5rem, 1fr)',
       priority: 2,
+      value: { kind: ({ kind }) => kind, direction: ({ way }) => (way === 'into' ? 'upstream' : 'downstream') },
       cell: (row) => t(`streams:feeds.${row.way}.${row.kind}`),
     },
     {
       id: 'state',
       header: t('streams:state'),
       width: 'minmax(9rem, 2fr)',
+      value: ({ state }) => stateNames[state],
       cell: (row) => <Status mark={marks[row.state]} word={describeState(t, row)} />,
     },
     {
@@ -91,6 +103,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       align: 'end',
       priority: 2,
       compare: (a, b) => compare(a.lag ?? -1, b.lag ?? -1),
+      value: ({ lag, active, state }) => (active === null || state === 'unknown' ? null : lag),
       cell: (row) => formatCount(row.lag),
     },
     {
@@ -99,6 +112,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       width: '7rem',
       align: 'end',
       priority: 3,
+      value: { seen_ms_ago: ({ active }) => active },
       cell: (row) => (row.active === null ? t('streams:feeds.never') : formatLastSeen(row.active)),
     },
     {
@@ -106,6 +120,7 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       header: t('streams:feeds.error'),
       width: 'minmax(8rem, 2fr)',
       priority: 3,
+      value: ({ error }) => error,
       cell: (row) => row.error !== null && <Name text={row.error} className="text-crit-ink" />,
     },
   ];

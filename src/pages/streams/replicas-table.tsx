@@ -8,6 +8,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { replicaAttributes } from '../../widgets/data-attributes';
+import { exportedContact, exportedLogLag, exportedTime, peerFields, storeLagFields } from '../../widgets/exported';
 import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../widgets/replica-status';
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 import { ReplicasList } from './replicas-list';
@@ -29,6 +30,7 @@ function Wide({ stream }: { readonly stream: StreamModel }) {
   const columns = useMemo(() => replicaColumns(t, since), [t, since]);
   return (
     <DataTable
+      name="stream-replicas"
       label={t('streams:replicas')}
       rows={stream.replicas}
       columns={columns}
@@ -46,24 +48,28 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'server',
       header: t('streams:server'),
       width: 'minmax(9rem, 2fr)',
+      value: peerFields,
       cell: (replica) => <ReplicaName replica={replica} since={since} />,
     },
     {
       id: 'contact',
       header: t('streams:contact'),
       width: 'minmax(9rem, 2fr)',
+      value: { seen_ms_ago: ({ contact }) => exportedContact(contact) },
       cell: (replica) => <ContactIndicator status={replica.contact} presence={replica.presence} />,
     },
     {
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(8rem, 2fr)',
+      value: { entries_behind: ({ log }) => exportedLogLag(log) },
       cell: (replica) => <RaftLogIndicator status={replica.log} />,
     },
     {
       id: 'store',
       header: t('streams:store'),
       width: 'minmax(11rem, 3fr)',
+      value: storeLagFields,
       cell: (replica) => <StreamDataIndicator replica={replica} />,
     },
     {
@@ -71,6 +77,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       header: t('streams:asOf'),
       width: '6rem',
       align: 'end',
+      value: ({ asOf }) => exportedTime(asOf),
       cell: (replica) => <ReplicaAge replica={replica} />,
     },
   ];

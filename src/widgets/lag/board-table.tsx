@@ -8,6 +8,7 @@ import { formatClock, formatExact } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { Crown } from '../crown';
+import { exportedLogLag, exportedPresence, exportedTime, storeLagFields } from '../exported';
 import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
 import { presenceTextClass } from '../presence';
@@ -30,6 +31,7 @@ export function BoardTable({ rows, hrefOf, sort, onSort, filter, empty }: BoardT
   const columns = useMemo(() => boardColumns(t), [t]);
   return (
     <DataTable
+      name="replica-lag"
       label={t('lag:board.title')}
       rows={rows}
       columns={columns}
@@ -60,6 +62,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       header: t('lag:board.stream'),
       width: 'minmax(10.5rem, 2fr)',
       compare: (a, b) => compareNames(a.name, b.name),
+      value: { stream: ({ name }) => name, account: ({ accountName }) => accountName, domain: ({ domain }) => domain },
       cell: ({ name, accountName }) => (
         <span className="flex min-w-0 items-baseline gap-2">
           <Name text={name} className="type-strong truncate" />
@@ -72,6 +75,11 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       header: t('lag:board.server'),
       width: 'minmax(5rem, 0.8fr)',
       compare: (a, b) => compareNames(a.server, b.server),
+      value: {
+        server: ({ server }) => server,
+        role: ({ role }) => role,
+        state: ({ presence }) => exportedPresence(presence),
+      },
       cell: ({ server, role }) => (
         <span className="flex min-w-0 items-center gap-1.5">
           <Name text={server} className="truncate" />
@@ -86,6 +94,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       priority: 2,
       first: 'descending',
       compare: (a, b) => sizeOf(a) - sizeOf(b),
+      value: storeLagFields,
       cell: ({ store, presence }) =>
         store.kind === 'leader' ? (
           <Status mark="ok" word={t('lag:leader')} />
@@ -98,6 +107,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       header: t('lag:board.entries'),
       width: 'minmax(10rem, 3fr)',
       priority: 3,
+      value: { entries_behind: ({ log }) => exportedLogLag(log) },
       cell: ({ log }) => <RaftLogIndicator status={log} />,
     },
     {
@@ -108,6 +118,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       priority: 3,
       first: 'descending',
       compare: (a, b) => (b.since ?? Number.MAX_VALUE) - (a.since ?? Number.MAX_VALUE),
+      value: { behind_since: ({ since }) => exportedTime(since) },
       cell: ({ since }) => (since === null ? unknownText : <Age at={since} />),
     },
     {
@@ -118,6 +129,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       priority: 3,
       first: 'descending',
       compare: (a, b) => (a.peak?.messages ?? -1) - (b.peak?.messages ?? -1),
+      value: { peak_messages: ({ peak }) => peak?.messages ?? null, peak_at: ({ peak }) => exportedTime(peak?.at) },
       cell: ({ peak, kept }) => <Peak peak={peak} kept={kept} />,
     },
     {
@@ -126,6 +138,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       width: '5rem',
       align: 'end',
       priority: 3,
+      value: ({ asOf }) => exportedTime(asOf),
       cell: ({ asOf, presence }) => (
         <span className={presenceTextClass(presence)}>{asOf === null ? unknownText : <Age at={asOf} />}</span>
       ),

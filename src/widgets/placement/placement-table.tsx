@@ -10,6 +10,7 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Crown } from '../crown';
+import { exportedTime, exportedTolerance } from '../exported';
 import { formatBytesParts, formatCount } from '../format';
 import { Name } from '../name';
 import { Quantity } from '../quantity';
@@ -30,6 +31,7 @@ export function PlacementTable({ rows, hrefOf, sort, onSort, empty }: PlacementT
   const columns = useMemo(() => tableColumns(t), [t]);
   return (
     <DataTable
+      name="placement"
       label={t('placement:matrix')}
       rows={rows}
       columns={columns}
@@ -67,6 +69,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       header: t('placement:stream'),
       width: 'minmax(8rem, 3fr)',
       compare: byOrder,
+      value: { stream: ({ stream }) => stream.name, domain: ({ stream }) => stream.domain },
       cell: ({ stream }) => <Name text={stream.name} className="type-strong" />,
     },
     {
@@ -74,6 +77,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       header: t('placement:groups.account'),
       width: 'minmax(5rem, 1fr)',
       priority: 3,
+      value: ({ stream }) => stream.accountName,
       cell: ({ stream }) => <Name text={stream.accountName} className="text-text-2" />,
     },
     {
@@ -82,6 +86,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       width: 'minmax(7rem, 1fr)',
       first: 'descending',
       compare: (a, b) => severity[a.stream.mark] - severity[b.stream.mark],
+      value: { state: ({ stream }) => conditionOf(stream), as_of: ({ stream }) => exportedTime(stream.asOf) },
       cell: ({ stream }) => <Status mark={stream.mark} word={t(`model:health.${conditionOf(stream)}`)} />,
     },
     {
@@ -89,6 +94,10 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       header: t('placement:measure.copies'),
       width: 'minmax(12.5rem, 6fr)',
       priority: 2,
+      value: {
+        leader: ({ leader }) => leader,
+        replicas: ({ cells }) => cells.map(({ server, state }) => `${server}:${state}`).join(' ') || null,
+      },
       cell: ({ cells }) => <ReplicaStates cells={cells} />,
     },
     {
@@ -97,12 +106,17 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       width: '9.5rem',
       priority: 3,
       compare: (a, b) => survivalRank(a) - survivalRank(b),
+      value: { fault_tolerance: ({ survival }) => exportedTolerance(survival) },
       cell: ({ survival }) => <span className="text-text-2">{faultToleranceLabel(t, survival, false)}</span>,
     },
-    number('behind', t('placement:sorts.behind'), furthestBehind, '9.5rem'),
+    {
+      ...number('behind', t('placement:sorts.behind'), furthestBehind, '9.5rem'),
+      value: { messages_behind: furthestBehind },
+    },
     number('messages', t('placement:messages'), ({ stream }) => stream.state?.messages ?? null, '6.5rem'),
     {
       ...number('size', t('placement:measure.bytes'), ({ bytes }) => bytes, '6rem'),
+      value: { bytes: ({ bytes }) => bytes },
       cell: ({ bytes }) => <Quantity reading={formatBytesParts(bytes)} />,
     },
   ];
@@ -122,6 +136,7 @@ function number(
     priority: 3,
     first: 'descending',
     compare: (a, b) => compare(read(a) ?? -1, read(b) ?? -1),
+    value: read,
     cell: (row) => formatCount(read(row)),
   };
 }

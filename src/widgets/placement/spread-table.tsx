@@ -6,6 +6,7 @@ import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { exportedTime, exportedTolerance } from '../exported';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { Status } from '../status';
@@ -33,6 +34,7 @@ export function SpreadTable({ spreads, zones, hrefOf, empty }: SpreadTableProps)
   );
   return (
     <DataTable
+      name="zones"
       label={t('placement:zones.title')}
       rows={sorted}
       columns={columns}
@@ -60,6 +62,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       id: 'stream',
       header: t('placement:stream'),
       width: 'minmax(8rem, 2fr)',
+      value: { stream: ({ row }) => row.stream.name, domain: ({ row }) => row.stream.domain },
       cell: ({ row }) => <Name text={row.stream.name} className="type-strong" />,
     },
     {
@@ -67,12 +70,14 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       header: t('placement:groups.account'),
       width: 'minmax(5rem, 1fr)',
       priority: 3,
+      value: ({ row }) => row.stream.accountName,
       cell: ({ row }) => <Name text={row.stream.accountName} className="text-text-2" />,
     },
     {
       id: 'spread',
       header: t('placement:zones.spread'),
       width: 'minmax(12.5rem, 2fr)',
+      value: { spread: ({ spread }) => spread.kind, critical_zone: ({ spread }) => zoneName(spread) || null },
       cell: ({ spread }) => <SpreadStatus spread={spread} />,
     },
     {
@@ -80,6 +85,10 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       header: t('placement:zones.title'),
       width: 'minmax(9rem, 3fr)',
       priority: 2,
+      value: ({ row }) =>
+        replicasByZone(row, zones)
+          .map(([zone, servers]) => [zone ?? [], servers.join(' ')].flat().join(': '))
+          .join(', '),
       cell: ({ row }) => (
         <span className="flex min-w-0 gap-3">
           {replicasByZone(row, zones).map(([zone, servers]) => (
@@ -96,6 +105,10 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       header: t('placement:tolerance'),
       width: '9rem',
       priority: 3,
+      value: {
+        fault_tolerance: ({ row }) => exportedTolerance(row.survival),
+        as_of: ({ row }) => exportedTime(row.stream.asOf),
+      },
       cell: ({ row }) => <span className="text-text-2">{faultToleranceLabel(t, row.survival, false)}</span>,
     },
   ];

@@ -11,6 +11,7 @@ import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { exportedPresence, exportedTime } from '../exported';
 import { Name } from '../name';
 import { shareText, totalText } from './matrix-foot';
 
@@ -32,6 +33,7 @@ export function TotalsTable({ totals, hrefOf, empty }: TotalsTableProps) {
   const columns = useMemo(() => totalColumns(t), [t]);
   return (
     <DataTable
+      name="balance"
       label={t('placement:balance.title')}
       rows={rows}
       columns={columns}
@@ -64,12 +66,26 @@ function withSkews(totals: readonly ColumnTotals[]): readonly TotalsRow[] {
   }));
 }
 
+const fields: Readonly<Record<Measure, string>> = {
+  copies: 'stream_replicas',
+  leaders: 'stream_leaders',
+  haAssets: 'ha_assets',
+  bytes: 'bytes',
+  reserved: 'reserved_bytes',
+};
+
 function totalColumns(t: Translate): readonly Column<TotalsRow>[] {
   return [
     {
       id: 'server',
       header: t('placement:server'),
       width: 'minmax(8rem, 2fr)',
+      value: {
+        server: ({ totals }) => totals.column.name,
+        zone: ({ totals }) => totals.column.zone,
+        state: ({ totals: { column } }) => (column.server ? exportedPresence(column.server.presence) : 'unknown'),
+        as_of: ({ totals }) => exportedTime(totals.column.server?.totalsAt),
+      },
       cell: ({ totals: { column } }) => (
         <span className="inline-flex items-center gap-2">
           <Mark tone={column.server?.mark ?? 'unknown'} label={t(`model:mark.${column.server?.mark ?? 'unknown'}`)} />
@@ -86,6 +102,7 @@ function totalColumns(t: Translate): readonly Column<TotalsRow>[] {
       priority: index < 2 ? 1 : 2,
       compare: (a, b) => (measured(a.totals, measure) ?? -1) - (measured(b.totals, measure) ?? -1),
       first: 'descending',
+      value: { [fields[measure]]: ({ totals }: TotalsRow) => totals[measure] },
       cell: ({ totals, skews }) => <Total totals={totals} measure={measure} skew={skews[measure]} />,
     })),
   ];

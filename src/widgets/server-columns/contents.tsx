@@ -115,7 +115,8 @@ export function reportColumns(t: Translate): readonly ServerColumn[] {
       at,
       ...rest,
     });
-  const bytes = { format: formatBytesParts };
+  const totalNote = t('servers:total.ofReplicas');
+  const bytes = { format: formatBytesParts, totalNote };
   const replicas = {
     width: 'minmax(6rem, 1fr)',
     formatTotal: (count: Count | null) => ({
@@ -130,7 +131,10 @@ export function reportColumns(t: Translate): readonly ServerColumn[] {
       priority: 2,
     }),
     column('consumers', 'consumer_replicas', t('servers:report.consumers'), ({ consumers }) => consumers, replicas),
-    column('messages', 'messages', t('servers:report.messages'), ({ messages }) => messages, { priority: 2 }),
+    column('messages', 'messages', t('servers:report.messages'), ({ messages }) => messages, {
+      priority: 2,
+      totalNote,
+    }),
     column('bytes', 'bytes', t('servers:report.bytes'), (totals) => totals.bytes, { ...bytes, priority: 2 }),
     column('memory', 'memory_store_bytes', t('servers:report.memory'), ({ memory }) => memory, bytes),
     column('file', 'file_bytes', t('servers:report.file'), ({ storage }) => storage, bytes),

@@ -4,6 +4,7 @@ import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
 import { sumOverServers } from '../../domain/cluster/model/server-sum';
 import type { Column } from '../../ui/data-table/column';
+import { joinFacts } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatTallyParts, type FormattedValue } from '../format';
 import { provenanceLabel } from '../provenance';
@@ -23,11 +24,13 @@ export interface NumberColumn extends Pick<
   readonly format?: (value: Count | null) => FormattedValue;
   /** The format of the total, if it differs. `null`: a sum would mean nothing. */
   readonly formatTotal?: ((value: Count | null) => FormattedValue) | null;
+  /** Explains the total, on hover. */
+  readonly totalNote?: string;
 }
 
 /** A number that each server reports: sortable, with its source on hover, and summed up in the last row. */
 export function numberColumn(t: Translate, spec: NumberColumn): ServerColumn {
-  const { field, read, at, format = formatTallyParts, formatTotal = format, ...column } = spec;
+  const { field, read, at, format = formatTallyParts, formatTotal = format, totalNote = '', ...column } = spec;
   return {
     ...column,
     align: 'end',
@@ -44,7 +47,7 @@ export function numberColumn(t: Translate, spec: NumberColumn): ServerColumn {
         </span>
       );
     },
-    ...(formatTotal !== null && { total: (servers) => total(t, servers, read, formatTotal) }),
+    ...(formatTotal !== null && { total: (servers) => total(t, servers, read, formatTotal, totalNote) }),
   };
 }
 
@@ -54,14 +57,15 @@ function total(
   servers: readonly ServerModel[],
   read: NumberColumn['read'],
   format: (value: Count | null) => FormattedValue,
+  note: string,
 ) {
   const { value, counted } = sumOverServers(servers, read);
   const reading = format(value);
-  if (value === null || counted === servers.length) return <Quantity reading={reading} />;
+  if (value === null || counted === servers.length) return <Quantity reading={reading} provenance={note} />;
   return (
     <Quantity
       reading={{ ...reading, value: `≥ ${reading.value}` }}
-      provenance={t('servers:total.partial', { have: counted, of: servers.length })}
+      provenance={joinFacts([t('servers:total.partial', { have: counted, of: servers.length }), note])}
     />
   );
 }

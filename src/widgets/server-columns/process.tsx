@@ -14,6 +14,7 @@ import {
   unknownText,
   type FormattedValue,
 } from '../format';
+import { literal, shorten } from '../literal';
 import { provenanceLabel } from '../provenance';
 import { Status } from '../status';
 import { numberColumn, type NumberColumn, type ServerColumn } from './number-column';
@@ -156,7 +157,13 @@ export function healthColumn(t: Translate): ServerColumn {
       health === null ? (
         <span title={t('servers:health.unknown')}>{unknownText}</span>
       ) : (
-        <span className="flex" title={provenanceLabel(t, { by: name, at: health.asOf })}>
+        <span
+          className="flex"
+          title={[
+            ...health.errors.slice(0, 3).map(({ text }) => shorten(literal(text), 200)),
+            provenanceLabel(t, { by: name, at: health.asOf }),
+          ].join('\n')}
+        >
           <Status mark={health.ok ? 'ok' : 'warn'} word={t(`servers:health.${health.ok ? 'ok' : 'unhealthy'}`)} />
         </span>
       ),

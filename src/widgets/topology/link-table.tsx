@@ -1,12 +1,12 @@
 import { useMemo, type ReactNode } from 'react';
-import { compare } from '../../domain/base/count';
+import { compare, type Count } from '../../domain/base/count';
 import { compareNaturally } from '../../domain/cluster/topology/cluster-by-server';
 import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { formatList, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '../format';
+import { formatBytes, formatCount, unknownText } from '../format';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { Status } from '../status';
@@ -38,6 +38,7 @@ export function LinkTable({ links, selected, hrefOf, sort, onSort, filter, empty
   );
   return (
     <DataTable
+      name="links"
       label={t('topology:links')}
       rows={rows}
       columns={columns}
@@ -63,6 +64,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         header: t('topology:from'),
         width: 'minmax(6rem,1.2fr)',
         compare: (a, b) => compareNaturally(a.from, b.from),
+        value: ({ from }) => from,
         cell: ({ from }) => <Name text={from} />,
       },
       {
@@ -70,6 +72,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         header: t('topology:to'),
         width: 'minmax(6rem,1.2fr)',
         compare: (a, b) => compareNaturally(a.to ?? '', b.to ?? ''),
+        value: ({ to }) => to,
         cell: (link) => <FarEnd link={link} />,
       },
       {
@@ -77,6 +80,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         header: t('topology:stateHead'),
         width: 'minmax(9rem,1.4fr)',
         compare: (a, b) => severity.indexOf(a.mark) - severity.indexOf(b.mark),
+        value: ({ state }) => state,
         cell: (link) => <LinkStateCell link={link} />,
       },
       {
@@ -85,6 +89,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         width: 'minmax(5rem,0.6fr)',
         priority: 2,
         compare: (a, b) => compareNaturally(a.kind, b.kind),
+        value: ({ kind }) => kind,
         cell: ({ kind }) => t(`topology:kind.${kind}`),
       },
       {
@@ -95,6 +100,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         priority: 2,
         first: 'descending',
         compare: (a, b) => (a.rtt ?? -1) - (b.rtt ?? -1),
+        value: { rtt_ms: ({ rtt }) => rtt, slowest_rtt_ms: ({ slowest }) => slowest },
         cell: ({ rtt, slowest }) => (
           <span title={t('topology:slowest', { rtt: formatRtt(slowest) })}>{formatRtt(rtt)}</span>
         ),
@@ -107,6 +113,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         priority: 3,
         first: 'descending',
         compare: (a, b) => a.connections - b.connections,
+        value: ({ connections }) => (connections === 0 ? null : connections),
         cell: ({ connections }) => (connections === 0 ? unknownText : formatCount(connections)),
       },
       {
@@ -114,6 +121,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         header: t('topology:accounts'),
         width: 'minmax(6rem,1fr)',
         priority: 3,
+        value: ({ accounts }) => accounts.join(' '),
         cell: ({ accounts }) => <Name text={formatList(accounts, 'comma')} className="type-mono text-text-2" />,
       },
       {
@@ -124,19 +132,25 @@ function useColumns(): readonly Column<TopologyLink>[] {
         priority: 4,
         first: 'descending',
         compare: (a, b) => compare(a.pendingBytes, b.pendingBytes),
-        cell: ({ pendingBytes, kind, connections }) =>
-          kind === 'leaf' || connections === 0 ? unknownText : joinValueAndUnit(formatBytesParts(pendingBytes)),
+        value: { pending_bytes: pendingOf },
+        cell: (link) => formatBytes(pendingOf(link)),
       },
       {
         id: 'compression',
         header: t('topology:compression'),
         width: 'minmax(7rem,0.8fr)',
         priority: 4,
+        value: ({ compression }) => compression,
         cell: ({ compression }) => <span className="type-mono text-text-2">{literal(compression ?? unknownText)}</span>,
       },
     ],
     [t],
   );
+}
+
+/** Leaf node connections do not report it. */
+function pendingOf({ pendingBytes, kind, connections }: TopologyLink): Count | null {
+  return kind === 'leaf' || connections === 0 ? null : pendingBytes;
 }
 
 function FarEnd({ link }: { readonly link: TopologyLink }) {

@@ -32,7 +32,12 @@ export default {
     title: 'Response time',
     help: 'Round trip from Conclave to this server and back: the median of the latest polls',
   },
-  total: { partial: 'Total of {{have}} of {{of}} servers', replicas_one: 'replica', replicas_other: 'replicas' },
+  total: {
+    ofReplicas: 'Includes every replica',
+    partial: 'Total ({{have}} of {{of}} servers)',
+    replicas_one: 'replica',
+    replicas_other: 'replicas',
+  },
   tags: 'Tags',
   cluster: 'Cluster',
   id: 'Server ID',
