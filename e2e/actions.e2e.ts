@@ -56,7 +56,7 @@ test(
     await page.reload();
     await expect(change).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
     const saved = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export' }).click();
+    await page.getByRole('button', { name: 'Save audit log' }).click();
     const lines = readFileSync(await (await saved).path(), 'utf8');
     expect(JSON.parse(lines)).toMatchObject({ command: { kind: 'streamStepDown' }, before: { leader: before } });
   },

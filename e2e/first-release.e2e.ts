@@ -79,7 +79,7 @@ test(
     // That release identified clusters by name only.
     await expect(change).toHaveAttribute('data-cluster', 'uncertain');
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export' }).click();
+    await page.getByRole('button', { name: 'Save audit log' }).click();
     const exported = await readFile(await (await download).path(), 'utf8');
     const idOf = (line: string) => (JSON.parse(line) as { readonly id: string }).id;
     expect(exported.trimEnd().split('\n').map(idOf)).toEqual(

@@ -14,12 +14,13 @@ const dist = productionBuild.directory;
 const budgets = {
   firstLoad: 180,
   styles: 20,
-  engine: 117,
+  engine: 118,
   topology: 8,
   raftLog: 5,
   lag: 8,
   incidents: 5,
-  trends: 12,
+  trends: 13,
+  clientActivity: 14,
   clusterStorage: 7,
   commands: 24,
   evacuation: 4,
@@ -55,6 +56,7 @@ budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLo
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
 budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
 budget('trends, both engines', startingWith('trend-view-'), budgets.trends);
+budget('client activity, both engines', startingWith('client-activity-'), budgets.clientActivity);
 budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
 // Loaded by the full engine when the first plan is requested.
 budget('commands', startingWith('create-commands-'), budgets.commands);
@@ -118,7 +120,7 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|incident|trend)-view|seal|cluster-storage)-/.test(file);
+  return /(^|\/)((topology|raft-log|lag|incident|trend)-view|seal|client-activity|cluster-storage)-/.test(file);
 }
 
 /**

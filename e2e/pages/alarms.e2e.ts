@@ -37,17 +37,20 @@ test('a full disk is listed as a problem, and activity entries link to their ser
     subject: '$JS.EVENT.ADVISORY.SERVER.OUT_OF_STORAGE',
     json: advisory('server_out_of_space', { server: 'n3', server_id: n3.id, stream: 'AUDIT', cluster: 'C1' }),
   });
+  await expect(page.locator('[data-testid="finding"][data-code="outOfStorage"]')).toContainText(
+    'n3 is out of disk space · the server has disabled JetStream',
+  );
+  await goTo(page, 'activity');
+  // The scripted server sends no audit advisories. Conclave finds that out once it listens to the accounts.
+  await expect(page.getByTestId('advisories-missing')).toContainText('Who did what is unknown in APP');
   world.server.publish({
     subject: 'APP.$JS.EVENT.ADVISORY.STREAM.SNAPSHOT_COMPLETE.AUDIT',
     json: advisory('snapshot_complete', { stream: 'AUDIT', error: 'flow control timeout' }),
   });
-  await expect(page.locator('[data-testid="finding"][data-code="outOfStorage"]')).toContainText(
-    'n3 is out of disk space · the server has disabled JetStream',
-  );
   const entry = (kind: string) => page.locator(`[data-testid="activity"][data-kind="${kind}"]`);
   await expect(entry('outOfStorage').getByRole('link', { name: 'n3' })).toBeVisible();
   await expect(entry('backupFailed')).toContainText('flow control timeout');
-  await entry('backupFailed').getByRole('link').click();
+  await entry('backupFailed').getByRole('link', { name: 'APP/AUDIT' }).click();
   await expect(page).toHaveURL(/streams\/APP\/AUDIT/);
 });
 

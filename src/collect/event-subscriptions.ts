@@ -1,4 +1,4 @@
-import { anyTail, anyToken, subject, tokens, type Subject, type Wildcard } from '../transport/subject';
+import { anyTail, anyToken, subject, type Subject, type Wildcard } from '../transport/subject';
 import type { Transport, Unsubscribe } from '../transport/transport';
 import type { Ingest } from './ingest';
 
@@ -19,25 +19,10 @@ const alarms: readonly Subject[] = [
   advisory('API', 'LIMIT_REACHED'),
 ];
 
-/**
- * Advisories about an account's own assets, if the account exports them. Per-message advisories (`MSG_NAKED`,
- * `MSG_TERMINATED`, `MAX_DELIVERIES`) are excluded: servers only send them if there is a subscriber, and there may be
- * thousands per second.
- */
-const imported: readonly Subject[] = [
-  ...[
-    'CREATED',
-    'DELETED',
-    'UPDATED',
-    'SNAPSHOT_CREATE',
-    'SNAPSHOT_COMPLETE',
-    'RESTORE_CREATE',
-    'RESTORE_COMPLETE',
-  ].map((what) => subject(anyToken, '$JS', 'EVENT', 'ADVISORY', 'STREAM', what, anyToken)),
-  ...['ADVISORY.CONSUMER.PAUSE', 'ADVISORY.CONSUMER.PINNED', 'ADVISORY.CONSUMER.UNPINNED'].map((what) =>
-    subject(anyToken, '$JS', 'EVENT', ...tokens(what), anyToken, anyToken),
-  ),
-];
+/** Changes to an account's streams, if it exports its advisories. Those for the timeline: `ClientEventListener`. */
+const imported: readonly Subject[] = ['CREATED', 'DELETED', 'UPDATED'].map((what) =>
+  subject(anyToken, '$JS', 'EVENT', 'ADVISORY', 'STREAM', what, anyToken),
+);
 
 /** Subscribes to all events that servers publish on their own. Denied subscriptions are reported, not fatal. */
 export function subscribeToEvents(transport: Transport, take: Ingest, refused: (what: string) => void): Unsubscribe {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { maxEntries } from '../domain/actions/audit/activity';
 import {
   accountId,
   consumerKey,
@@ -12,7 +13,7 @@ import type { Advisory, AssetEvent, Observation } from '../domain/replies/observ
 import { aCluster, at } from '../testing/builders';
 import { aRun } from '../testing/evacuate';
 import { Replay } from '../testing/replay';
-import { Activity, maxEntries } from './activity';
+import { Activity } from './activity';
 
 const asset = (stream: string, consumer: string | null = null) => ({
   time: null,
@@ -108,7 +109,7 @@ describe('a stream, consumer or server event', () => {
     const limit = (ms: number) => seen(ms, { kind: 'apiLimitReached', id: `a${String(ms)}`, ...of, dropped: 20 });
     const rescue = seen(9, { kind: 'metaRescue', id: 'r', ...of, votes: { before: 2, now: 1 } });
     expect(after(limit(0), limit(1), rescue)).toMatchObject([
-      { kind: 'apiLimitReached', subject: 'n3', times: 2, place: { kind: 'server', server: 'n3' } },
+      { kind: 'apiLimitReached', subject: 'n3', times: 2, amount: 40, place: { kind: 'server', server: 'n3' } },
       { kind: 'metaRescue', subject: 'n3', from: '2', to: '1' },
     ]);
   });
@@ -152,7 +153,7 @@ describe('the timeline', () => {
 
   it('keeps the events of servers in a flood of elections', () => {
     const activity = new Activity();
-    activity.add('shutdown', at(0), 'n1', null, null);
+    activity.log.add({ kind: 'shutdown', at: at(0), subject: 'n1' });
     for (let n = 1; n <= 2 * maxEntries; n += 1) activity.observe(elected(n, 'S', `c${String(n)}`, 'n2'));
     const rows = [...activity.rows.values()];
     expect(rows).toHaveLength(maxEntries + 1);
@@ -161,7 +162,7 @@ describe('the timeline', () => {
 
   it('does not count repeats across a time in which Conclave was not running', () => {
     const activity = new Activity();
-    activity.restore(after(lost(0, 'S')));
+    activity.log.restore(after(lost(0, 'S')));
     activity.notRunning(at(1), at(50_000));
     activity.observe(lost(60_000, 'S'));
     expect([...activity.rows.values()].map(({ kind }) => kind)).toEqual(['quorumLost', 'notRunning', 'quorumLost']);
@@ -169,7 +170,8 @@ describe('the timeline', () => {
 
   it('keeps only the newest entries', () => {
     const activity = new Activity();
-    for (let n = 0; n < maxEntries + 10; n += 1) activity.add('shutdown', at(n), `n${String(n)}`, null, null);
+    for (let n = 0; n < maxEntries + 10; n += 1)
+      activity.log.add({ kind: 'shutdown', at: at(n), subject: `n${String(n)}` });
     expect(activity.rows.size).toBe(maxEntries);
     expect([...activity.rows.values()].at(0)?.subject).toBe('n10');
   });

@@ -4,7 +4,7 @@ import type { UnreadStream } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
-import type { StreamKey } from '../domain/base/ids';
+import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentName } from '../domain/cluster/model/deployment-name';
@@ -15,6 +15,7 @@ import type { Identity } from '../domain/session/access/identity';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import { Audit } from './audit';
+import type { ClientActivity } from './client-activity';
 import type { ClusterStorage } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
 import { exclusiveRunner } from './exclusive';
@@ -51,6 +52,8 @@ export class EngineSession {
   readonly #exclusively: CommandDeps['exclusively'];
   #audit: Audit | null = null;
   #storage: Lazy<ClusterStorage> | null = null;
+  #clientActivity: Lazy<ClientActivity> | null = null;
+  #ownConnections: ReadonlyMap<AccountId, Transport> = new Map();
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
@@ -134,6 +137,7 @@ export class EngineSession {
     this.#host.flush();
     // Not earlier, or servers that have not responded yet would be left out. The name is now fixed for the session.
     this.#name = deploymentName(this.#host.model?.servers.values() ?? []);
+    this.#listenToClients();
     this.#recall();
     this.#deps.onStatus();
     return ok(this.#identity);
@@ -206,7 +210,11 @@ export class EngineSession {
           engine.clock,
           signal,
         ),
-      attach: (account, own) => this.#collector.attachAccount(account, own),
+      attach: (account, own) => {
+        const others = [...this.#ownConnections].filter(([id]) => id !== account.id);
+        this.#ownConnections = new Map(own === null ? others : [...others, [account.id, own]]);
+        return this.#collector.attachAccount(account, own);
+      },
       audit: {
         target: request.audit ?? null,
         cluster: () => this.#name ?? '',
@@ -246,6 +254,8 @@ export class EngineSession {
 
   #shown(next: ClusterModel, previous: ClusterModel | null): void {
     this.#history.compare(next, previous);
+    const clientActivity = this.#clientActivity?.get() ?? null;
+    clientActivity?.see(next, this.#ownConnections);
     this.#kept?.see(next);
     const name = this.#name ?? deploymentName(next.servers.values()) ?? '';
     this.#row = clusterRow(next, name, this.#kept?.store ?? null, this.#row);
@@ -257,6 +267,7 @@ export class EngineSession {
       model: next,
       cluster: this.#row,
       audit: this.#audit?.entries ?? noEntries,
+      clientActivity,
       topology: () => this.#host.topology(next),
       raftLog: (stream) => this.#host.raftLog(next, stream),
       ...this.#history.topics(next),
@@ -277,6 +288,13 @@ export class EngineSession {
   /** The stored data for this cluster. `null` until sign-in completes and the code is loaded. */
   get #kept(): ClusterStorage | null {
     return this.#storage?.get() ?? null;
+  }
+
+  #listenToClients(): void {
+    const { engine, transport, onError } = this.#deps;
+    const deps = { transport, clock: engine.clock, history: this.#history, collector: this.#collector, onError };
+    const load = async () => new (await import('./client-activity')).ClientActivity(deps);
+    this.#clientActivity = new Lazy(load, () => this.#host.flush(), onError);
   }
 
   #recall(): void {

@@ -1,6 +1,8 @@
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { ActivityRow } from '../domain/actions/audit/activity';
+import type { AdvisoryCoverage } from '../domain/actions/audit/advisory-coverage';
 import type { AuditEntry } from '../domain/actions/audit/entry';
+import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { ClientList } from '../domain/actions/commands/clients';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
@@ -124,6 +126,10 @@ export interface Topics {
   /** One row for each subject of the kind in the filter's `trend`. */
   readonly rowTrends: RowTrend;
   readonly activity: ActivityRow;
+  /** One row for each account. While watched, the engine checks those from which it has not heard lately. */
+  readonly advisoryCoverage: AdvisoryCoverage;
+  /** Of the consumers of the stream in the filter. */
+  readonly failedMessages: FailedMessage;
   /** The latest outages, and times in which a server was down. */
   readonly incidents: Incident;
   /** Actions requested from this browser or through this service, and their outcomes. */

@@ -3,6 +3,7 @@ import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 import { Activity } from './activity';
+import { FailedMessages } from './failed-messages';
 import type { IncidentView } from './incident-view';
 import type { LagView } from './lag-view';
 import { Lazy } from './lazy';
@@ -22,7 +23,7 @@ export interface SessionHistoryDeps {
 
 type HistoryTopics = Pick<
   EngineView,
-  'activity' | 'leaderships' | 'incidents' | 'evacuation' | 'lag' | 'lagHistory' | 'trends'
+  'activity' | 'failedMessages' | 'leaderships' | 'incidents' | 'evacuation' | 'lag' | 'lagHistory' | 'trends'
 >;
 
 const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
@@ -31,6 +32,7 @@ const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 export class SessionHistory {
   readonly since: LocalMs;
   readonly activity = new Activity();
+  readonly failedMessages = new FailedMessages();
   readonly leaderships = new LeadershipView();
   /** These three are loaded right after the first model, which does not wait for them. */
   readonly lag: Lazy<LagView>;
@@ -71,6 +73,7 @@ export class SessionHistory {
     const lag = this.lag.get();
     return {
       activity: this.activity.rows,
+      failedMessages: this.failedMessages,
       leaderships: this.leaderships.rows,
       incidents: this.incidents.get()?.rows ?? noEntries,
       evacuation: evacuation ? new Map([['', evacuation]]) : noEntries,

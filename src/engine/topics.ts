@@ -10,6 +10,8 @@ import { deploymentServers } from '../domain/cluster/model/deployment-name';
 import { firstStreams } from '../domain/cluster/model/stream-order';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
+import type { ClientActivity } from './client-activity';
+import type { FailedMessages } from './failed-messages';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 import type { TrendView } from './trend-view';
 
@@ -18,6 +20,9 @@ export interface EngineView {
   readonly model: ClusterModel;
   readonly cluster: ClusterRow;
   readonly activity: ReadonlyMap<string, ActivityRow>;
+  readonly failedMessages: FailedMessages;
+  /** `null` until its code is loaded. */
+  readonly clientActivity: ClientActivity | null;
   readonly incidents: ReadonlyMap<string, Incident>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
@@ -47,6 +52,10 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
     case 'leaderships':
     case 'evacuation':
       return view[topic];
+    case 'advisoryCoverage':
+      return view.clientActivity?.coverage() ?? null;
+    case 'failedMessages':
+      return view.failedMessages.of(filter.stream);
     case 'cluster':
       return new Map([['', view.cluster]]);
     case 'servers':

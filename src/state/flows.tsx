@@ -1,4 +1,5 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
+import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/base/bucket-names';
@@ -29,6 +30,8 @@ export interface Flows {
   readonly StreamPublish?: ComponentType<{ readonly stream: StreamKey }>;
   /** Fetches a consumer's next messages, each to be acknowledged manually. */
   readonly ConsumerFetch?: ComponentType<{ readonly consumer: ConsumerKey }>;
+  /** Shows a failed message, and publishes it again. */
+  readonly FailedMessageDialog?: ComponentType<{ readonly failure: FailedMessage; readonly onClose: () => void }>;
   readonly KeyValueBucket?: ComponentType<{ readonly stream: StreamKey }>;
   readonly ObjectStore?: ComponentType<{ readonly stream: StreamKey }>;
   readonly ConsumerFetchScreen?: ComponentType<{ readonly consumer: ConsumerKey }>;

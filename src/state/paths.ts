@@ -18,6 +18,19 @@ export const paths = {
   placement: (cluster: string, search?: Search) => place(cluster, ['placement'], search),
   access: (cluster: string, search?: Search) => place(cluster, ['access'], search),
   activity: (cluster: string, search?: Search) => place(cluster, ['activity'], search),
+  /** The activity of one stream, consumer or server. */
+  activityOf: (cluster: string, thing: FindingSubject): string => {
+    if (thing.kind === 'server') return paths.activity(cluster, { server: thing.server });
+    if (thing.kind === 'meta') return paths.activity(cluster, { kind: 'servers' });
+    const { stream, name } = thing.kind === 'stream' ? { ...thing, name: '' } : consumerPlace(thing.consumer);
+    const place = streamPlace(stream);
+    return paths.activity(cluster, {
+      account: place.account,
+      domain: place.domain,
+      stream: place.name,
+      consumer: name,
+    });
+  },
   topology: (cluster: string, search?: Search) => place(cluster, ['topology'], search),
   servers: (cluster: string, search?: Search) => place(cluster, ['servers'], search),
   server: (cluster: string, server: ServerName, search?: Search) => place(cluster, ['servers', server], search),

@@ -2,7 +2,7 @@ import { formatClock, formatMoment } from '../ui/locale';
 import { useNow } from '../ui/use-now';
 
 const dayOf = (ms: number) => formatMoment(ms).slice(0, 10);
-const isSameDay = (a: number, b: number) => new Date(a).toDateString() === new Date(b).toDateString();
+export const isSameDay = (a: number, b: number) => new Date(a).toDateString() === new Date(b).toDateString();
 
 /** The time of day, with the date unless it is that of `reference`, which is usually now. */
 export function formatWhen(ms: number, reference: number): string {

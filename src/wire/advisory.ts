@@ -30,7 +30,9 @@ import { family } from './family';
 const prefix = 'io.nats.jetstream.advisory.v1.';
 
 /** `$JS.EVENT.ADVISORY.>`. The same advisory arrives again under a prefix, so deduplicate by `id`. */
-export const advisoryEvent = family<Advisory>('ADVISORY', (value) => {
+export const advisoryEvent = family('ADVISORY', advisory);
+
+export function advisory(value: unknown): Advisory {
   const event = fields(value);
   const type = field(event, 'type', text);
   const head = { id: field(event, 'id', name), time: optional(event, 'timestamp', timeOrNull, null) };
@@ -64,7 +66,7 @@ export const advisoryEvent = family<Advisory>('ADVISORY', (value) => {
       return { kind: 'assetEvent', ...head, ...asset(event), event: happened, why: reasonOf(event) };
     }
   }
-});
+}
 
 const assetEvents: Readonly<Record<string, AssetEvent>> = {
   stream_batch_abandoned: 'batchAbandoned',

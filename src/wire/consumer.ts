@@ -52,7 +52,7 @@ const knownNames = new Set([
 ]);
 
 /** Servers omit this unless the request sets `config`. `filter_subjects` is 2.10+. */
-function consumerConfig(value: unknown): ReportedConsumerConfig {
+export function consumerConfig(value: unknown): ReportedConsumerConfig {
   const config = fields(value);
   const single = optional(config, 'filter_subject', textOrNull, null);
   return {

@@ -4,6 +4,7 @@ import { DecommissionScreen, FleetActions, RestartScreen } from '../../flows/che
 import {
   ConsumerFetch,
   ConsumerFetchScreen,
+  FailedMessageDialog,
   KeyValueBucket,
   ObjectStore,
   StreamPublish,
@@ -61,6 +62,7 @@ await start(
       FleetActions,
       ConsumerFetch,
       ConsumerFetchScreen,
+      FailedMessageDialog,
       KeyValueBucket,
       ObjectStore,
       MetaActions,

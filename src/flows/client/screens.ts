@@ -16,3 +16,6 @@ export const UnfinishedRestores = lazyComponent<Partial<OfStream>>(
   async () => (await import('../restore/unfinished-restores')).UnfinishedRestores,
 );
 export const ConsumerFetchScreen = lazyComponent<OfConsumer>(async () => (await import('./fetch-screen')).FetchScreen);
+export const FailedMessageDialog = lazyComponent(
+  async () => (await import('./failed-message-dialog')).FailedMessageDialog,
+);

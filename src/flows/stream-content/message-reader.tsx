@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef } from 'react';
 import type { StreamMessage as StoredMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { invalidateAccountQuery, useAccountQuery } from '../../state/use-account-query';
+import { invalidateAccountQuery, useAccountQuery, type AccountQueryResult } from '../../state/use-account-query';
 import { Button, IconButton } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { isTyping } from '../../ui/keys';
@@ -74,17 +74,7 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
       }
     >
       <div className="flex min-h-0 flex-1 flex-col gap-4 overflow-y-auto p-3" data-testid="reader" aria-live="polite">
-        {answer === null ? (
-          <Skeleton label={t('ui:loading')} lines={6} />
-        ) : !answer.ok ? (
-          <AccountQueryErrorNotice problem={answer.error} account={streamPlace(stream).account} />
-        ) : answer.value === null ? (
-          <Notice tone="unknown" title={t('messages:noMessage', { seq: formatCount(seq) })}>
-            <p>{t('messages:noMessageBody')}</p>
-          </Notice>
-        ) : (
-          <MessageDetails message={answer.value} stream={stream} />
-        )}
+        <MessageContent stream={stream} seq={seq} answer={answer} />
         <div className="flex shrink-0 justify-end">
           <CommandButton
             size="small"
@@ -102,6 +92,23 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
         </div>
       </div>
     </Panel>
+  );
+}
+
+interface MessageContentProps extends Pick<MessageReaderProps, 'stream' | 'seq'> {
+  readonly answer: AccountQueryResult<'message'> | null;
+}
+
+/** A message's subject, time, headers and body, or why they cannot be shown. */
+export function MessageContent({ stream, seq, answer }: MessageContentProps) {
+  const { t } = useTranslation();
+  if (answer === null) return <Skeleton label={t('ui:loading')} lines={6} />;
+  if (!answer.ok) return <AccountQueryErrorNotice problem={answer.error} account={streamPlace(stream).account} />;
+  if (answer.value !== null) return <MessageDetails message={answer.value} stream={stream} />;
+  return (
+    <Notice tone="unknown" title={t('messages:noMessage', { seq: formatCount(seq) })}>
+      <p>{t('messages:noMessageBody')}</p>
+    </Notice>
   );
 }
 

@@ -1,3 +1,4 @@
+import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
 import {
   isDefaultAccount,
   routeOf,
@@ -5,17 +6,20 @@ import {
   type AccountConnectionInfo,
   type AccountReachability,
 } from '../../domain/session/access/account-route';
-import { accessSnippet, disableAnonymousSnippet } from '../../domain/session/access/snippet';
+import { accessSnippet, disableAnonymousSnippet, type AccessPart } from '../../domain/session/access/snippet';
 import { useFlows } from '../../state/flows';
+import { useAdvisoryCoverage } from '../../state/use-activity';
 import { useStatus } from '../../state/use-engine-state';
 import { CodeBlock } from '../../ui/code-block';
 import { KeyValues } from '../../ui/key-values';
+import { formatMoment } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { Status } from '../../widgets/status';
 import { RouteStatus } from './route-status';
 import { renderPublishPermissions } from './user-panel';
 
@@ -30,6 +34,14 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
   const { AccountActions } = useFlows();
   const route = routeOf(reach);
   const { id, name, own, probes, domain } = reach;
+  const coverage = useAdvisoryCoverage().find(({ account }) => account === id) ?? { account: id, state: 'unknown' };
+  const isHeard = coverage.state === 'received' || coverage.state === 'paused';
+  // What arrives over the account's own connection says nothing about imports.
+  const lacksAdvisories = coverage.state === 'missing' || (route.kind !== 'prefix' && (own !== null || !isHeard));
+  const parts: readonly AccessPart[] = [
+    ...(route.kind === 'prefix' ? [] : (['api'] as const)),
+    ...(lacksAdvisories ? (['advisories'] as const) : []),
+  ];
   return (
     <Panel
       title={<Name text={name} />}
@@ -39,6 +51,7 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
       <div className="flex flex-col gap-4" data-testid="account-access" data-route={route.kind}>
         <p>{t(`access:why.${route.kind === 'none' ? route.reason : route.kind}`)}</p>
         <Probes probes={probes} />
+        <Advisories coverage={coverage} />
         {domain !== null && domain !== '' && (
           <KeyValues items={[{ label: t('access:domain'), value: <Name text={domain} /> }]} />
         )}
@@ -46,7 +59,7 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
         {own !== null && <OwnConnectionDetails own={own} />}
         {route.kind === 'none' && <p className="text-text-2">{t('access:without')}</p>}
         {AccountActions !== undefined && <AccountActions reach={reach} />}
-        {route.kind !== 'prefix' && <GrantAccess reach={reach} pattern={pattern} />}
+        {parts.length > 0 && <GrantAccess reach={reach} pattern={pattern} parts={parts} />}
       </div>
     </Panel>
   );
@@ -66,6 +79,23 @@ function Probes({ probes }: { readonly probes: readonly AccessProbe[] }) {
           </li>
         ))}
       </ul>
+    </div>
+  );
+}
+
+const coverageMarks = { received: 'ok', paused: 'warn', missing: 'warn', unknown: 'unknown' } as const;
+
+function Advisories({ coverage }: { readonly coverage: AdvisoryCoverage }) {
+  const { t } = useTranslation();
+  const word =
+    coverage.state === 'received'
+      ? t('activity:coverage.received', { time: formatMoment(coverage.since) })
+      : t(`activity:coverage.${coverage.state}`);
+  return (
+    <div className="flex flex-col gap-1" data-testid="advisories" data-state={coverage.state}>
+      <h3 className="type-label text-text-3">{t('activity:coverage.title')}</h3>
+      <Status mark={coverageMarks[coverage.state]} word={word} />
+      {coverage.state === 'missing' && <p className="text-text-2">{t('access:giveAdvisories')}</p>}
     </div>
   );
 }
@@ -116,10 +146,14 @@ function AnonymousAccessWarning({ own }: { readonly own: AccountConnectionInfo }
 }
 
 /** The configuration that grants access, ready to copy. */
-function GrantAccess({ reach: { id, name }, pattern }: AccountPanelProps) {
+function GrantAccess({
+  reach: { id, name },
+  pattern,
+  parts,
+}: AccountPanelProps & { readonly parts: readonly AccessPart[] }) {
   const { t } = useTranslation();
   const system = useStatus()?.identity?.account ?? '$SYS';
-  const snippet = accessSnippet({ account: id, name, pattern, system });
+  const snippet = accessSnippet({ account: id, name, pattern, system, parts });
   return (
     <div className="flex flex-col gap-2">
       <h3 className="type-label text-text-3">{t('access:give')}</h3>

@@ -13,6 +13,7 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { ActivityLink } from '../../widgets/activity/activity-link';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
 import { serverAttributes } from '../../widgets/data-attributes';
@@ -83,6 +84,7 @@ function Server({ server }: { readonly server: ServerModel }) {
       }
       actions={
         <div className="flex flex-wrap items-center gap-2">
+          <ActivityLink href={paths.activityOf(cluster, { kind: 'server', server: server.name })} />
           <FailureImpactLink href={paths.whatIf(cluster, [server.name])} />
           {ServerActions !== undefined && <ServerActions server={server} />}
         </div>

@@ -17,6 +17,7 @@ import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { ActivityLink } from '../../widgets/activity/activity-link';
 import { Age } from '../../widgets/age';
 import { consumerAttributes } from '../../widgets/data-attributes';
 import { literal } from '../../widgets/literal';
@@ -25,6 +26,8 @@ import { ConsumerConfigPanel } from './consumer-config-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
 import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state';
+import { DeletionNote } from './deletion-note';
+import { FailedMessagesPanel } from './failed-messages-panel';
 
 /** In ms. The consumer's info is refreshed as often as the servers are polled for it. */
 const refreshIntervalMs = 2000;
@@ -79,7 +82,11 @@ function ConsumerNotFound({ consumer, isLoading, isStreamGone }: ConsumerNotFoun
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (
         <EmptyState title={t(notFoundKey(isStreamGone, reason))} action={link}>
-          {reason === null ? t('consumer:goneBody') : literal(reason)}
+          {reason === null ? (
+            <DeletionNote thing={{ kind: 'consumer', consumer }}>{t('consumer:goneBody')}</DeletionNote>
+          ) : (
+            literal(reason)
+          )}
         </EmptyState>
       )}
     </Page>
@@ -102,6 +109,7 @@ interface ConsumerProps {
 
 function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
   const { t } = useTranslation();
+  const cluster = useClusterKey();
   const { ConsumerControls, ConsumerFetch } = useFlows();
   const answer = useAccountQuery(
     'consumerDetail',
@@ -120,14 +128,16 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
       }
       lead={isGone ? <StreamLink consumer={consumer.key} /> : <Lead consumer={consumer} />}
       actions={
-        ConsumerControls === undefined || isGone ? undefined : (
-          <ConsumerControls consumer={consumer} isPaused={isPaused} />
-        )
+        <>
+          <ActivityLink href={paths.activityOf(cluster, { kind: 'consumer', consumer: consumer.key })} />
+          {ConsumerControls !== undefined && !isGone && <ConsumerControls consumer={consumer} isPaused={isPaused} />}
+        </>
       }
     >
       {isGone ? (
         <div data-testid="consumer-gone">
           <Notice tone="warn" title={t('consumer:deleted')} announce actions={<StreamLink consumer={consumer.key} />}>
+            <DeletionNote thing={{ kind: 'consumer', consumer: consumer.key }} />
             {t('consumer:deletedBody')}
           </Notice>
         </div>
@@ -175,6 +185,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
     <>
       {isPaused && <ConsumerPaused facts={facts} />}
       <ConsumerStats consumer={consumer} facts={facts} />
+      {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
       <ConsumerReplicasPanel consumer={consumer} />
       {facts !== null && facts.priorityGroups.length > 0 && (
         <ConsumerGroupsPanel consumer={consumer.key} groups={facts.priorityGroups} />

@@ -6,7 +6,15 @@ import type { HistoryKeeper } from '../../engine/history-store';
 import type { SessionHistory } from '../../engine/session-history';
 import type { HistoryFiles } from './history-files';
 import type { HistoryPart } from './history-format';
-import { activityPart, alivePart, evacuationPart, incidentsPart, lagPart, leadersPart } from './history-parts';
+import {
+  activityPart,
+  alivePart,
+  evacuationPart,
+  failedMessagesPart,
+  incidentsPart,
+  lagPart,
+  leadersPart,
+} from './history-parts';
 import { readHistory, restoreHistory, type EarlierHistory, type LoadedHistory } from './history-restore';
 
 /** The least time between two saves of a part (ms). */
@@ -55,7 +63,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #save(now: LocalMs, intervals: Readonly<Record<keyof typeof saveIntervals, DurationMs>>): void {
     const history = this.#restored(now);
     if (history === null) return;
-    const { activity, leaderships, evacuation } = history.session;
+    const { activity, failedMessages, leaderships, evacuation } = history.session;
     const { log } = history.incidents;
     const isDue = (part: { readonly name: string }, interval: DurationMs, ...sources: readonly unknown[]) => {
       const last = this.#saves.get(part.name);
@@ -74,6 +82,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
     if (hasNews) this.#saveIncidents(log, blindSince);
     if (isDue(activityPart, intervals.events, activity.rows))
       this.#write(activityPart, null, [...activity.rows.values()].reverse());
+    if (isDue(failedMessagesPart, intervals.events, failedMessages.all))
+      this.#write(failedMessagesPart, null, failedMessages.all.toReversed());
     if (isDue(leadersPart, intervals.events, leaderships.rows)) {
       const { names, evidence } = leaderships.records;
       this.#write(

@@ -1,12 +1,14 @@
 import * as v from 'valibot';
 import type { ActivityRow, ClusterEventKind } from '../../domain/actions/audit/activity';
+import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import type { ActionName } from '../../domain/actions/commands/action-name';
 import type { NotVerifiedReason } from '../../domain/actions/commands/command';
 import type { RefusalReason } from '../../domain/actions/commands/refusal';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import { peerId, type StreamKey } from '../../domain/base/ids';
-import type { LocalMs } from '../../domain/base/time';
+import { accountId, peerId, type StreamKey } from '../../domain/base/ids';
+import { serverMs, type LocalMs } from '../../domain/base/time';
 import { metaLosses } from '../../domain/cluster/incidents/incident';
+import type { EventChannel } from '../../domain/replies/client-event';
 import type { ConnectionState } from '../../domain/replies/observation';
 import { mebibyte, saved, type HistoryPart } from './history-format';
 
@@ -18,6 +20,8 @@ const kind = <const Kind extends string, Entries extends v.ObjectEntries>(name: 
 
 /** When Conclave was last known to be running. */
 export const alivePart: HistoryPart<LocalMs, never> = { name: 'alive', maxBytes: 1024, head: time, item: v.never() };
+
+const digits = v.pipe(v.string(), v.regex(/^\d{1,20}$/));
 
 const row = {
   id: v.string(),
@@ -35,11 +39,20 @@ const row = {
       kind('consumer', { consumer }),
     ]),
   ),
+  account: v.exactOptional(v.pipe(v.string(), v.transform(accountId))),
+  client: v.exactOptional(
+    v.object({ account: text, name: text, user: text, isUserWithheld: v.boolean(), address: text, language: text }),
+  ),
+  changes: v.exactOptional(list(v.object({ field: v.string(), from: text, to: text }))),
+  amount: v.exactOptional(v.number()),
+  sequence: v.exactOptional(digits),
+  isPolled: v.exactOptional(v.literal(true)),
+  isRoutine: v.exactOptional(v.literal(true)),
 };
 
 export const activityPart: HistoryPart<null, ActivityRow> = {
   name: 'activity',
-  maxBytes: mebibyte,
+  maxBytes: 2 * mebibyte,
   head: v.null(),
   item: v.union([
     kind('action', {
@@ -49,8 +62,24 @@ export const activityPart: HistoryPart<null, ActivityRow> = {
     }),
     kind('link', { ...row, state: code<ConnectionState>() }),
     kind('notRunning', row),
+    kind('flood', { ...row, channel: code<EventChannel>() }),
     v.object({ ...row, kind: code<ClusterEventKind>() }),
   ]),
+};
+
+export const failedMessagesPart: HistoryPart<null, FailedMessage> = {
+  name: 'failed',
+  maxBytes: mebibyte,
+  head: v.null(),
+  item: v.object({
+    consumer,
+    sequence: digits,
+    event: v.picklist(['maxDeliveries', 'messageTerminated']),
+    deliveries: v.nullable(count),
+    why: text,
+    at: time,
+    time: v.nullable(v.pipe(v.number(), v.transform(serverMs))),
+  }),
 };
 
 const peer = v.pipe(v.string(), v.transform(peerId));

@@ -7,7 +7,15 @@ import type { IncidentView } from '../../engine/incident-view';
 import type { LagView } from '../../engine/lag-view';
 import type { SessionHistory } from '../../engine/session-history';
 import type { HistoryFiles } from './history-files';
-import { activityPart, alivePart, evacuationPart, incidentsPart, lagPart, leadersPart } from './history-parts';
+import {
+  activityPart,
+  alivePart,
+  evacuationPart,
+  failedMessagesPart,
+  incidentsPart,
+  lagPart,
+  leadersPart,
+} from './history-parts';
 
 /** A session's history once all its parts are loaded. */
 export interface LoadedHistory {
@@ -19,15 +27,16 @@ export interface LoadedHistory {
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 
 export async function readHistory(files: HistoryFiles, cluster: string) {
-  const [alive, activity, leaders, incidents, evacuation, lag] = await Promise.all([
+  const [alive, activity, failed, leaders, incidents, evacuation, lag] = await Promise.all([
     files.read(cluster, alivePart),
     files.read(cluster, activityPart),
+    files.read(cluster, failedMessagesPart),
     files.read(cluster, leadersPart),
     files.read(cluster, incidentsPart),
     files.read(cluster, evacuationPart),
     files.read(cluster, lagPart),
   ]);
-  return { alive, activity, leaders, incidents, evacuation, lag };
+  return { alive, activity, failed, leaders, incidents, evacuation, lag };
 }
 
 /** Puts an earlier run's history before what the session has seen, with the time between the two as a gap. */
@@ -41,7 +50,8 @@ export function restoreHistory(
   // The gap cannot begin after this run did, even if the clock went back.
   const stoppedAt = localMs(Math.min(lastAlive ?? since, since));
 
-  session.activity.restore(earlier.activity?.items.toReversed() ?? []);
+  session.activity.log.restore(earlier.activity?.items.toReversed() ?? []);
+  session.failedMessages.restore(earlier.failed?.items.toReversed() ?? []);
   if (lastAlive !== null) session.activity.notRunning(stoppedAt, since);
 
   if (earlier.leaders) {

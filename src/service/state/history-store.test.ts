@@ -201,7 +201,8 @@ describe('the files', () => {
 
   it('stay within their size by leaving out the oldest entries', async () => {
     const { folder, run, fileOf } = await saved();
-    for (let n = 0; n < 300; n += 1) run.history.activity.add('shutdown', at(n), String(n), 'é'.repeat(4000), null);
+    for (let n = 0; n < 300; n += 1)
+      run.history.activity.log.add({ kind: 'shutdown', at: at(n), subject: String(n), from: 'é'.repeat(4000) });
     await run.stop();
     expect(statSync(fileOf('activity')).size).toBeLessThanOrEqual(activityPart.maxBytes);
     const next = await identified(folder, 100_000);

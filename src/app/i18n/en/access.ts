@@ -62,6 +62,8 @@ export default {
   giveNsc:
     'In operator mode, re-sign both accounts and push them to the servers. Servers with resolver: MEMORY read accounts from their configuration instead: run nsc generate config --mem-resolver.',
   giveConnection: 'To get access without changing the servers, sign in as a user of this account.',
+  giveAdvisories:
+    'This account’s advisories do not reach Conclave, so Activity cannot show who did what here. It takes an export, or a user of the account that may subscribe to $JS.EVENT.ADVISORY.>.',
   giveNameless: 'The only way to access this account is to sign in to it.',
   giveNone: 'The only way to access the default account is to sign in to it, which often needs no credentials.',
   add: 'Sign in to {{name}}…',

@@ -1,7 +1,7 @@
 /** The activity page and its audit log. */
 export default {
   title: 'Activity',
-  lead: 'Incidents, changes made with Conclave, and the cluster events that it has seen.',
+  lead: 'Incidents, who did what, and the changes made with Conclave.',
   changes: 'Audit log',
   events: 'Cluster events',
   none: 'No changes made yet',
@@ -25,7 +25,7 @@ export default {
   uncertainWhy:
     'This browser used to keep one log for all clusters named {{cluster}}. Some of these changes may have been made in a different cluster.',
   open: 'Outcome unknown: still running, or Conclave stopped first.',
-  export: 'Export',
+  export: 'Save audit log',
   incident: {
     list: 'Incidents',
     showAll: 'Show all',

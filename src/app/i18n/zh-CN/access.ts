@@ -59,6 +59,8 @@ export default {
   giveNsc:
     '在 Operator 模式下，请重新签名两个账户并推送到服务器。使用 resolver: MEMORY 的服务器从配置中读取账户，请改为运行 nsc generate config --mem-resolver。',
   giveConnection: '如果不想修改服务器，可以用此账户的用户登录。',
+  giveAdvisories:
+    '此账户的通告无法到达 Conclave，因此“活动”无法显示这里谁做了什么。需要导出通告，或该账户中可以订阅 $JS.EVENT.ADVISORY.> 的用户。',
   giveNameless: '只能通过登录此账户来访问。',
   giveNone: '只能通过登录默认账户来访问，通常无需凭据。',
   add: '登录 {{name}}…',

@@ -1,6 +1,6 @@
 export default {
   title: '活动',
-  lead: '故障、通过 Conclave 进行的变更，以及它观察到的集群事件。',
+  lead: '故障、谁做了什么，以及通过 Conclave 进行的变更。',
   changes: '审计日志',
   events: '集群事件',
   none: '尚未进行变更',
@@ -22,7 +22,7 @@ export default {
   uncertain: '较早的记录，所属集群不确定',
   uncertainWhy: '此浏览器曾将所有名为 {{cluster}} 的集群记入同一份日志。其中部分变更可能发生在其他集群。',
   open: '结果未知：仍在执行，或 Conclave 已提前停止。',
-  export: '导出',
+  export: '保存审计日志',
   incident: {
     list: '故障',
     showAll: '显示全部',

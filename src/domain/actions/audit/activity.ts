@@ -1,11 +1,15 @@
+import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { FindingSubject } from '../../cluster/model/finding';
+import type { EventChannel, EventClient } from '../../replies/client-event';
 import type { AssetEvent, ConnectionState } from '../../replies/observation';
 import type { ActionName } from '../commands/action-name';
 import type { Outcome } from '../commands/command';
 
 /** One entry in the activity timeline. */
-export type ActivityRow = ActivityEvent & {
+export type ActivityRow = ActivityEvent & ActivityFacts;
+
+export interface ActivityFacts {
   readonly id: string;
   /** The latest occurrence. */
   readonly at: LocalMs;
@@ -19,7 +23,27 @@ export type ActivityRow = ActivityEvent & {
   /** Names, numbers or text from the cluster, shown literally. */
   readonly from: string | null;
   readonly to: string | null;
-};
+  /** Only for an entry about an account that has no `place` in it. */
+  readonly account?: AccountId;
+  readonly client?: EventClient;
+  /** Omitted if the earlier configuration is unknown. */
+  readonly changes?: readonly ConfigChange[];
+  /** Messages purged or requests dropped, summed over the repetitions. */
+  readonly amount?: number;
+  /** The digits of the latest message's stream sequence. */
+  readonly sequence?: string;
+  /** Found by comparing polls, because the account's advisories do not arrive. */
+  readonly isPolled?: true;
+  /** Routine, although others of its kind are not: an update that changed nothing. */
+  readonly isRoutine?: true;
+}
+
+/** A field under the servers' name for it. `null`: not set. */
+export interface ConfigChange {
+  readonly field: string;
+  readonly from: string | null;
+  readonly to: string | null;
+}
 
 /** What happened. Only codes; the text is in the message catalogues. */
 export type ActivityEvent =
@@ -28,7 +52,12 @@ export type ActivityEvent =
   /** Conclave was not running from the row's `since` to its `at`. The two are equal if the clock went back. */
   | { readonly kind: 'notRunning' }
   /** Conclave's own connection changed to this state. */
-  | { readonly kind: 'link'; readonly state: ConnectionState };
+  | { readonly kind: 'link'; readonly state: ConnectionState }
+  /** So many events arrived that Conclave stopped listening to them for {@link floodPause}. */
+  | { readonly kind: 'flood'; readonly channel: EventChannel };
+
+/** In ms. */
+export const floodPause = 30_000;
 
 export type ClusterEventKind =
   | 'metaElection'
@@ -45,6 +74,13 @@ export type ClusterEventKind =
   | 'outOfStorage'
   | 'apiLimitReached'
   | 'metaRescue'
+  | 'loginRefused'
+  | `${'stream' | 'consumer'}${'Created' | 'Changed' | 'Deleted'}`
+  | 'streamPurged'
+  | 'messageDeleted'
+  /** Of ephemeral consumers, counted per stream. */
+  | 'ephemeralCreated'
+  | 'ephemeralDeleted'
   | AssetEvent
   | 'evacuationBegun'
   | 'evacuationPaused'
@@ -53,3 +89,81 @@ export type ClusterEventKind =
   | 'evacuationCancelling'
   | 'evacuationCancelled'
   | 'evacuationEnded';
+
+export const activityGroups = ['streams', 'consumers', 'messages', 'logins', 'elections', 'servers', 'own'] as const;
+
+/** What an entry is about. `own`: Conclave itself and its actions. */
+export type ActivityGroup = (typeof activityGroups)[number];
+
+/** Entries kept of each group, and of routine ones. However many arrive of one, they displace none of another. */
+export const maxEntries = 500;
+
+const groups: Readonly<Record<ActivityRow['kind'], ActivityGroup>> = {
+  streamCreated: 'streams',
+  streamChanged: 'streams',
+  streamDeleted: 'streams',
+  streamPurged: 'streams',
+  backupBegun: 'streams',
+  backupEnded: 'streams',
+  backupFailed: 'streams',
+  restoreBegun: 'streams',
+  restoreEnded: 'streams',
+  consumerCreated: 'consumers',
+  consumerChanged: 'consumers',
+  consumerDeleted: 'consumers',
+  ephemeralCreated: 'consumers',
+  ephemeralDeleted: 'consumers',
+  consumerPaused: 'consumers',
+  consumerResumed: 'consumers',
+  clientPinned: 'consumers',
+  clientUnpinned: 'consumers',
+  maxDeliveries: 'messages',
+  messageTerminated: 'messages',
+  messageNaked: 'messages',
+  messageDeleted: 'messages',
+  batchAbandoned: 'messages',
+  loginRefused: 'logins',
+  streamElection: 'elections',
+  consumerElection: 'elections',
+  quorumLost: 'elections',
+  metaElection: 'servers',
+  silence: 'servers',
+  return: 'servers',
+  restart: 'servers',
+  shutdown: 'servers',
+  lameduck: 'servers',
+  serverRemoved: 'servers',
+  outOfStorage: 'servers',
+  apiLimitReached: 'servers',
+  metaRescue: 'servers',
+  evacuationBegun: 'own',
+  evacuationPaused: 'own',
+  evacuationGoesOn: 'own',
+  evacuationStopped: 'own',
+  evacuationCancelling: 'own',
+  evacuationCancelled: 'own',
+  evacuationEnded: 'own',
+  action: 'own',
+  notRunning: 'own',
+  link: 'own',
+  flood: 'own',
+};
+
+export function groupOf({ kind }: ActivityEvent): ActivityGroup {
+  // A file of a later version may hold kinds that this one does not know.
+  return Object.hasOwn(groups, kind) ? groups[kind] : 'own';
+}
+
+const routineKinds: readonly ActivityRow['kind'][] = [
+  'consumerElection',
+  'ephemeralCreated',
+  'ephemeralDeleted',
+  'clientPinned',
+  'clientUnpinned',
+  'messageNaked',
+];
+
+/** Happens all the time in a healthy cluster, so it is counted rather than listed. */
+export function isRoutine(row: ActivityRow): boolean {
+  return row.isRoutine === true || routineKinds.includes(row.kind);
+}

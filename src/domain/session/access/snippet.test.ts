@@ -7,6 +7,7 @@ const facts = (account: string, name = account) => ({
   name,
   pattern: '{account}.$JS.API',
   system: '$SYS',
+  parts: ['api', 'advisories'] as const,
 });
 const key = `A${'B2'.repeat(27)}C`;
 
@@ -16,6 +17,13 @@ describe('the account access snippet', () => {
     expect(kind).toBe('configuration');
     expect(text).toContain('{ service: "$JS.API.>", response_type: stream, accounts: ["$SYS"] }');
     expect(text).toMatch(/\{ service: \{ account: "ORDERS", subject: "\$JS\.API\.>" \},\s+to: "js\.ORDERS\.>" \}/);
+  });
+
+  it('imports the advisories under the name of the account, and leaves out what exists already', () => {
+    const { text } = accessSnippet({ ...facts('ORDERS'), pattern: 'js.{account}', parts: ['advisories'] })!;
+    expect(text).toContain('{ stream: "$JS.EVENT.ADVISORY.>", accounts: ["$SYS"] }');
+    expect(text).toContain('to: "ORDERS.$JS.EVENT.ADVISORY.>"');
+    expect(text).not.toContain('API');
   });
 
   it('identifies accounts to nsc by public key, which works whatever their local names', () => {
@@ -40,7 +48,7 @@ describe('the account access snippet', () => {
   it('uses nsc in operator mode, with the public key and the friendly name in the prefix', () => {
     const { kind, text } = accessSnippet(facts(key, 'ORDERS'))!;
     expect(kind).toBe('nsc');
-    expect(text).toContain(`--token ${key}.activation --local-subject 'ORDERS.$JS.API.>'`);
+    expect(text).toContain(`--token ${key}.activation --name 'ORDERS.$JS.API.>' --local-subject 'ORDERS.$JS.API.>'`);
   });
 
   it('exports the API to the system account only in operator mode', () => {

@@ -3,7 +3,7 @@ import { shellArgument } from '../../base/shell';
 import { isToken } from '../../base/token';
 import { isDefaultAccount, isPublicKey } from './account-route';
 
-/** Configuration that gives the system account access to another account's API. */
+/** Configuration that gives the system account access to another account's API and advisories. */
 export type AccessSnippet =
   /** For every server's configuration file. */
   | { readonly kind: 'configuration'; readonly text: string }
@@ -17,18 +17,34 @@ export interface SnippetFacts {
   readonly pattern: string;
   /** The signed-in user's account: usually `$SYS`, or a public key in operator mode. */
   readonly system: string;
+  /** What is lacking. Servers reject an import that exists already. */
+  readonly parts: readonly AccessPart[];
+}
+
+export type AccessPart = 'api' | 'advisories';
+
+/** One export with its import. */
+interface Share {
+  readonly kind: 'service' | 'stream';
+  readonly subject: string;
+  readonly to: string;
 }
 
 /**
  * Tested on 2.10.27 and 2.15.3, with configuration files and JWTs. Returns `null` for accounts that cannot be imported:
  * the default account, and one whose name is not a valid token (operator mode uses its key instead).
  */
-export function accessSnippet({ account, name, pattern, system }: SnippetFacts): AccessSnippet | null {
-  const to = (token: string) => `${pattern.replaceAll('{account}', token)}.>`;
+export function accessSnippet({ account, name, pattern, system, parts }: SnippetFacts): AccessSnippet | null {
+  const shares = (token: string) =>
+    parts.map((part): Share =>
+      part === 'api'
+        ? { kind: 'service', subject: '$JS.API.>', to: `${pattern.replaceAll('{account}', token)}.>` }
+        : { kind: 'stream', subject: '$JS.EVENT.ADVISORY.>', to: `${token}.$JS.EVENT.ADVISORY.>` },
+    );
   if (isPublicKey(account))
-    return { kind: 'nsc', text: nscCommands(account, system, to(isToken(name) ? name : account)) };
+    return { kind: 'nsc', text: nscCommands(account, system, shares(isToken(name) ? name : account)) };
   if (isDefaultAccount(account) || !isToken(account)) return null;
-  return { kind: 'configuration', text: configuration(account, system, to(account)) };
+  return { kind: 'configuration', text: configuration(account, system, shares(account)) };
 }
 
 /** Looks up the system account in `nsc`, whatever its name; the commands that follow refer to it as `$SYS`. */
@@ -46,18 +62,25 @@ authorization {
 }
 # Also remove no_auth_user, if it is set.`;
 
-function configuration(account: string, system: string, to: string): string {
+function configuration(account: string, system: string, shares: readonly Share[]): string {
+  const exports = shares.map(({ kind, subject }) => {
+    const responses = kind === 'service' ? ' response_type: stream,' : '';
+    return `      { ${kind}: "${subject}",${responses} accounts: [${JSON.stringify(system)}] }`;
+  });
+  const imports = shares.flatMap(({ kind, subject, to }) => [
+    `      { ${kind}: { account: ${JSON.stringify(account)}, subject: "${subject}" },`,
+    `        to: ${JSON.stringify(to)} }`,
+  ]);
   return `accounts {
   ${nameText(account)} {
     # Add this to the account's existing settings.
     exports: [
-      { service: "$JS.API.>", response_type: stream, accounts: [${JSON.stringify(system)}] }
+${exports.join('\n')}
     ]
   }
   ${nameText(system)} {
     imports: [
-      { service: { account: ${JSON.stringify(account)}, subject: "$JS.API.>" },
-        to: ${JSON.stringify(to)} }
+${imports.join('\n')}
     ]
   }
 }`;
@@ -72,14 +95,18 @@ function nameText(name: string): string {
  * `nsc` also accepts public keys for accounts, and those need no quoting. The export is private, which takes an
  * activation token, so that only the system account can import it.
  */
-function nscCommands(account: string, system: string, to: string): string {
+function nscCommands(account: string, system: string, shares: readonly Share[]): string {
   const isKnown = isPublicKey(system);
-  const [importer, token] = [isKnown ? system : '"$SYS"', `${account}.activation`];
-  return [
-    `nsc add export --account ${account} --service --subject '$JS.API.>' --response-type Stream --private`,
-    ...(isKnown ? [] : [nscSystemAccountLookup]),
-    `nsc generate activation --account ${account} --subject '$JS.API.>' --target-account ${importer} --output-file ${token}`,
-    `nsc add import --account ${importer} --token ${token} --local-subject ${shellArgument(to)}`,
-    'nsc push --all',
-  ].join('\n');
+  const importer = isKnown ? system : '"$SYS"';
+  const commands = shares.flatMap(({ kind, subject, to }) => {
+    const token = `${account}.${kind === 'service' ? '' : 'advisories.'}activation`;
+    const what =
+      kind === 'service' ? `--service --subject '${subject}' --response-type Stream` : `--subject '${subject}'`;
+    return [
+      `nsc add export --account ${account} ${what} --private`,
+      `nsc generate activation --account ${account} --subject '${subject}' --target-account ${importer} --output-file ${token}`,
+      `nsc add import --account ${importer} --token ${token} --name ${shellArgument(to)} --local-subject ${shellArgument(to)}`,
+    ];
+  });
+  return [...(isKnown ? [] : [nscSystemAccountLookup]), ...commands, 'nsc push --all'].join('\n');
 }

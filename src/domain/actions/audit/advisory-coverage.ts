@@ -1,0 +1,11 @@
+import type { AccountId } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+
+/** Whether an account's own advisories reach Conclave. Without them, nothing tells who did what there. */
+export type AdvisoryCoverage = { readonly account: AccountId } &
+  /** `since`: listening has not been interrupted from then on. */
+  (
+    | { readonly state: 'received'; readonly since: LocalMs }
+    /** `paused`: some are skipped because of a flood. `missing`: it takes an import or a user of the account. */
+    | { readonly state: 'paused' | 'missing' | 'unknown' }
+  );

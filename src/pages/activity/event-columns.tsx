@@ -1,0 +1,124 @@
+import { isRoutine, type ActivityRow } from '../../domain/actions/audit/activity';
+import { accountOfEntry } from '../../domain/actions/audit/activity-filter';
+import { paths } from '../../state/paths';
+import { useClusterKey } from '../../state/use-page-search';
+import type { Column } from '../../ui/data-table/column';
+import { formatExact, formatNumber, joinFacts } from '../../ui/locale';
+import { Mark } from '../../ui/mark';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { clientName, detailTexts, eventText, eventTone } from '../../widgets/activity/activity-text';
+import { When } from '../../widgets/activity/when';
+import { Name } from '../../widgets/name';
+
+const iso = (ms: number) => new Date(ms).toISOString();
+
+export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
+  return [
+    {
+      id: 'time',
+      header: t('activity:column.time'),
+      width: '6.5rem',
+      cell: ({ at }) => <When at={at} />,
+      value: { time: ({ at }) => iso(at), firstTime: ({ since }) => iso(since), times: ({ times }) => times },
+    },
+    {
+      id: 'event',
+      header: t('activity:column.event'),
+      width: 'minmax(12rem, 1.3fr)',
+      cell: (row) => <EventName row={row} />,
+      value: { event: (row) => (row.kind === 'action' ? `action.${row.action}` : row.kind), routine: isRoutine },
+    },
+    {
+      id: 'target',
+      header: t('activity:column.target'),
+      width: 'minmax(8rem, 1.4fr)',
+      priority: 2,
+      cell: (row) => <Target row={row} />,
+      value: { account: accountOfEntry, target: ({ subject }) => subject },
+    },
+    {
+      id: 'client',
+      header: t('activity:column.client'),
+      width: 'minmax(7rem, 1fr)',
+      priority: 2,
+      cell: ({ client }) => client && <Clipped text={clientName(t, client) ?? ''} />,
+      value: { client: ({ client }) => client?.name ?? null, clientAccount: ({ client }) => client?.account ?? null },
+    },
+    {
+      id: 'user',
+      header: t('activity:column.user'),
+      width: 'minmax(5rem, 0.6fr)',
+      priority: 3,
+      cell: (row) => <User row={row} />,
+      value: ({ client }) => client?.user ?? null,
+    },
+    {
+      id: 'address',
+      header: t('activity:column.address'),
+      width: 'minmax(8rem, 0.6fr)',
+      priority: 3,
+      cell: ({ client }) => <Name text={client?.address ?? ''} className="type-mono text-text-2" />,
+      value: ({ client }) => client?.address ?? null,
+    },
+    {
+      id: 'language',
+      header: t('activity:column.language'),
+      width: 'minmax(7rem, 0.6fr)',
+      priority: 4,
+      cell: ({ client }) => <Name text={client?.language ?? ''} className="text-text-2" />,
+      value: ({ client }) => client?.language ?? null,
+    },
+    {
+      id: 'details',
+      header: t('activity:column.details'),
+      width: 'minmax(10rem, 2.2fr)',
+      priority: 3,
+      cell: (row) => <Clipped text={joinFacts(detailTexts(t, row))} className="text-text-2" />,
+      value: (row) => joinFacts(detailTexts(t, row)),
+    },
+  ];
+}
+
+function Clipped({ text, className }: { readonly text: string; readonly className?: string }) {
+  return (
+    <bdi title={text} className={className}>
+      {text}
+    </bdi>
+  );
+}
+
+function EventName({ row }: { readonly row: ActivityRow }) {
+  const { t } = useTranslation();
+  const tone = eventTone(row);
+  return (
+    <span className="flex items-center gap-1.5">
+      {tone === null ? <span className="w-3 shrink-0" /> : <Mark tone={tone} />}
+      <span className={isRoutine(row) ? 'truncate text-text-3' : 'truncate'}>{eventText(t, row)}</span>
+      {row.times > 1 && (
+        <span className="type-mono shrink-0 text-text-3" title={t('activity:since', { time: formatExact(row.since) })}>
+          {t('activity:times', { times: formatNumber(row.times) })}
+        </span>
+      )}
+    </span>
+  );
+}
+
+export function Target({ row: { subject, place } }: { readonly row: ActivityRow }) {
+  const cluster = useClusterKey();
+  if (place === null || subject === '') return <Name text={subject} />;
+  return (
+    <a href={paths.subject(cluster, place)} className="hover:underline">
+      <Name text={subject} />
+    </a>
+  );
+}
+
+function User({ row: { client } }: { readonly row: ActivityRow }) {
+  const { t } = useTranslation();
+  if (client?.isUserWithheld !== true) return <Name text={client?.user ?? ''} />;
+  return (
+    <span title={t('activity:withheldWhy')} className="text-text-3">
+      {t('activity:withheld')}
+    </span>
+  );
+}

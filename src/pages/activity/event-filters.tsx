@@ -1,0 +1,50 @@
+import { X } from 'lucide-react';
+import { activityGroups } from '../../domain/actions/audit/activity';
+import { usePageSearch } from '../../state/use-page-search';
+import { useCluster } from '../../state/use-rows';
+import { Button } from '../../ui/button';
+import { Select } from '../../ui/field';
+import { FilterField } from '../../ui/filter-field';
+import { useTranslation } from '../../ui/translate';
+import { literal, shorten } from '../../widgets/literal';
+import { eventSearch, noThing, thingOf } from './event-search';
+
+/** The controls that narrow the list of events. */
+export function EventFilters() {
+  const { t } = useTranslation();
+  const accounts = useCluster()?.accounts ?? [];
+  const [search, set] = usePageSearch(eventSearch);
+  const thing = thingOf(search);
+  return (
+    <>
+      {thing !== null && (
+        <Button data-testid="activity-of" aria-pressed onClick={() => set(noThing)}>
+          {t(`activity:of.${thing.kind}`, { name: shorten(literal(thing.name), 24) })}
+          <X size={14} aria-hidden />
+        </Button>
+      )}
+      <FilterField label={t('activity:filter')} value={search.filter} onValue={(filter) => set({ filter })} />
+      <Select
+        label={t('activity:group')}
+        labelHidden
+        value={search.kind}
+        options={[
+          { value: '' as const, label: t('activity:groups.all') },
+          ...activityGroups.map((value) => ({ value, label: t(`activity:groups.${value}`) })),
+        ]}
+        onValue={(kind) => set({ kind })}
+      />
+      <Select
+        label={t('streams:account')}
+        labelHidden
+        value={search.account}
+        options={[
+          { value: '', label: t('streams:anyAccount') },
+          ...accounts.map(({ id, name }) => ({ value: String(id), label: literal(name) })),
+        ]}
+        // A stream of the same name in another account is another stream.
+        onValue={(account) => set({ ...noThing, server: search.server, account })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+import { useMemo } from 'react';
+import { isRoutine, maxEntries, type ActivityRow } from '../../domain/actions/audit/activity';
+import { paths } from '../../state/paths';
+import { useAccountNames } from '../../state/use-account-names';
+import { useAdvisoryCoverage } from '../../state/use-activity';
+import { useStatus } from '../../state/use-engine-state';
+import { useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useActivity } from '../../state/use-rows';
+import { Button } from '../../ui/button';
+import { filterRows } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
+import { EmptyState } from '../../ui/empty-state';
+import { formatNumber, joinSentences } from '../../ui/locale';
+import { Panel } from '../../ui/panel';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { searchableText } from '../../widgets/activity/activity-text';
+import { CoverageNotice } from '../../widgets/activity/coverage-notice';
+import { eventColumns } from './event-columns';
+import { EventDialog } from './event-dialog';
+import { eventSearch, isFiltered, noFilter, selectEvents } from './event-search';
+
+const rowKey = ({ id }: ActivityRow) => id;
+const rowData = ({ kind, times }: ActivityRow) => ({
+  'data-testid': 'activity',
+  'data-kind': kind,
+  'data-times': times,
+});
+
+/** Who did what, and what happened to the servers: newest first, with routine events behind a count. */
+export function EventsPanel() {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const [search, set] = usePageSearch(eventSearch);
+  const { rows, loaded } = useActivity();
+  const nameOf = useAccountNames();
+  const isObserver = useStatus()?.identity?.role === 'observer';
+  const coverage = useAdvisoryCoverage().filter(({ account }) => search.account === '' || account === search.account);
+  const missing = coverage.filter(({ state }) => state === 'missing');
+  const columns = useMemo(() => eventColumns(t), [t]);
+  const { shown, routine } = useMemo(() => {
+    const selected = filterRows(selectEvents(rows, search), (row) => searchableText(t, row), search.filter);
+    return {
+      shown: search.routine === 'shown' ? selected : selected.filter((row) => !isRoutine(row)),
+      routine: selected.reduce((sum, row) => sum + (isRoutine(row) ? row.times : 0), 0),
+    };
+  }, [rows, search, t]);
+  const open = search.event === '' ? undefined : rows.find(({ id }) => id === search.event);
+  return (
+    <>
+      {missing.length > 0 && (
+        <CoverageNotice
+          accounts={missing.map(({ account }) => ({ name: nameOf(account), href: paths.access(cluster, { account }) }))}
+        />
+      )}
+      <Panel
+        title={t('audit:events')}
+        meta={loaded ? formatNumber(shown.length) : undefined}
+        padding="none"
+        right={
+          routine > 0 && (
+            <Button size="small" look="quiet" onClick={() => set({ routine: search.routine === '' ? 'shown' : '' })}>
+              {search.routine === '' ? t('activity:showRoutine', { count: routine }) : t('activity:hideRoutine')}
+            </Button>
+          )
+        }
+      >
+        {loaded ? (
+          <DataTable
+            name="activity"
+            label={t('audit:events')}
+            rows={shown}
+            columns={columns}
+            rowKey={rowKey}
+            rowData={rowData}
+            rowHref={({ id }) => paths.activity(cluster, { ...search, event: id })}
+            isPartial={coverage.some(({ state }) => state !== 'received')}
+            empty={
+              routine > 0 ? (
+                <EmptyState title={t('activity:onlyRoutine')} />
+              ) : isFiltered(search) ? (
+                <EmptyState
+                  title={t('activity:noneFiltered')}
+                  action={<Button onClick={() => set(noFilter)}>{t('activity:clear')}</Button>}
+                />
+              ) : (
+                <EmptyState title={t('activity:none')} />
+              )
+            }
+          />
+        ) : (
+          <Skeleton label={t('model:loading')} lines={6} />
+        )}
+        <p className="type-small px-3 py-1.5 text-text-3">
+          {joinSentences([t('activity:bound', { max: maxEntries }), isObserver ? t('activity:coverage.observer') : ''])}
+        </p>
+      </Panel>
+      {open !== undefined && <EventDialog row={open} onClose={() => set({ event: '' })} />}
+    </>
+  );
+}

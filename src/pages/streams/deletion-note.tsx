@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react';
+import { deletionOf } from '../../domain/actions/audit/activity-filter';
+import type { FindingSubject } from '../../domain/cluster/model/finding';
+import { paths } from '../../state/paths';
+import { useClusterKey } from '../../state/use-page-search';
+import { useActivity } from '../../state/use-rows';
+import { useTranslation } from '../../ui/translate';
+import { useNow } from '../../ui/use-now';
+import { deletionText } from '../../widgets/activity/activity-text';
+
+interface DeletionNoteProps {
+  readonly thing: FindingSubject;
+  /** Shown instead if Conclave has not seen the deletion. */
+  readonly children?: ReactNode;
+}
+
+/** Who deleted a stream or consumer, and when. */
+export function DeletionNote({ thing, children }: DeletionNoteProps) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const now = useNow();
+  const deletion = deletionOf(useActivity().rows, thing);
+  if (deletion === null) return children;
+  return (
+    <p data-testid="deletion" className="wrap-anywhere">
+      {deletionText(t, deletion, now)}{' '}
+      <a href={paths.activityOf(cluster, thing)} className="underline">
+        {t('activity:deleted.view')}
+      </a>
+    </p>
+  );
+}

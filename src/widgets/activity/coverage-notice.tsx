@@ -1,0 +1,34 @@
+import { ButtonLink } from '../../ui/button';
+import { formatList } from '../../ui/locale';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { literal, shorten } from '../literal';
+
+/** The rest are one click away, on the page that each button leads to. */
+const maxButtons = 3;
+
+interface CoverageNoticeProps {
+  /** The accounts whose advisories do not arrive, each with the address at which to set that up. */
+  readonly accounts: readonly { readonly name: string; readonly href: string }[];
+}
+
+/** Says that nothing tells who did what in these accounts, and leads to the remedy. */
+export function CoverageNotice({ accounts }: CoverageNoticeProps) {
+  const { t } = useTranslation();
+  const names = accounts.map(({ name }) => literal(name));
+  return (
+    <div data-testid="advisories-missing">
+      <Notice
+        tone="unknown"
+        title={t('activity:coverage.lacking', { accounts: shorten(formatList(names), 200) })}
+        actions={accounts.slice(0, maxButtons).map(({ name, href }) => (
+          <ButtonLink key={href} href={href} size="small">
+            {t('activity:coverage.setUp', { account: shorten(literal(name), 24) })}
+          </ButtonLink>
+        ))}
+      >
+        {t('activity:coverage.lackingBody')}
+      </Notice>
+    </div>
+  );
+}

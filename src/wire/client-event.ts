@@ -1,0 +1,111 @@
+import { consumerName, domainName, serverName, streamName, type ServerName } from '../domain/base/ids';
+import type { AccountEvent, EventClient, RefusedLogin } from '../domain/replies/client-event';
+import { advisory } from './advisory';
+import { consumerConfig } from './consumer';
+import {
+  counter,
+  field,
+  fields,
+  Mismatch,
+  name,
+  named,
+  nameOrNull,
+  optional,
+  size,
+  text,
+  type ReplyFields,
+} from './decode';
+import { eventClient, shortText } from './event-client';
+import { family } from './family';
+import { parseJson } from './json';
+import { serverInfo } from './server';
+import { streamConfig } from './stream';
+
+/** `$SYS.SERVER.<id>.CLIENT.AUTH.ERR`. The payload may contain a token or a JWT, so it must never be recorded. */
+export const refusedLoginEvent = family<RefusedLogin>('AUTH.ERR', (value) => {
+  const event = fields(value);
+  const server = field(event, 'server', serverInfo);
+  return {
+    kind: 'loginRefused',
+    id: field(event, 'id', name),
+    server: server.name,
+    client: field(event, 'client', (client) => eventClient(client, server.version, 'refused')),
+    reason: optional(event, 'reason', shortText, null),
+  };
+});
+
+/** The requests that change something, by the type of their response. */
+const actions = {
+  stream_create: 'created',
+  stream_update: 'updated',
+  stream_delete: 'deleted',
+  stream_purge: 'purged',
+  stream_msg_delete: 'messageDeleted',
+  consumer_create: 'created',
+  consumer_delete: 'deleted',
+} as const;
+
+const responseType = (of: string) => `io.nats.jetstream.api.v1.${of}_response`;
+const changingTypes = new RegExp(responseType(`(${Object.keys(actions).join('|')})`));
+const utf8 = new TextDecoder();
+
+/** Most audit advisories are about reads, and some are large. This rules them out without parsing them. */
+export function mayAuditChange(payload: Uint8Array): boolean {
+  return changingTypes.test(utf8.decode(payload));
+}
+
+/** An account's own advisories. Yields `null` for those that tell of no change. */
+export function accountEvents(versionOf: (server: ServerName) => string | null) {
+  const clientOf = (value: unknown): EventClient => {
+    const server = optional(fields(value), 'server', nameOrNull(serverName), null);
+    return eventClient(value, server === null ? null : versionOf(server), 'accepted');
+  };
+  return family<AccountEvent | null>('ADVISORY', (value) => {
+    const event = fields(value);
+    const head = { id: field(event, 'id', name), domain: domainName(optional(event, 'domain', text, '')) };
+    const client = optional(event, 'client', clientOf, null);
+    if (event['type'] === 'io.nats.jetstream.advisory.v1.api_audit') {
+      const request = auditedRequest(event);
+      return request && { ...head, kind: 'request', client, ...request };
+    }
+    const known = advisory(event);
+    if (known.kind !== 'assetChanged' && known.kind !== 'assetEvent') return null;
+    const about = { ...head, stream: known.stream, consumer: known.consumer };
+    if (known.kind === 'assetChanged') return { ...about, kind: 'change', action: known.action };
+    const why = known.why === null ? null : shortText(known.why);
+    if (known.event !== 'maxDeliveries' && known.event !== 'messageTerminated')
+      return { ...about, kind: 'other', event: known.event, client, why };
+    const sequence = field(event, 'stream_seq', counter);
+    const deliveries = optional(event, 'deliveries', size, null);
+    return { ...about, kind: 'failedMessage', event: known.event, time: known.time, sequence, deliveries, why };
+  });
+}
+
+/** Clustered servers leave out the request's body, so all is taken from its subject and the response. */
+function auditedRequest(event: ReplyFields) {
+  const response = field(event, 'response', embeddedJson);
+  const found = Object.entries(actions).find(([type]) => response['type'] === responseType(type));
+  if (found === undefined || response['error'] !== undefined) return null;
+  const [type, action] = found;
+  if (type === 'consumer_create') {
+    const stream = field(response, 'stream_name', named(streamName));
+    const consumer = field(response, 'name', named(consumerName));
+    return { action, stream, consumer, config: field(response, 'config', consumerConfig), purged: null };
+  }
+  const [last, beforeLast] = field(event, 'subject', name).split('.').reverse();
+  const isConsumer = type === 'consumer_delete';
+  return {
+    action,
+    stream: named(streamName)(isConsumer ? beforeLast : last),
+    consumer: isConsumer ? named(consumerName)(last) : null,
+    config: optional(response, 'config', streamConfig, null),
+    purged: optional(response, 'purged', size, null),
+  };
+}
+
+function embeddedJson(value: unknown): ReplyFields {
+  if (typeof value !== 'string') throw new Mismatch('not a text');
+  const parsed = parseJson(new TextEncoder().encode(value));
+  if (!parsed.ok) throw new Mismatch(parsed.error);
+  return fields(parsed.value);
+}
