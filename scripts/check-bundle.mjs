@@ -16,6 +16,7 @@ const budgets = {
   styles: 20,
   engine: 118,
   topology: 8,
+  usage: 14,
   raftLog: 5,
   lag: 8,
   incidents: 5,
@@ -52,6 +53,7 @@ for (const entry of ['full', 'read']) {
 // Loaded when the topology or a stream's Raft log is first opened.
 budget('topology, both engines', startingWith('topology-view-'), budgets.topology);
 budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLog);
+budget('clients, accounts, both engines', startingWith('usage-view-'), budgets.usage);
 // Loaded right after the first model is built.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
 budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
@@ -120,7 +122,7 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|incident|trend)-view|seal|client-activity|cluster-storage)-/.test(file);
+  return /(^|\/)((topology|raft-log|lag|usage|incident|trend)-view|seal|client-activity|cluster-storage)-/.test(file);
 }
 
 /**

@@ -26,8 +26,11 @@ import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
 import {
   AccessPage,
+  AccountPage,
+  AccountsPage,
   ActivityPage,
   BucketsPage,
+  ClientsPage,
   ConsumerPage,
   FailureImpactPage,
   LagPage,
@@ -62,6 +65,9 @@ export function makeRouter(root: () => ReactNode) {
     at('/c/$cluster/servers/$server/take-out', Decommission),
     at('/c/$cluster/rolling-restart', RollingRestart),
     at('/c/$cluster/placement', () => <PlacementPage />),
+    at('/c/$cluster/clients', () => <ClientsPage />),
+    at('/c/$cluster/accounts', () => <AccountsPage />),
+    at('/c/$cluster/accounts/$account', Account),
     at('/c/$cluster/access', () => <AccessPage />),
     at('/c/$cluster/activity', () => <ActivityPage />),
     at('/c/$cluster/topology', () => <TopologyPage />),
@@ -110,6 +116,11 @@ function Home() {
     if (key !== undefined) location.replace(paths.overview(key));
   }, [key]);
   return null;
+}
+
+function Account() {
+  const { account = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
+  return <AccountPage account={accountId(account)} />;
 }
 
 function Server() {

@@ -2,6 +2,9 @@ import { lazy, useState, type PropsWithChildren, type ReactNode } from 'react';
 import { loadPageMessages } from './i18n/start';
 
 export const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
+export const AccountPage = screen(async () => (await import('../pages/accounts/account-page')).AccountPage);
+export const AccountsPage = screen(async () => (await import('../pages/accounts/accounts-page')).AccountsPage);
+export const ClientsPage = screen(async () => (await import('../pages/clients/clients-page')).ClientsPage);
 export const ActivityPage = screen(async () => (await import('../pages/activity/activity-page')).ActivityPage);
 export const OverviewPage = screen(async () => (await import('../pages/overview/overview-page')).OverviewPage);
 export const MetaPage = screen(async () => (await import('../pages/meta/meta-page')).MetaPage);

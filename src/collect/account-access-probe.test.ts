@@ -33,11 +33,11 @@ it('uses the account prefix while the account connection is slow, and switches t
   const own = connection();
   own.state.slow = true;
   await access.attach(account, own);
-  expect(access.prefix(account.id, hub)).toEqual(['APP', '$JS', 'API']);
+  expect(access.route(account.id, hub)?.prefix).toEqual(['APP', '$JS', 'API']);
   expect(access.isOpen).toBe(true);
   own.state.slow = false;
   await access.probe([account], false);
-  expect(access.prefix(account.id, hub)).toEqual(['$JS', 'API']);
+  expect(access.route(account.id, hub)?.prefix).toEqual(['$JS', 'API']);
   expect(access.isOpen).toBe(false);
   const asked = own.asked.length;
   await access.probe([account], false);
@@ -50,7 +50,7 @@ it('keeps using the prefix while the account connection is probed again', async 
   own.state.slow = true;
   await access.attach(account, own);
   const probing = access.probe([account], false);
-  expect(access.prefix(account.id, hub)).toEqual(['APP', '$JS', 'API']);
+  expect(access.route(account.id, hub)?.prefix).toEqual(['APP', '$JS', 'API']);
   await probing;
-  expect(access.prefix(account.id, hub)).toEqual(['APP', '$JS', 'API']);
+  expect(access.route(account.id, hub)?.prefix).toEqual(['APP', '$JS', 'API']);
 });

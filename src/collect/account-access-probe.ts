@@ -40,7 +40,7 @@ const deadlineMs = 2000;
 const maxInfoRequests = 50;
 
 /** The connection and prefix on which an account's API responded. */
-interface ApiRoute {
+export interface ApiRoute {
   readonly transport: Requester;
   readonly prefix: readonly string[];
   readonly over: AccessProbe['over'];
@@ -61,13 +61,14 @@ export class AccountAccessProbe {
     this.#deps = deps;
   }
 
-  /** The prefix of an account's API. Under an import prefix, only the domain that responded is reachable. */
-  prefix(account: AccountId, domain: DomainName): readonly string[] | null {
+  /** The way to an account's API. Under an import prefix, only the domain that responded is reachable. */
+  route(account: AccountId, domain: DomainName): ApiRoute | null {
     const reach = this.#reaches.get(account);
     const home = this.#domains.get(account);
     if (!reach || home === undefined) return null;
-    if (reach.over === 'connection') return accountConnectionPrefix(home, domain);
-    return home === domain ? reach.prefix : null;
+    if (reach.over === 'prefix') return home === domain ? reach : null;
+    const prefix = accountConnectionPrefix(home, domain);
+    return prefix && { ...reach, prefix };
   }
 
   /** The probes made for an account, and the domain of the API that responded. */

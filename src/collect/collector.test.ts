@@ -483,10 +483,10 @@ describe('account access', () => {
     const { clock, cluster, transport, collector } = started;
     await clock.advance(3000);
     const app = accountId('APP');
-    expect(collector.apiPrefix(app, domainName(''))).toBeNull();
+    expect(collector.apiRoute(app, domainName(''))).toBeNull();
     electMetaLeader(cluster, 'n2', (event) => transport.emit(event));
     await clock.advance(1000);
-    expect(collector.apiPrefix(app, domainName(''))).toEqual(['APP', '$JS', 'API']);
+    expect(collector.apiRoute(app, domainName(''))?.prefix).toEqual(['APP', '$JS', 'API']);
   });
 
   it('is probed again within seconds after no response, even without an election event', async () => {
@@ -494,7 +494,7 @@ describe('account access', () => {
     await clock.advance(3000);
     cluster.metaLeader = 'n2';
     await clock.advance(12_000);
-    expect(collector.apiPrefix(accountId('APP'), domainName(''))).toEqual(['APP', '$JS', 'API']);
+    expect(collector.apiRoute(accountId('APP'), domainName(''))?.prefix).toEqual(['APP', '$JS', 'API']);
   });
 
   it('reads every page of stream names', async () => {

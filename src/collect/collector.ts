@@ -4,7 +4,7 @@ import type { ConnectionState, Observation, Undecodable } from '../domain/replie
 import type { Identity } from '../domain/session/access/identity';
 import { ok, type Result } from '../lib/result';
 import type { Transport, Unsubscribe } from '../transport/transport';
-import { AccountAccessProbe, type NamedAccount } from './account-access-probe';
+import { AccountAccessProbe, type ApiRoute, type NamedAccount } from './account-access-probe';
 import { AccountIndex } from './account-index';
 import type { AfterPoll, Cadence } from './cadence';
 import { ConnectionMonitor } from './connection-monitor';
@@ -254,9 +254,9 @@ export class Collector {
     return (await this.#streams.account(0, account, true, true)).answered;
   }
 
-  /** Subject tokens of an account's API prefix in a domain, or `null` if the API is unreachable. */
-  apiPrefix(account: AccountId, domain: DomainName): readonly string[] | null {
-    return this.#access.prefix(account, domain);
+  /** The connection and prefix of an account's API in a domain, or `null` if the API is unreachable. */
+  apiRoute(account: AccountId, domain: DomainName): ApiRoute | null {
+    return this.#access.route(account, domain);
   }
 
   /** Attaches or detaches (`null`) an account's own connection. */

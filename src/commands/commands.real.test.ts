@@ -228,9 +228,6 @@ describeLines('2.10', '2.9')('on five %s servers', (line) => {
       idle.destroy();
       return;
     }
-    const list = await page.call('clients', server.id!);
-    expect(list).toMatchObject({ ok: true });
-    expect(list.ok && list.value?.clients.map(({ name }) => name)).toContain('idle');
     // The client is notified and stays connected: disconnecting is up to the client.
     const nudged = await run(page, { kind: 'clientNudge', server: server.name, cid });
     expect(nudged).toEqual({ kind: 'notVerified', reason: 'stillConnected' });

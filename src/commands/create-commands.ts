@@ -1,6 +1,5 @@
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { changesPeers } from '../domain/actions/rules/actions';
@@ -10,7 +9,6 @@ import { AccountConnections } from './account-connections';
 import { runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
-import { clientsOf } from './preflight';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
 
@@ -18,7 +16,7 @@ import { planNow, runCommand, send, type Deliver } from './run';
 type AccountPort = {
   readonly connectAccount: AccountConnections['connect'];
   readonly disconnectAccount: AccountConnections['disconnect'];
-  readonly clients: (server: ServerId) => Promise<ClientList | null>;
+  readonly isOwn: (server: ServerId, cid: number) => boolean;
   readonly accountQuery: (
     request: AccountQueryRequest,
     signal: AbortSignal,
@@ -49,7 +47,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     connectAccount: (credentials, signal) => senders.connect(credentials, signal),
     disconnectAccount: (account) => senders.disconnect(account),
     connections: () => senders.connections(),
-    clients: (server) => clientsOf(deps, server),
+    isOwn: (server, cid) => senders.isOwn(server, cid),
     // Loaded on the first query, because most sessions only view the model.
     accountQuery: async (request, signal, page) =>
       (await import('./account/run-query')).runAccountQuery(deps, request, signal, page),

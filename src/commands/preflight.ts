@@ -1,4 +1,3 @@
-import type { ClientList } from '../domain/actions/commands/clients';
 import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
 import { serverId, type ServerId } from '../domain/base/ids';
 import type { DurationMs, ServerMs } from '../domain/base/time';
@@ -17,9 +16,6 @@ const preflightDeadline: DurationMs = 2000;
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
  */
 const streamNotFound = 10059;
-
-/** Maximum clients per list: one CONNZ page, about 100 kB. */
-const maxClients = 256;
 
 /** Reads the data that a command's pre-flight check needs. A missing or undecodable response yields `nothing`. */
 export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Promise<PreflightResult> {
@@ -63,16 +59,6 @@ export async function serverTime(deps: PipelineDeps): Promise<ServerMs | null> {
   const id = deps.transport.server?.id;
   const reply = id === undefined ? null : varzReply.read(await system(deps, serverId(id), 'VARZ', ''));
   return reply?.ok === true ? reply.value.server.time : null;
-}
-
-/** A page of a server's clients, most pending bytes first. `null`: the server did not respond. */
-export async function clientsOf(deps: PipelineDeps, server: ServerId): Promise<ClientList | null> {
-  const page = { offset: 0, limit: maxClients, sort: 'pending' } as const;
-  const reply = connzReply.read(await system(deps, server, 'CONNZ', connzBody(page)));
-  if (!reply.ok) return null;
-  const clients = reply.value.connections;
-  const own = clients.flatMap(({ cid }) => (deps.senders.isOwn(server, cid) ? [cid] : []));
-  return { total: reply.value.total, clients, own };
 }
 
 /** Returns an empty payload, which fails to decode, if there is no response. */

@@ -1,7 +1,6 @@
 import type { CommandDeps } from '../commands/deps';
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { ClientList } from '../domain/actions/commands/clients';
 import type { CommandPort, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
@@ -54,7 +53,8 @@ export interface Commands extends CommandPort {
   connectAccount(login: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>>;
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly AccountConnectionInfo[];
-  clients(server: ServerId): Promise<ClientList | null>;
+  /** Whether a client is one of the session's connections. */
+  isOwn(server: ServerId, cid: number): boolean;
   accountQuery(
     request: AccountQueryRequest,
     signal: AbortSignal,

@@ -24,6 +24,7 @@ import { ModelHost } from './model-host';
 import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
 import { SessionHistory } from './session-history';
 import { clusterKey, clusterRow, type EngineView } from './topics';
+import type { UsageView } from './usage-view';
 import type { WatchedData } from './watch-board';
 
 export interface SessionDeps {
@@ -48,6 +49,7 @@ export class EngineSession {
   readonly #collector: Collector;
   readonly #host: ModelHost;
   #commands: Commands | null = null;
+  #usage: UsageView | null = null;
   #stopped = false;
   readonly #exclusively: CommandDeps['exclusively'];
   #audit: Audit | null = null;
@@ -187,6 +189,21 @@ export class EngineSession {
     return this.#commands;
   }
 
+  /** Loaded on first use. `null`: sign-in has not completed. */
+  async usage(): Promise<UsageView | null> {
+    const { createUsageView } = await import('./usage-view');
+    const [model, identity] = [this.#host.model, this.#identity];
+    if (model === null || identity === null) return null;
+    return (this.#usage ??= createUsageView({
+      transport: this.#deps.transport,
+      clock: this.#deps.engine.clock,
+      model: () => this.#host.model ?? model,
+      rights: () => identity,
+      apiRoute: (account, domain) => this.#collector.apiRoute(account, domain),
+      isAccountConnection: (server, cid) => this.#commands?.isOwn(server, cid) ?? false,
+    }));
+  }
+
   /** How each account's API is reached. */
   accountAccess(): AccessReport {
     const connections = this.#commands?.connections() ?? [];
@@ -227,7 +244,7 @@ export class EngineSession {
       model: () => this.#host.model,
       earlierEvacuation: () => this.#history.earlierEvacuation,
       isReadOnly: () => this.#identity?.role === 'observer',
-      apiPrefix: (account, domain) => this.#collector.apiPrefix(account, domain),
+      apiPrefix: (account, domain) => this.#collector.apiRoute(account, domain)?.prefix ?? null,
       read: async (reading) => {
         const answered =
           reading.kind === 'meta'

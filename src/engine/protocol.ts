@@ -3,11 +3,12 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AdvisoryCoverage } from '../domain/actions/audit/advisory-coverage';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
-import type { ClientList } from '../domain/actions/commands/clients';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
-import type { AccountId, ServerId, StreamKey } from '../domain/base/ids';
+import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { AccountList } from '../domain/cluster/accounts/account-usage';
+import type { ClientList, ClientQuery } from '../domain/cluster/clients/client-list';
 import type { Incident } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
@@ -20,6 +21,7 @@ import type {
   StreamModel,
 } from '../domain/cluster/model/cluster-model';
 import type { Finding } from '../domain/cluster/model/finding';
+import type { PollFailure } from '../domain/cluster/model/server-poll';
 import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
@@ -227,8 +229,9 @@ export interface Ops {
   /** Opens a connection for an account, in addition to the main one. It is kept in memory until the session ends. */
   readonly connectAccount: { readonly args: AccountSignIn; readonly value: AccountConnectionInfo };
   readonly disconnectAccount: { readonly args: AccountId; readonly value: null };
-  /** A server's clients, fetched on each call. `null`: the server did not respond. */
-  readonly clients: { readonly args: ServerId; readonly value: ClientList | null };
+  /** Connections, and the usage and limits of accounts. The servers are polled on each call. */
+  readonly clients: { readonly args: ClientQuery; readonly value: Result<ClientList, PollFailure> };
+  readonly accounts: { readonly args: null; readonly value: Result<AccountList, PollFailure> };
   /** Runs one of the `AccountQueries`, which read the content of an account's streams. */
   readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
   /** `null`: success. */

@@ -38,9 +38,13 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
       await (await commands())?.disconnectAccount(account);
       return ok(null);
     },
-    clients: async (server) => {
-      const port = await commands();
-      return port ? ok(await port.clients(server)) : notAvailable;
+    clients: async (query) => {
+      const usage = await holder.session?.usage();
+      return usage ? ok(await usage.clients(query)) : notAvailable;
+    },
+    accounts: async () => {
+      const usage = await holder.session?.usage();
+      return usage ? ok(await usage.accounts()) : notAvailable;
     },
     accountQuery: async (request, signal) => {
       const port = await commands();

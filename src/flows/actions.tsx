@@ -1,4 +1,3 @@
-import { lazy, Suspense } from 'react';
 import type { AcceptedLoss } from '../domain/actions/commands/command';
 import { isChanging } from '../domain/actions/preconditions/group';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
@@ -69,18 +68,6 @@ export function ServerActions({ server }: { readonly server: ServerModel }) {
       {server.jetstream !== false && <DecommissionLink server={server.name} />}
       {isResponding && <CommandButton command={{ kind: 'serverReload', server: server.name }} name={server.name} />}
     </>
-  );
-}
-
-const ClientsPanel = lazy(async () => ({ default: (await import('./clients-panel')).ClientsPanel }));
-
-/** Lists the clients of a responding server. */
-export function ServerClients({ server }: { readonly server: ServerModel }) {
-  if (server.presence.kind !== 'answering') return null;
-  return (
-    <Suspense>
-      <ClientsPanel server={server} />
-    </Suspense>
   );
 }
 

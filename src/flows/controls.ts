@@ -3,11 +3,11 @@ import { lazyComponent } from './lazy-component';
 /** The screens' controls. They load lazily because sign-in needs none of them. */
 export const AccountActions = lazyComponent(async () => (await import('./account-actions')).AccountActions);
 export const BalanceActions = lazyComponent(async () => (await import('./actions')).BalanceActions);
+export const ClientActions = lazyComponent(async () => (await import('./client-actions')).ClientActions);
 export const ConsumerActions = lazyComponent(async () => (await import('./actions')).ConsumerActions);
 export const ConsumerControls = lazyComponent(async () => (await import('./consumer-controls')).ConsumerControls);
 export const ReplicaActions = lazyComponent(async () => (await import('./replica-actions')).ReplicaActions);
 export const MetaActions = lazyComponent(async () => (await import('./actions')).MetaActions);
 export const ServerActions = lazyComponent(async () => (await import('./actions')).ServerActions);
-export const ServerClients = lazyComponent(async () => (await import('./actions')).ServerClients);
 export const StreamActions = lazyComponent(async () => (await import('./actions')).StreamActions);
 export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);

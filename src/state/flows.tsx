@@ -1,6 +1,7 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
+import type { Client } from '../domain/cluster/clients/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/base/bucket-names';
 import type { AccountReachability } from '../domain/session/access/account-route';
@@ -24,8 +25,7 @@ export interface Flows {
   readonly ConsumerControls?: ComponentType<{ readonly consumer: ConsumerModel; readonly isPaused: boolean }>;
   readonly UnpinAction?: ComponentType<{ readonly consumer: ConsumerKey; readonly group: string }>;
   readonly ServerActions?: ComponentType<{ readonly server: ServerModel }>;
-  /** A server's clients, for users who may close their connections. */
-  readonly ServerClients?: ComponentType<{ readonly server: ServerModel }>;
+  readonly ClientActions?: ComponentType<{ readonly client: Client }>;
   /** Publishes to a stream over its account's own connection. */
   readonly StreamPublish?: ComponentType<{ readonly stream: StreamKey }>;
   /** Fetches a consumer's next messages, each to be acknowledged manually. */

@@ -1,4 +1,11 @@
-import { consumerPlace, streamPlace, type ConsumerName, type ServerName, type StreamAddress } from '../domain/base/ids';
+import {
+  consumerPlace,
+  streamPlace,
+  type AccountId,
+  type ConsumerName,
+  type ServerName,
+  type StreamAddress,
+} from '../domain/base/ids';
 import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { FindingSubject } from '../domain/cluster/model/finding';
 import { bucketOf, type BucketKind } from '../domain/base/bucket-names';
@@ -16,6 +23,9 @@ export const paths = {
   whatIf: (cluster: string, servers: readonly ServerName[] = []) =>
     place(cluster, ['what-if'], { servers: selectionText(servers) }),
   placement: (cluster: string, search?: Search) => place(cluster, ['placement'], search),
+  clients: (cluster: string, search?: Search) => place(cluster, ['clients'], search),
+  accounts: (cluster: string, search?: Search) => place(cluster, ['accounts'], search),
+  account: (cluster: string, account: AccountId, search?: Search) => place(cluster, ['accounts', account], search),
   access: (cluster: string, search?: Search) => place(cluster, ['access'], search),
   activity: (cluster: string, search?: Search) => place(cluster, ['activity'], search),
   /** The activity of one stream, consumer or server. */
@@ -94,6 +104,11 @@ function place(cluster: string, parts: readonly string[], search: Search = {}): 
   const values = Object.entries(search).filter((entry): entry is [string, string] => !!entry[1]);
   const query = new URLSearchParams(values).toString();
   return `#/${path}${query === '' ? '' : `?${query}`}`;
+}
+
+/** The screens under Accounts. */
+export function accountHrefs(cluster: string) {
+  return { usage: paths.accounts(cluster), access: paths.access(cluster) };
 }
 
 /** The screens of one stream. */

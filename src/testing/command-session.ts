@@ -80,7 +80,7 @@ export async function commandSession(
     dial: () => Promise.resolve(dialled),
     audit: { cluster: () => 'C1', actor: () => ({ user: 'admin', account: '$SYS' }), ...audit },
     attach: (account, own) => collector.attachAccount(account, own),
-    apiPrefix: (account, domain) => collector.apiPrefix(account, domain),
+    apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
     read: async (reading) =>
       reading.kind === 'meta' ? (await collector.freshSummary()).answered : collector.freshAccount(reading.account),
     exclusively: exclusiveRunner(null, () => 'test'),

@@ -7,10 +7,21 @@ export interface BarProps {
   readonly limit: number | null;
   /** Highlights that the limit is nearly exhausted. */
   readonly isUsedUp?: boolean;
+  /** How close the amount is to its limit. */
+  readonly tone?: 'warn' | 'crit' | null;
 }
 
+const fills = { warn: 'bg-warn', crit: 'bg-crit' };
+
 /** Shows used and reserved amounts against a limit. */
-export function Bar({ label, used, reserved = null, limit, isUsedUp = false }: BarProps) {
+export function Bar({
+  label,
+  used,
+  reserved = null,
+  limit,
+  isUsedUp = false,
+  tone = isUsedUp ? 'warn' : null,
+}: BarProps) {
   return (
     <div
       role="img"
@@ -27,7 +38,7 @@ export function Bar({ label, used, reserved = null, limit, isUsedUp = false }: B
             />
           )}
           <div
-            className={`absolute inset-y-0 left-0 ${isUsedUp ? 'bg-warn' : 'bg-ramp-4'}`}
+            className={`absolute inset-y-0 left-0 ${tone === null ? 'bg-ramp-4' : fills[tone]}`}
             style={{ width: share(used, limit) }}
           />
         </>

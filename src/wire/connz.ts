@@ -1,5 +1,6 @@
 import { accountId, defaultAccount } from '../domain/base/ids';
 import type { ConnectionFacts, ConnzReply } from '../domain/replies/servers';
+import { isUserName } from './authorized-user';
 import {
   counter,
   durationText,
@@ -21,11 +22,17 @@ export const connzReply = systemFamily<ConnzReply>('CONNZ', (data, server) => ({
   total: field(data, 'total', size),
   offset: optional(data, 'offset', size, 0),
   limit: optional(data, 'limit', size, 0),
-  connections: rows(data, 'connections', connectionFacts),
+  connections: rows(data, 'connections', (value) => connectionFacts(value, server.version)),
 }));
 
-function connectionFacts(value: unknown): ConnectionFacts {
+function connectionFacts(value: unknown, version: string): ConnectionFacts {
   const connection = fields(value);
+  const reason = optional(connection, 'reason', textOrNull, null);
+  const wasRefused = reason === 'Authentication Failure' || reason === 'Authentication Timeout';
+  // https://github.com/nats-io/nats-server/blob/v2.15.3/server/monitor.go#L472
+  const account = optional(connection, 'account', nameOrNull(accountId), wasRefused ? null : defaultAccount);
+  const user = optional(connection, 'authorized_user', textOrNull, null);
+  const isUserWithheld = user !== null && !isUserName(user, account, version);
   return {
     cid: field(connection, 'cid', size),
     name: optional(connection, 'name', textOrNull, null),
@@ -33,13 +40,15 @@ function connectionFacts(value: unknown): ConnectionFacts {
     type: optional(connection, 'type', textOrNull, null),
     language: optional(connection, 'lang', textOrNull, null),
     version: optional(connection, 'version', textOrNull, null),
-    // https://github.com/nats-io/nats-server/blob/v2.15.3/server/monitor.go#L472
-    account: optional(connection, 'account', nameOrNull(accountId), defaultAccount),
-    user: optional(connection, 'authorized_user', textOrNull, null),
+    ip: optional(connection, 'ip', textOrNull, null),
+    port: optional(connection, 'port', size, null),
+    account,
+    user: isUserWithheld ? null : user,
+    isUserWithheld,
     started: field(connection, 'start', time),
     lastActive: optional(connection, 'last_activity', timeOrNull, null),
     stopped: optional(connection, 'stop', timeOrNull, null),
-    reason: optional(connection, 'reason', textOrNull, null),
+    reason,
     rtt: optional(connection, 'rtt', durationText, null),
     pendingBytes: optional(connection, 'pending_bytes', counter, 0),
     inMessages: optional(connection, 'in_msgs', counter, 0),

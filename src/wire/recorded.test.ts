@@ -187,11 +187,12 @@ describe.each(recordings)('replies from nats-server $version', (recording) => {
     }
   });
 
-  it('CONNZ lists connections without their addresses', () => {
+  it('CONNZ lists connections with their addresses, and their users unless these might be tokens', () => {
     const replies = all(connzReply, recording.replies('CONNZ'));
     const connections = replies.flatMap((reply) => reply.connections);
-    expect(connections.map((connection) => connection.user).sort()).toEqual(['admin', 'app']);
-    expect(JSON.stringify(replies)).not.toContain('192.0.2.1');
+    const users = replies[0]?.server.version === '2.10.27' ? [null, null] : ['admin', 'app'];
+    expect(connections.map((connection) => connection.user).sort()).toEqual(users);
+    expect(connections.map((connection) => connection.ip)).toEqual(['192.0.2.1', '192.0.2.1']);
   });
 
   it('USER.INFO identifies the current user, from 2.10 on', () => {

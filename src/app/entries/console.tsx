@@ -14,12 +14,12 @@ import { CommandHost } from '../../flows/command-host';
 import {
   AccountActions,
   BalanceActions,
+  ClientActions,
   ConsumerActions,
   ConsumerControls,
   MetaActions,
   ReplicaActions,
   ServerActions,
-  ServerClients,
   StreamActions,
   UnpinAction,
 } from '../../flows/controls';
@@ -69,7 +69,7 @@ await start(
       RestartScreen,
       RestoreStream,
       ServerActions,
-      ServerClients,
+      ClientActions,
       StreamActions,
       DecommissionScreen,
       StreamPublish,

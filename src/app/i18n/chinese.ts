@@ -1,4 +1,5 @@
 import access from './zh-CN/access';
+import accounts from './zh-CN/accounts';
 import actions from './zh-CN/actions';
 import activity from './zh-CN/activity';
 import audit from './zh-CN/audit';
@@ -8,6 +9,7 @@ import bucketList from './zh-CN/bucket-list';
 import buckets from './zh-CN/buckets';
 import checks from './zh-CN/checks';
 import client from './zh-CN/client';
+import clients from './zh-CN/clients';
 import config from './zh-CN/config';
 import connect from './zh-CN/connect';
 import consumer from './zh-CN/consumer';
@@ -39,6 +41,7 @@ import wizard from './zh-CN/wizard';
 /** Simplified Chinese, complete, in one chunk that only its readers load. */
 export const chinese = {
   access,
+  accounts,
   actions,
   activity,
   audit,
@@ -48,6 +51,7 @@ export const chinese = {
   buckets,
   checks,
   client,
+  clients,
   config,
   connect,
   consumer,

@@ -1,4 +1,5 @@
 import access from './en/access';
+import accounts from './en/accounts';
 import actions from './en/actions';
 import activity from './en/activity';
 import audit from './en/audit';
@@ -7,6 +8,7 @@ import bucketList from './en/bucket-list';
 import buckets from './en/buckets';
 import checks from './en/checks';
 import client from './en/client';
+import clients from './en/clients';
 import consumer from './en/consumer';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
@@ -25,6 +27,7 @@ import whatIf from './en/what-if';
 /** Words of the screens and of what is done on them: loaded with the first screen. */
 export const pageMessages = {
   access,
+  accounts,
   actions,
   activity,
   audit,
@@ -33,6 +36,7 @@ export const pageMessages = {
   'bucket-list': bucketList,
   buckets,
   client,
+  clients,
   consumer,
   effects,
   evacuate,

@@ -5,11 +5,12 @@ import {
   ChartLine,
   FlaskConical,
   History,
-  KeyRound,
   Grid3x3,
   LayoutDashboard,
   Layers,
+  Plug,
   Server,
+  Users,
   Waypoints,
   type LucideIcon,
 } from 'lucide-react';
@@ -28,7 +29,8 @@ export type Screen =
   | 'lag'
   | 'topology'
   | 'activity'
-  | 'access'
+  | 'clients'
+  | 'accounts'
   | 'what-if';
 
 export interface NavItem {
@@ -61,7 +63,8 @@ export const navGroups: readonly (readonly NavItem[])[] = [
       href: (c) => paths.buckets(c, 'objects'),
       count: (c) => formatCount(c.summary.buckets.objects),
     },
-    { screen: 'access', key: 'c', icon: KeyRound, href: paths.access },
+    { screen: 'clients', key: 'i', icon: Plug, href: paths.clients },
+    { screen: 'accounts', key: 'u', icon: Users, href: paths.accounts },
   ],
   [
     { screen: 'placement', key: 'p', icon: Grid3x3, href: paths.placement },
@@ -74,6 +77,13 @@ export const navGroups: readonly (readonly NavItem[])[] = [
 ];
 
 export const navItems: readonly NavItem[] = navGroups.flat();
+
+/** A screen that has a shortcut and is listed in the palette. */
+export interface Destination extends Pick<NavItem, 'key' | 'href'> {
+  readonly screen: Screen | 'access';
+}
+
+export const destinations: readonly Destination[] = [...navItems, { screen: 'access', key: 'c', href: paths.access }];
 
 /** The screens that have a tab of their own on a phone. The others are listed under "More". */
 export const phoneTabs = ['overview', 'streams', 'servers', 'lag'] as const satisfies readonly Screen[];

@@ -1,7 +1,7 @@
 import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
-import { navItems, type Screen } from './nav';
+import { destinations, type Destination } from './nav';
 
 export interface PaletteEntry {
   readonly id: string;
@@ -16,12 +16,12 @@ export interface PaletteEntry {
 /** Lists every navigable page under its literal name. */
 export function paletteEntries(
   cluster: string,
-  screenName: (screen: Screen) => string,
+  screenName: (screen: Destination['screen']) => string,
   servers: readonly ServerModel[],
   streams: readonly StreamModel[],
 ): readonly PaletteEntry[] {
   return [
-    ...navItems.map(({ screen, href }) => ({
+    ...destinations.map(({ screen, href }) => ({
       id: `screen ${screen}`,
       text: screenName(screen),
       href: href(cluster),

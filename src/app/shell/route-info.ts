@@ -22,6 +22,7 @@ type SubScreen =
   | 'take-out'
   | 'rolling-restart'
   | 'restore'
+  | 'access'
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
 
@@ -37,6 +38,8 @@ export function parseRoute(pathname: string): RouteInfo {
       return { cluster, screen: oneOf(bucketScreens, first) ?? 'streams', rest: [], part: 'create' };
     case 'restore':
       return { cluster, screen: 'streams', rest: [], part: screen };
+    case 'access':
+      return { cluster, screen: 'accounts', rest: [], part: screen };
     case 'rolling-restart':
       return { cluster, screen: 'servers', rest: [], part: screen };
     case 'servers':

@@ -2,13 +2,13 @@ import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Dialog } from '../../ui/dialog';
 import { Kbd } from '../../ui/kbd';
-import { navItems } from './nav';
+import { destinations } from './nav';
 
 /** Lists the keyboard shortcuts. */
 export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTranslation();
   const rows: readonly (readonly [keys: readonly string[], text: string])[] = [
-    ...navItems.map(
+    ...destinations.map(
       ({ key, screen }) => [['g', key], withLabel(t('shell:shortcuts.go'), t(`shell:nav.${screen}`))] as const,
     ),
     [['Ctrl', 'K'], t('shell:shortcuts.palette')],

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { isTyping } from '../../ui/keys';
-import { navItems } from './nav';
+import { destinations } from './nav';
 
 export interface ShortcutActions {
   readonly cluster: string;
@@ -39,7 +39,7 @@ export function useShortcuts({ cluster, onPalette, onHelp, typed }: ShortcutActi
       else if (event.key === 'g') pressedG = event.timeStamp;
       else if (event.timeStamp - pressedG < chordTimeoutMs) {
         pressedG = -Infinity;
-        const item = navItems.find((known) => known.key === event.key);
+        const item = destinations.find((known) => known.key === event.key);
         if (item === undefined) return;
         event.preventDefault();
         location.assign(item.href(cluster));

@@ -120,7 +120,7 @@ export interface HealthError {
   readonly text: string;
 }
 
-/** CONNZ, one page. Client addresses are left out on purpose. */
+/** CONNZ, one page. Contains no credentials. */
 export interface ConnzReply {
   readonly server: ServerInfo;
   readonly total: number;
@@ -138,9 +138,13 @@ export interface ConnectionFacts {
   readonly type: string | null;
   readonly language: string | null;
   readonly version: string | null;
-  /** Requires the `auth` option, which is always set. */
+  readonly ip: string | null;
+  readonly port: number | null;
+  /** Requires the `auth` option, which is always set. `null`: the client never authenticated. */
   readonly account: AccountId | null;
   readonly user: string | null;
+  /** The server reported a user that might be a credential. */
+  readonly isUserWithheld: boolean;
   readonly started: ServerMs;
   readonly lastActive: ServerMs | null;
   readonly stopped: ServerMs | null;

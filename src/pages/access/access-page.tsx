@@ -1,17 +1,20 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import { routeOf, type AccountReachability } from '../../domain/session/access/account-route';
-import { paths } from '../../state/paths';
+import { accountHrefs, paths } from '../../state/paths';
 import { useAccountAccess } from '../../state/use-access';
+import { useStaleness } from '../../state/use-engine-state';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { formatNumber } from '../../ui/locale';
+import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { AccountTabs } from '../../widgets/account-tabs';
 import { Name } from '../../widgets/name';
 import { AccountPanel } from './account-panel';
 import { RouteStatus } from './route-status';
@@ -25,14 +28,18 @@ export function AccessPage() {
   const { t } = useTranslation();
   const key = useClusterKey();
   const report = useAccountAccess();
+  const isEngineLost = useStaleness() === 'engine';
   const [{ account }] = usePageSearch(search);
   const columns = useMemo(() => accountColumns(t), [t]);
   const rows = useMemo(() => report?.accounts.toSorted(byName) ?? [], [report]);
   const chosen = rows.find(({ id }) => id === account) ?? rows.find((row) => routeOf(row).kind === 'none') ?? rows[0];
   return (
-    <Page title={t('access:title')} lead={t('access:lead')}>
+    <Page title={t('accounts:title')} lead={t('access:lead')}>
+      <AccountTabs current="access" hrefs={accountHrefs(key)} />
       <UserPanel />
-      {report === null ? (
+      {isEngineLost ? (
+        <Notice tone="unknown" title={t('accounts:accessUnknown')} />
+      ) : report === null ? (
         <Skeleton label={t('model:loading')} lines={6} />
       ) : (
         <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_minmax(0,1.2fr)]">

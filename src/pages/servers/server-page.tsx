@@ -25,6 +25,7 @@ import { Name } from '../../widgets/name';
 import { PresenceLabel } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
 import { StreamTable } from '../../widgets/stream-table';
+import { ServerClients } from './server-clients';
 import { HealthReasons, ServerHealthStatus } from './server-health';
 import { Usage } from './usage';
 
@@ -55,7 +56,7 @@ export function ServerPage({ server: name }: { readonly server: ServerName }) {
 function Server({ server }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { ServerActions, ServerClients } = useFlows();
+  const { ServerActions } = useFlows();
   const isResponding = server.presence.kind === 'answering';
   const metas = useCluster()?.metas ?? [];
   const isAlone =
@@ -120,7 +121,7 @@ function Server({ server }: { readonly server: ServerModel }) {
         </Panel>
       </div>
       <Holdings server={server.name} answers={isResponding} />
-      {ServerClients !== undefined && <ServerClients server={server} />}
+      {isResponding && <ServerClients server={server.name} />}
     </Page>
   );
 }

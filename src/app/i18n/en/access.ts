@@ -1,6 +1,5 @@
 /** How Conclave reaches each account's JetStream API, and how to grant access. */
 export default {
-  title: 'Account access',
   lead: 'What this user can do, and how Conclave reaches the JetStream API of each account.',
   login: 'Current user',
   user: 'User',

@@ -36,6 +36,8 @@ export default {
     lag: 'Replica lag',
     topology: 'Topology',
     activity: 'Activity',
+    clients: 'Clients',
+    accounts: 'Accounts',
     access: 'Account access',
     'what-if': 'Failure impact',
     'take-out': 'Decommission',

@@ -1,5 +1,4 @@
 export default {
-  title: '账户访问',
   lead: '当前用户的权限，以及 Conclave 访问各账户 JetStream API 的方式。',
   login: '当前用户',
   user: '用户',

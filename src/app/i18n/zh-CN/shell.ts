@@ -34,6 +34,8 @@ export default {
     lag: '副本滞后',
     topology: '拓扑',
     activity: '活动',
+    clients: '客户端',
+    accounts: '账户',
     access: '账户访问',
     'what-if': '故障影响',
     'take-out': '退役',

@@ -1,0 +1,158 @@
+import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
+import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { AccountList } from '../domain/cluster/accounts/account-usage';
+import { assembleAccountUsage } from '../domain/cluster/accounts/assemble';
+import { isResponding } from '../domain/cluster/model/presence';
+import type { PollFailure } from '../domain/cluster/model/server-poll';
+import type { AccountClaims, PerAccountReply, TierInfo } from '../domain/replies/accounts';
+import { isPublicKey } from '../domain/session/access/account-route';
+import { mayPublish } from '../domain/session/access/rights';
+import { err, ok, type Result } from '../lib/result';
+import { subject } from '../transport/subject';
+import { accountClaimsReply, accountInfoReply, jszAccountsReply, statzReply } from '../wire/account-usage';
+import type { Family } from '../wire/decoded';
+import { body, jszBody } from '../wire/requests';
+import type { ApiRoute } from './account-access-probe';
+import { askServer, deadlineMs, failureOf, type ScreenPollDeps } from './screen-poll';
+
+export interface AccountsPollDeps extends ScreenPollDeps {
+  /** `null`: the account's API is unreachable in that domain. */
+  readonly apiRoute: (account: AccountId, domain: DomainName) => ApiRoute | null;
+}
+
+/** Limits rarely change, and each INFO request counts among the account's own API requests. */
+const limitsPeriod: DurationMs = 30_000;
+/** Accounts whose limits are read in one poll. The others follow in the next polls. */
+const maxLimitReads = 25;
+
+/** Values that take one request for each account. */
+class SlowReads<Value> {
+  #known = new Map<string, { readonly triedAt: LocalMs; readonly value: Value | null }>();
+
+  get(key: string): Value | null {
+    return this.#known.get(key)?.value ?? null;
+  }
+
+  /** Runs the reads that are due, oldest first, and forgets all other keys. A failed read keeps the last value. */
+  async renew(reads: ReadonlyMap<string, () => Promise<Value | null>>, now: LocalMs): Promise<void> {
+    this.#known = new Map([...this.#known].filter(([key]) => reads.has(key)));
+    const triedAt = (key: string) => this.#known.get(key)?.triedAt ?? now - limitsPeriod * 1000;
+    const due = [...reads].filter(([key]) => now - triedAt(key) >= limitsPeriod);
+    const next = due.sort(([a], [b]) => triedAt(a) - triedAt(b)).slice(0, maxLimitReads);
+    await Promise.all(
+      next.map(async ([key, read]) => {
+        const value = (await read()) ?? this.get(key);
+        this.#known.set(key, { triedAt: now, value });
+      }),
+    );
+  }
+}
+
+/** Reads what every account uses, and its limits from wherever they can be read. */
+export class AccountsPoll {
+  readonly #infos = new SlowReads<{ readonly at: LocalMs; readonly tiers: readonly TierInfo[] }>();
+  readonly #claims = new SlowReads<AccountClaims>();
+
+  constructor(private readonly deps: AccountsPollDeps) {}
+
+  async poll(): Promise<Result<AccountList, PollFailure>> {
+    const [jetStream, statz] = await Promise.all([
+      this.#askAll(['SERVER', 'PING', 'JSZ'], jszAccountsReply, jszBody({ accounts: true })),
+      // In any account but the system account, servers also respond to this with that one account alone.
+      this.#askAll(['ACCOUNT', 'PING', 'STATZ'], statzReply, body({ include_unused: true }), 2),
+    ]);
+    if (!jetStream.ok) return jetStream;
+    const at = this.deps.clock.now();
+    const traffic = statz.ok ? statz.value : [];
+    await Promise.all([
+      this.#infos.renew(this.#infoReads(jetStream.value), at),
+      this.#claims.renew(this.#claimReads([...traffic, ...jetStream.value]), at),
+    ]);
+    const model = this.deps.model();
+    const polls: readonly (readonly PerAccountReply<unknown>[])[] = statz.ok
+      ? [jetStream.value, traffic]
+      : [jetStream.value];
+    const hasResponded = (name: ServerName) =>
+      polls.every((replies) => replies.some(({ server }) => server.name === name));
+    return ok({
+      at,
+      unresponsive: [...model.servers.keys()].filter((name) => !hasResponded(name)),
+      trafficFailure: statz.ok ? null : statz.error,
+      accounts: assembleAccountUsage({
+        model,
+        jetStream: jetStream.value,
+        traffic,
+        info: (account, domain) => this.#infos.get(infoKey(account, domain)),
+        claims: (account) => this.#claims.get(account),
+      }),
+    });
+  }
+
+  /** One reply from each server that responds with at least `minAccounts` accounts. */
+  async #askAll<Entry>(
+    what: readonly string[],
+    family: Family<PerAccountReply<Entry>>,
+    request: string,
+    minAccounts = 0,
+  ): Promise<Result<readonly PerAccountReply<Entry>[], PollFailure>> {
+    const { transport, model, rights } = this.deps;
+    const tokens = ['$SYS', 'REQ', ...what];
+    if (!mayPublish(rights().permissions, tokens)) return err('notPermitted');
+    const awaited = [...model().servers.values()].filter(({ presence }) => isResponding(presence));
+    const replies = new Map<ServerName, PerAccountReply<Entry>>();
+    const narrowed = new Set<ServerName>();
+    const gathered = await transport.gather(subject(...tokens), request, {
+      deadlineMs,
+      gzip: true,
+      expect: ({ payload }) => {
+        const reply = family.read(payload);
+        if (!reply.ok) return false;
+        if (reply.value.accounts.length < minAccounts) narrowed.add(reply.value.server.name);
+        else replies.set(reply.value.server.name, reply.value);
+        return awaited.every(({ name }) => replies.has(name));
+      },
+    });
+    if (!gathered.ok) return err(failureOf(this.deps, gathered.error));
+    if (replies.size === 0) return err(narrowed.size > 0 ? 'notPermitted' : 'noResponse');
+    return ok([...replies.values()]);
+  }
+
+  #infoReads(replies: readonly PerAccountReply<{ readonly id: AccountId }>[]) {
+    const { apiRoute, clock } = this.deps;
+    const reads = replies.flatMap(({ server: { domain }, accounts }) =>
+      accounts.flatMap(({ id }) => {
+        const route = apiRoute(id, domain);
+        if (route === null) return [];
+        const read = async () => {
+          const answer = await route.transport.request(subject(...route.prefix, 'INFO'), '', { deadlineMs });
+          const info = answer.ok ? accountInfoReply.read(answer.value.payload) : null;
+          return info?.ok === true && info.value.domain === domain
+            ? { at: clock.now(), tiers: info.value.tiers }
+            : null;
+        };
+        return [[infoKey(id, domain), read] as const];
+      }),
+    );
+    return new Map(reads);
+  }
+
+  /** Only a server that has loaded an account knows its JWT. */
+  #claimReads(replies: readonly PerAccountReply<{ readonly id: AccountId }>[]) {
+    const reads = replies.flatMap(({ server, accounts }) =>
+      accounts
+        .filter(({ id }) => isPublicKey(id))
+        .map(({ id }) => {
+          const read = async () => {
+            const reply = await askServer(this.deps, server.name, accountClaimsReply, body({ account: id }));
+            return reply.ok ? reply.value : null;
+          };
+          return [id, read] as const;
+        }),
+    );
+    return new Map(reads);
+  }
+}
+
+function infoKey(account: AccountId, domain: DomainName): string {
+  return `${domain}\n${account}`;
+}

@@ -1,0 +1,180 @@
+import { add, compare, count, type Count, type Limit } from '../../base/count';
+import { defaultAccount, type AccountId, type DomainName, type ServerName } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import { isAtLeast, type Version } from '../../base/version';
+import type {
+  AccountClaims,
+  AccountJetStream,
+  AccountStatz,
+  AccountTraffic,
+  PerAccountReply,
+  TierInfo,
+  TierLimits,
+} from '../../replies/accounts';
+import type { ServerInfo } from '../../replies/server';
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import type { AccountUsage, JetStreamUsage, Quota } from './account-usage';
+
+export interface AccountReports {
+  readonly model: Pick<ClusterModel, 'accounts' | 'servers' | 'streams'>;
+  readonly jetStream: readonly PerAccountReply<AccountJetStream>[];
+  /** Empty if no server responded. */
+  readonly traffic: readonly PerAccountReply<AccountStatz>[];
+  readonly info: (account: AccountId, domain: DomainName) => DatedTiers | null;
+  readonly claims: (account: AccountId) => AccountClaims | null;
+}
+
+interface DatedTiers {
+  readonly at: LocalMs;
+  readonly tiers: readonly TierInfo[];
+}
+
+/** An account as one server reports it. */
+type Reported<Entry> = Entry & { readonly server: ServerInfo };
+
+/** Every account that a server reports, except a default account that was never used. */
+export function assembleAccountUsage(reports: AccountReports): readonly AccountUsage[] {
+  const jetStream = byAccount(reports.jetStream);
+  const traffic = byAccount(reports.traffic);
+  const streams = new Map<AccountId, StreamModel[]>();
+  for (const stream of reports.model.streams.values()) append(streams, stream.account, stream);
+  return [...new Set([...jetStream.keys(), ...traffic.keys()])]
+    .map((id): AccountUsage => {
+      const claims = reports.claims(id);
+      const domains = oneForEachDomain(
+        jetStream.get(id) ?? [],
+        (name) => reports.model.servers.get(name)?.metaRole === 'leader',
+      );
+      const known = reports.model.accounts.get(id)?.streams === 'complete' ? (streams.get(id) ?? []) : null;
+      return {
+        id,
+        name: domains[0]?.name ?? claims?.name ?? traffic.get(id)?.[0]?.name ?? id,
+        traffic: reports.traffic.length === 0 ? null : sumTraffic(traffic.get(id) ?? []),
+        maxConnections: claims?.maxConnections ?? null,
+        maxLeafNodes: claims?.maxLeafNodes ?? null,
+        jetStream: domains.length === 0 ? null : jetStreamUsage(reports, domains, known),
+      };
+    })
+    .filter(({ id, jetStream: used, traffic: sums }) => id !== defaultAccount || used !== null || isInUse(sums));
+}
+
+function isInUse(traffic: AccountTraffic | null): boolean {
+  return traffic !== null && (traffic.connections + traffic.leafNodes > 0 || traffic.inMessages !== 0);
+}
+
+function byAccount<Entry extends { readonly id: AccountId }>(replies: readonly PerAccountReply<Entry>[]) {
+  const entries = new Map<AccountId, Reported<Entry>[]>();
+  for (const { server, accounts } of replies)
+    for (const entry of accounts) append(entries, entry.id, { ...entry, server });
+  return entries;
+}
+
+function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list) list.push(item);
+  else lists.set(key, [item]);
+}
+
+/**
+ * The meta leader's report, because it also serves the account's API. Failing that, the one that has counted the most
+ * requests, because a server that has just started reports 0.
+ */
+function oneForEachDomain(reports: readonly Reported<AccountJetStream>[], isLeader: (server: ServerName) => boolean) {
+  const rank = ({ server }: Reported<AccountJetStream>) => Number(isLeader(server.name));
+  const bestLast = reports.toSorted((a, b) => rank(a) - rank(b) || compare(a.apiRequests, b.apiRequests));
+  const best = new Map(bestLast.map((report) => [report.server.domain, report]));
+  return [...best.values()].sort((a, b) => (a.server.domain < b.server.domain ? -1 : 1));
+}
+
+function sum<Item>(items: readonly Item[], of: (item: Item) => Count): Count {
+  return items.reduce<Count>((total, item) => add(total, of(item)), 0);
+}
+
+function sumTraffic(reports: readonly AccountTraffic[]): AccountTraffic {
+  const hasSubscriptions = reports.every(({ subscriptions }) => subscriptions !== null);
+  return {
+    connections: Number(sum(reports, (one) => one.connections)),
+    leafNodes: Number(sum(reports, (one) => one.leafNodes)),
+    subscriptions: hasSubscriptions ? Number(sum(reports, (one) => one.subscriptions ?? 0)) : null,
+    slowConsumers: sum(reports, (one) => one.slowConsumers),
+    inMessages: sum(reports, (one) => one.inMessages),
+    outMessages: sum(reports, (one) => one.outMessages),
+    inBytes: sum(reports, (one) => one.inBytes),
+    outBytes: sum(reports, (one) => one.outBytes),
+  };
+}
+
+/** `streams`: `null` unless all are known. */
+function jetStreamUsage(
+  reports: AccountReports,
+  domains: readonly Reported<AccountJetStream>[],
+  streams: readonly StreamModel[] | null,
+): JetStreamUsage {
+  const consumers = consumerCounts(streams);
+  const times = domains.flatMap(({ id, server }) => reports.info(id, server.domain)?.at ?? []);
+  return {
+    storage: sum(domains, (one) => one.storage),
+    memory: sum(domains, (one) => one.memory),
+    streams: streams?.length ?? null,
+    consumers: consumers && sum(consumers, (one) => one),
+    apiRequests: sum(domains, (one) => one.apiRequests),
+    apiErrors: sum(domains, (one) => one.apiErrors),
+    quotas: domains.flatMap((report) => {
+      const { id, server } = report;
+      const tiers = reports.info(id, server.domain)?.tiers ?? reports.claims(id)?.tiers ?? [];
+      const own = streams?.filter(({ domain }) => domain === server.domain) ?? null;
+      const inOrder = tiers.toSorted((a, b) => ((a.tier ?? '') < (b.tier ?? '') ? -1 : 1));
+      return (inOrder.length === 0 ? [null] : inOrder).map((tier) => quotaOf(report, tier, own));
+    }),
+    infoAt: times.toSorted((a, b) => a - b)[0] ?? null,
+  };
+}
+
+/** `null`: unknown for some stream. */
+function consumerCounts(streams: readonly StreamModel[] | null): readonly number[] | null {
+  const counts = streams?.flatMap(({ consumers }) => (consumers?.complete === true ? [consumers.count] : []));
+  return counts !== undefined && counts.length === streams?.length ? counts : null;
+}
+
+/** Before this version, a tier's limit was for all replicas together. */
+const limitPerReplicaSince: Version = { major: 2, minor: 10, patch: 11, pre: '' };
+
+/** JSZ is the most recent source, but does not break usage down by tier. */
+function quotaOf(
+  report: Reported<AccountJetStream>,
+  limits: TierLimits | TierInfo | null,
+  ofDomain: readonly StreamModel[] | null,
+): Quota {
+  const tier = limits?.tier ?? null;
+  const info = limits !== null && 'storage' in limits ? limits : null;
+  const replicas = Number(/^R([1-9])$/.exec(tier ?? '')?.[1] ?? 1);
+  const factor = isAtLeast(report.server.version, limitPerReplicaSince) ? replicas : 1;
+  const streams = tier === null ? ofDomain : withReplicas(ofDomain, replicas);
+  const bytes = (kind: 'storage' | 'memory', max: 'maxStorage' | 'maxMemory') =>
+    tier === null
+      ? { used: report[kind], limit: report[max] ?? limits?.[max] ?? null }
+      : { used: info?.[kind] ?? null, limit: times(limits?.[max] ?? null, factor) };
+  return {
+    domain: report.server.domain,
+    tier,
+    storage: bytes('storage', 'maxStorage'),
+    memory: bytes('memory', 'maxMemory'),
+    factor,
+    reservedStorage: info?.reservedStorage ?? null,
+    reservedMemory: info?.reservedMemory ?? null,
+    streams: { used: streams?.length ?? info?.streams ?? null, limit: limits?.maxStreams ?? null },
+    consumers: {
+      used: consumerCounts(streams)?.reduce((most, one) => Math.max(most, one), 0) ?? null,
+      limit: limits?.maxConsumers ?? null,
+    },
+  };
+}
+
+function withReplicas(streams: readonly StreamModel[] | null, replicas: number): readonly StreamModel[] | null {
+  if (streams === null || streams.some(({ configuredReplicas }) => configuredReplicas === null)) return null;
+  return streams.filter(({ configuredReplicas }) => configuredReplicas === replicas);
+}
+
+function times(limit: Limit | null, factor: number): Limit | null {
+  return limit === null || limit === 'unlimited' ? limit : count(BigInt(limit) * BigInt(factor));
+}

@@ -1,0 +1,78 @@
+import { add, type Count } from '../../base/count';
+import type { DurationMs } from '../../base/time';
+import { isSlow, type Client } from './client-list';
+
+/** The characters of the suffixes that Kubernetes generates. */
+const generated = '[bcdfghjklmnpqrstvwxz24-9]';
+
+/** What tells the instances of an application apart: `@host`, a Deployment's pod suffix, a UUID or an ordinal. */
+const instanceSuffix = new RegExp(
+  `(?<=.)(@.*|-${generated}{6,10}-${generated}{5}|[-_:.][0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\\d+)$`,
+  'su',
+);
+
+export function applicationName(connectionName: string): string {
+  return connectionName.replace(instanceSuffix, '');
+}
+
+/** One or more connections, and their figures together. */
+export interface ClientGroup {
+  readonly key: string;
+  /** `null`: the clients gave no name. */
+  readonly name: string | null;
+  readonly clients: readonly [Client, ...Client[]];
+  readonly slow: number;
+  readonly inMessages: Count;
+  readonly outMessages: Count;
+  readonly inBytes: Count;
+  readonly outBytes: Count;
+  readonly pendingBytes: Count;
+  readonly subscriptions: number;
+  /** Of the most recently active connection. */
+  readonly idle: DurationMs | null;
+  /** Of the newest connection, so that an application that keeps reconnecting stands out. */
+  readonly uptime: DurationMs;
+  /** Of the slowest connection. */
+  readonly rtt: DurationMs | null;
+}
+
+/** Groups by account and application name. Clients without a name are told apart by user and language. */
+export function groupByApplication(clients: readonly Client[]): readonly ClientGroup[] {
+  const groups = new Map<string, { readonly name: string | null; readonly members: [Client, ...Client[]] }>();
+  for (const client of clients) {
+    const name = client.name === null ? null : applicationName(client.name);
+    const key = JSON.stringify(name === null ? [client.account, client.user, client.language] : [client.account, name]);
+    const group = groups.get(key);
+    if (group) group.members.push(client);
+    else groups.set(key, { name, members: [client] });
+  }
+  return [...groups].map(([key, { name, members }]) =>
+    members.length === 1 ? alone(members[0]) : combine(key, name, members),
+  );
+}
+
+/** A connection as a group of its own. */
+export function alone(client: Client): ClientGroup {
+  return combine(`${client.server} ${String(client.cid)}`, client.name, [client]);
+}
+
+function combine(key: string, name: string | null, clients: ClientGroup['clients']): ClientGroup {
+  const sum = (of: (client: Client) => Count) => clients.reduce<Count>((total, one) => add(total, of(one)), 0);
+  const extreme = (pick: (a: number, b: number) => number, of: (client: Client) => number | null) =>
+    clients.map(of).reduce((a, b) => (a === null || b === null ? (a ?? b) : pick(a, b)));
+  return {
+    key,
+    name,
+    clients,
+    slow: clients.filter(isSlow).length,
+    inMessages: sum((one) => one.inMessages),
+    outMessages: sum((one) => one.outMessages),
+    inBytes: sum((one) => one.inBytes),
+    outBytes: sum((one) => one.outBytes),
+    pendingBytes: sum((one) => one.pendingBytes),
+    subscriptions: clients.reduce((total, one) => total + one.subscriptions, 0),
+    idle: extreme(Math.min, (one) => one.idle),
+    uptime: clients.reduce((least, one) => Math.min(least, one.uptime), Infinity),
+    rtt: extreme(Math.max, (one) => one.rtt),
+  };
+}

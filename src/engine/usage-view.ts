@@ -1,0 +1,11 @@
+import { AccountsPoll, type AccountsPollDeps } from '../collect/accounts-poll';
+import { pollClients, type ClientsPollDeps } from '../collect/clients-poll';
+import type { ClientQuery } from '../domain/cluster/clients/client-list';
+
+/** Who uses the cluster: its clients and accounts. Loaded when one of them is first shown. */
+export function createUsageView(deps: ClientsPollDeps & AccountsPollDeps) {
+  const accounts = new AccountsPoll(deps);
+  return { clients: (query: ClientQuery) => pollClients(deps, query), accounts: () => accounts.poll() };
+}
+
+export type UsageView = ReturnType<typeof createUsageView>;

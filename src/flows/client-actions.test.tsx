@@ -1,0 +1,39 @@
+// @vitest-environment jsdom
+import { cleanup, render, screen } from '@testing-library/react';
+import { afterEach, beforeAll, expect, it } from 'vitest';
+import type { Plan } from '../domain/actions/commands/command';
+import { serverName } from '../domain/base/ids';
+import type { ConnectionFacts } from '../domain/replies/servers';
+import { aClient } from '../testing/clients';
+import { englishTranslator, loadEnglishMessages } from '../testing/messages';
+import { ClientActions } from './client-actions';
+import { describeEffect } from './command-text';
+
+const [client, leafNode] = [aClient({ name: 'shop' }), aClient({ kind: 'Leafnode', name: 'leaf1' })];
+const server = serverName('n1');
+
+beforeAll(loadEnglishMessages);
+afterEach(cleanup);
+
+it.each([
+  [client, ['Ask to reconnect…', 'Kick…']],
+  [leafNode, ['Kick…']],
+])('a leaf node cannot be asked to reconnect, which its server does not support', (one, labels) => {
+  render(<ClientActions client={one} />);
+  expect(screen.getAllByRole('button').map((button) => button.getAttribute('aria-label'))).toEqual(labels);
+});
+
+it('closing a leaf node connection warns about what will be disconnected', async () => {
+  const t = await englishTranslator();
+  const texts = (one: ConnectionFacts) =>
+    describeEffect(
+      t,
+      {
+        command: { kind: 'clientClose', server, cid: one.cid },
+        effect: { kind: 'clientGoes', server, client: one },
+      } as Plan,
+      (account) => account,
+    ).join(' ');
+  expect(texts(client)).toContain('Clients usually reconnect');
+  expect(texts(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* cannot reach each other/);
+});

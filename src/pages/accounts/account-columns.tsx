@@ -1,0 +1,160 @@
+import { clsx } from 'clsx';
+import type { Count, Limit } from '../../domain/base/count';
+import {
+  connectionGauge,
+  fullestQuota,
+  fullestShare,
+  fullnessOf,
+  leafNodeGauge,
+  shareOf,
+  type AccountUsage,
+  type Gauge,
+  type Resource,
+} from '../../domain/cluster/accounts/account-usage';
+import type { AccountTraffic } from '../../domain/replies/accounts';
+import { compareNames } from '../../lib/compare-names';
+import type { Column } from '../../ui/data-table/column';
+import { Mark } from '../../ui/mark';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { Figure, figureColumn } from '../../widgets/figure-column';
+import { formatShare } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+import { Name } from '../../widgets/name';
+import { formatAmount, GaugeBar, inkOf, limitText, type Unit } from './gauge';
+
+type AccountColumn = Column<AccountUsage>;
+
+export function accountColumns(t: Translate): readonly AccountColumn[] {
+  const traffic = (id: keyof AccountTraffic, unit?: Unit) => ({
+    id,
+    header: t(`accounts:column.${id}`),
+    width: '5.75rem',
+    ...figureColumn((row: AccountUsage) => row.traffic?.[id] ?? null, unit),
+  });
+  const jetStream = (id: 'consumers' | 'apiRequests' | 'apiErrors') => ({
+    id,
+    header: t(`accounts:column.${id}`),
+    width: '6.5rem',
+    ...ofJetStream(id),
+  });
+  return [
+    {
+      id: 'account',
+      header: t('accounts:column.account'),
+      width: 'minmax(7rem, 1.2fr)',
+      cell: (row) => <AccountName account={row} />,
+      value: { account: ({ id }) => id, name: ({ name }) => name },
+      compare: (a, b) => compareNames(a.name, b.name),
+    },
+    { ...resourceColumn(t, 'storage', 'bytes'), width: 'minmax(10rem, 1.2fr)' },
+    { ...resourceColumn(t, 'memory', 'bytes'), width: 'minmax(9.5rem, 1fr)', priority: 3 },
+    { ...resourceColumn(t, 'streams', 'count'), width: 'minmax(7.5rem, 0.8fr)', priority: 2 },
+    { ...jetStream('consumers'), priority: 3 },
+    { ...connectionColumn(t, 'connections', connectionGauge), priority: 2 },
+    { ...connectionColumn(t, 'leafNodes', leafNodeGauge), isHidden: true },
+    { ...traffic('subscriptions'), isHidden: true },
+    { ...traffic('slowConsumers'), width: '4rem', priority: 3 },
+    { ...traffic('inMessages'), priority: 3, isOptional: true },
+    { ...traffic('outMessages'), priority: 3, isOptional: true },
+    { ...traffic('inBytes', 'bytes'), priority: 4 },
+    { ...traffic('outBytes', 'bytes'), priority: 4 },
+    { ...jetStream('apiRequests'), isHidden: true },
+    { ...jetStream('apiErrors'), priority: 3, isOptional: true },
+  ];
+}
+
+function AccountName({ account }: { readonly account: AccountUsage }) {
+  const { t } = useTranslation();
+  const share = fullestShare(account);
+  const tone = fullnessOf(share);
+  return (
+    <span className="flex items-center gap-1.5">
+      {tone !== null && <Mark tone={tone} label={t('accounts:limit.share', { share: formatShare(share) })} />}
+      <Name text={account.name} full={account.id} className="type-strong truncate" />
+    </span>
+  );
+}
+
+/** An account without JetStream uses none of it, which is shown as nothing rather than as a row of zeros. */
+function ofJetStream(id: Resource | 'apiRequests' | 'apiErrors', unit: Unit = 'count') {
+  const column = figureColumn(({ jetStream }: AccountUsage) => (jetStream === null ? 0 : jetStream[id]), unit);
+  return { ...column, cell: (row: AccountUsage) => row.jetStream !== null && column.cell(row) };
+}
+
+function resourceColumn(t: Translate, id: Exclude<Resource, 'consumers'>, unit: Unit): Omit<AccountColumn, 'width'> {
+  const column = ofJetStream(id, unit);
+  const limitOf = ({ jetStream }: AccountUsage): Limit | null => {
+    const limits = jetStream?.quotas.map((quota) => quota[id].limit) ?? [];
+    if (limits.length === 1) return limits[0] ?? null;
+    return limits.length > 0 && limits.every((limit) => limit === 'unlimited') ? 'unlimited' : null;
+  };
+  return {
+    ...column,
+    id,
+    header: t(`accounts:column.${id}`),
+    value: { [id]: column.value, [`${id}Limit`]: limitOf },
+    cell: (row) => {
+      if (row.jetStream === null)
+        return id === 'storage' && <span className="text-text-3">{t('accounts:noJetStream')}</span>;
+      const { quotas, [id]: used } = row.jetStream;
+      const isSplit = quotas.length > 1 || quotas.some(({ tier }) => tier !== null);
+      if (!isSplit || limitOf(row) === 'unlimited')
+        return <GaugeCell used={used} gauge={{ used, limit: limitOf(row) }} unit={unit} />;
+      const fullest = fullestQuota(quotas, id);
+      const gauge = fullest?.[id] ?? { used, limit: null };
+      const note =
+        fullest === null
+          ? t('accounts:limit.several')
+          : t('accounts:limit.fullest', {
+              share: formatShare(shareOf(gauge)),
+              quota: literal(fullest.tier ?? (fullest.domain || t('accounts:noDomain'))),
+            });
+      return <GaugeCell used={used} gauge={gauge} unit={unit} note={note} />;
+    },
+  };
+}
+
+function connectionColumn(
+  t: Translate,
+  id: 'connections' | 'leafNodes',
+  of: (row: AccountUsage) => Gauge,
+): AccountColumn {
+  return {
+    ...figureColumn((row: AccountUsage) => of(row).used),
+    id,
+    header: t(`accounts:column.${id}`),
+    width: 'minmax(7.25rem, 0.8fr)',
+    value: { [id]: (row) => of(row).used, [`${id}Limit`]: (row) => of(row).limit },
+    // Without operator mode this limit is unknown for every account, which the foot of the list says once.
+    cell: (row) =>
+      of(row).limit === null ? (
+        <Figure value={of(row).used} />
+      ) : (
+        <GaugeCell used={of(row).used} gauge={of(row)} unit="count" />
+      ),
+  };
+}
+
+interface GaugeCellProps {
+  readonly used: Count | null;
+  readonly gauge: Gauge;
+  readonly unit: Unit;
+  /** Replaces the limit. */
+  readonly note?: string;
+}
+
+function GaugeCell({ used, gauge, unit, note }: GaugeCellProps) {
+  const { t } = useTranslation();
+  const after = note ?? limitText(t, gauge, unit);
+  return (
+    <span className="flex flex-col gap-px [&>[role=img]]:h-[3px]" title={`${formatAmount(used, unit)} ${after}`}>
+      <span className="truncate">
+        <span className={clsx(inkOf(gauge))}>
+          <Figure value={used} unit={unit} />
+        </span>{' '}
+        <span className="type-small text-text-3">{after}</span>
+      </span>
+      <GaugeBar gauge={gauge} />
+    </span>
+  );
+}

@@ -1,0 +1,127 @@
+import type { AccountId } from '../../domain/base/ids';
+import {
+  fullestShare,
+  fullnessOf,
+  type AccountUsage,
+  type JetStreamUsage,
+} from '../../domain/cluster/accounts/account-usage';
+import { allOpenConnections } from '../../domain/cluster/clients/client-list';
+import { useFlows } from '../../state/flows';
+import { paths } from '../../state/paths';
+import { useAccountNames } from '../../state/use-account-names';
+import { useClusterKey } from '../../state/use-page-search';
+import { useAccountUsage, useClients } from '../../state/use-usage';
+import { ButtonLink } from '../../ui/button';
+import { EmptyState } from '../../ui/empty-state';
+import { StatRow } from '../../ui/key-values';
+import { formatClock, joinFacts } from '../../ui/locale';
+import { Mark } from '../../ui/mark';
+import { Page } from '../../ui/page';
+import { useTranslation } from '../../ui/translate';
+import { ClientsPanel } from '../../widgets/clients/clients-panel';
+import { Figure } from '../../widgets/figure-column';
+import { formatShare } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+import { Name } from '../../widgets/name';
+import { AccountNotices, NoAccountsYet } from './account-notices';
+import { QuotaPanel, TrafficPanel } from './limit-panels';
+
+/** Shows one account: its usage against its limits, and its clients. */
+export function AccountPage({ account: id }: { readonly account: AccountId }) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const poll = useAccountUsage();
+  const nameOf = useAccountNames();
+  const list = poll.value;
+  const account = list?.accounts.find((one) => one.id === id);
+  if (list === null || account === undefined) {
+    return (
+      <Page title={<Name text={nameOf(id)} full={id} />}>
+        <AccountNotices poll={poll} />
+        {list === null ? (
+          <NoAccountsYet failure={poll.failure} />
+        ) : (
+          <EmptyState title={t('accounts:unknown')} action={<a href={paths.accounts(key)}>{t('accounts:all')}</a>} />
+        )}
+      </Page>
+    );
+  }
+  const { name, jetStream } = account;
+  const accessHref = paths.access(key, { account: id });
+  const old = poll.failure === null ? undefined : 'hatched text-text-2';
+  return (
+    <Page
+      title={<Title account={account} />}
+      lead={
+        <span className="wrap-anywhere">
+          {joinFacts([
+            ...(name === id ? [] : [literal(id)]),
+            t(jetStream === null ? 'accounts:noJetStream' : 'accounts:hasJetStream'),
+            t('accounts:asOf', { time: formatClock(list.at) }),
+          ])}
+        </span>
+      }
+      actions={
+        jetStream !== null && (
+          <>
+            <ButtonLink href={paths.streams(key, { account: id })}>{t('accounts:column.streams')}</ButtonLink>
+            <ButtonLink href={accessHref}>{t('accounts:view.access')}</ButtonLink>
+          </>
+        )
+      }
+    >
+      <AccountNotices poll={poll} />
+      {jetStream !== null && <Totals usage={jetStream} />}
+      <div className="grid gap-4 @4xl:grid-cols-2">
+        {jetStream?.quotas.map((quota) => (
+          <QuotaPanel
+            key={`${quota.domain} ${quota.tier ?? ''}`}
+            quota={quota}
+            infoAt={jetStream.infoAt}
+            accessHref={accessHref}
+            className={old}
+          />
+        ))}
+        <TrafficPanel account={account} className={old} />
+      </div>
+      <AccountClients account={id} />
+    </Page>
+  );
+}
+
+function Title({ account }: { readonly account: AccountUsage }) {
+  const { t } = useTranslation();
+  const share = fullestShare(account);
+  const tone = fullnessOf(share);
+  return (
+    <span className="inline-flex items-center gap-2" data-testid="account-title" data-state={tone}>
+      {tone !== null && <Mark tone={tone} size={14} label={t('accounts:limit.share', { share: formatShare(share) })} />}
+      <Name text={account.name} />
+    </span>
+  );
+}
+
+function Totals({ usage }: { readonly usage: JetStreamUsage }) {
+  const { t } = useTranslation();
+  const figures = ['storage', 'memory', 'streams', 'consumers', 'apiRequests', 'apiErrors'] as const;
+  return (
+    <StatRow
+      items={figures.map((id) => ({
+        label: t(`accounts:column.${id}`),
+        value: <Figure value={usage[id]} unit={id === 'storage' || id === 'memory' ? 'bytes' : 'count'} />,
+      }))}
+    />
+  );
+}
+
+function AccountClients({ account }: { readonly account: AccountId }) {
+  return (
+    <ClientsPanel
+      poll={useClients({ ...allOpenConnections, account })}
+      href={paths.clients(useClusterKey(), { account })}
+      nameOf={useAccountNames()}
+      Actions={useFlows().ClientActions}
+      without="account"
+    />
+  );
+}

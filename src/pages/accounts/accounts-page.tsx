@@ -1,0 +1,122 @@
+import { useMemo } from 'react';
+import * as v from 'valibot';
+import {
+  fullestShare,
+  fullnessOf,
+  type AccountList,
+  type AccountUsage,
+} from '../../domain/cluster/accounts/account-usage';
+import { compareNames } from '../../lib/compare-names';
+import { accountHrefs, paths } from '../../state/paths';
+import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useAccountUsage } from '../../state/use-usage';
+import { sortOf, sortText } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
+import { EmptyState } from '../../ui/empty-state';
+import { FilterField } from '../../ui/filter-field';
+import { joinSentences } from '../../ui/locale';
+import { Page } from '../../ui/page';
+import { useTranslation } from '../../ui/translate';
+import { AccountTabs } from '../../widgets/account-tabs';
+import { Age } from '../../widgets/age';
+import { accountColumns } from './account-columns';
+import { AccountNotices, NoAccountsYet } from './account-notices';
+
+const search = v.object({ filter: searchText(''), sort: searchText('') });
+
+/** Lists all accounts with their usage against their limits. */
+export function AccountsPage() {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const poll = useAccountUsage();
+  const list = poll.value;
+  const [{ filter, sort }, set] = usePageSearch(search);
+  const columns = useMemo(() => accountColumns(t), [t]);
+  const rows = useMemo(() => list?.accounts.toSorted(nearLimitFirst) ?? [], [list]);
+  const near = rows.filter((row) => alarmingShare(row) > 0).length;
+  return (
+    <Page
+      fill
+      title={t('accounts:title')}
+      lead={
+        list === null ? (
+          t('accounts:lead')
+        ) : (
+          <>
+            {t('accounts:count', { count: rows.length })}
+            {near > 0 && <span className="text-warn-ink"> · {t('accounts:nearLimit', { count: near })}</span>}
+          </>
+        )
+      }
+      actions={<FilterField label={t('accounts:filter')} value={filter} onValue={(text) => set({ filter: text })} />}
+    >
+      <AccountTabs current="usage" hrefs={accountHrefs(key)} />
+      <AccountNotices poll={poll} />
+      <div className="flex min-h-48 flex-1 flex-col rounded-panel border border-line bg-panel">
+        {list === null ? (
+          <NoAccountsYet failure={poll.failure} />
+        ) : (
+          <>
+            <DataTable
+              fill
+              name="accounts"
+              label={t('accounts:title')}
+              rows={rows}
+              columns={columns}
+              rowKey={({ id }) => id}
+              rowHref={({ id }) => paths.account(key, id)}
+              rowTone={() => (poll.failure === null ? 'normal' : 'silent')}
+              rowData={rowData}
+              sort={sortOf(sort)}
+              onSort={(next) => set({ sort: sortText(next) })}
+              filter={filter}
+              filterText={searchableText}
+              isPartial={list.unresponsive.length > 0 || list.trafficFailure !== null}
+              empty={<EmptyState title={t(filter === '' ? 'accounts:none' : 'accounts:noneFiltered')} />}
+            />
+            <Notes list={list} />
+          </>
+        )}
+      </div>
+    </Page>
+  );
+}
+
+function Notes({ list }: { readonly list: AccountList }) {
+  const { t } = useTranslation();
+  const notes = [
+    t('accounts:note.traffic'),
+    ...(list.accounts.some(({ maxConnections }) => maxConnections === null) ? [t('accounts:why.connections')] : []),
+  ];
+  return (
+    <p className="type-small flex justify-between gap-4 border-t border-line px-3 py-1.5 text-text-3">
+      <span>{joinSentences(notes)}</span>
+      <span className="shrink-0">
+        <Age at={list.at} ago />
+      </span>
+    </p>
+  );
+}
+
+/** 0 unless the account is near a limit. */
+function alarmingShare(account: AccountUsage): number {
+  const share = fullestShare(account);
+  return share === null || fullnessOf(share) === null ? 0 : share;
+}
+
+/** Then those with JetStream, then by name. */
+function nearLimitFirst(a: AccountUsage, b: AccountUsage): number {
+  return (
+    alarmingShare(b) - alarmingShare(a) ||
+    Number(a.jetStream === null) - Number(b.jetStream === null) ||
+    compareNames(a.name, b.name)
+  );
+}
+
+function searchableText({ id, name }: AccountUsage): string {
+  return `${name} ${id}`;
+}
+
+function rowData(account: AccountUsage) {
+  return { 'data-testid': 'account-row', 'data-account': account.id, 'data-state': fullnessOf(fullestShare(account)) };
+}

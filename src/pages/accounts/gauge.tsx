@@ -1,0 +1,41 @@
+import type { Count } from '../../domain/base/count';
+import { fullnessOf, shareOf, type Gauge } from '../../domain/cluster/accounts/account-usage';
+import { Bar } from '../../ui/bar';
+import { toneText } from '../../ui/tone';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { formatBytes, formatCount, formatShare } from '../../widgets/format';
+
+export type Unit = 'count' | 'bytes';
+
+export function formatAmount(amount: Count | null, unit: Unit): string {
+  return unit === 'bytes' ? formatBytes(amount) : formatCount(amount);
+}
+
+/** What follows the used amount: `of 10 GiB`, `no limit`, `limit unknown`. */
+export function limitText(t: Translate, { limit }: Gauge, unit: Unit): string {
+  if (limit === null) return t('accounts:limit.unknown');
+  return limit === 'unlimited'
+    ? t('accounts:limit.none')
+    : t('accounts:limit.of', { limit: formatAmount(limit, unit) });
+}
+
+/** The class that colours a figure that is near its limit. */
+export function inkOf(gauge: Gauge): string | undefined {
+  const tone = fullnessOf(shareOf(gauge));
+  return tone === null ? undefined : toneText[tone];
+}
+
+/** Nothing unless the share is known, because an empty bar would read as room to spare. */
+export function GaugeBar({ gauge }: { readonly gauge: Gauge }) {
+  const { t } = useTranslation();
+  const share = shareOf(gauge);
+  if (share === null) return null;
+  return (
+    <Bar
+      label={t('accounts:limit.share', { share: formatShare(share) })}
+      used={share}
+      limit={1}
+      tone={fullnessOf(share)}
+    />
+  );
+}

@@ -1,0 +1,18 @@
+import { accountId, serverName } from '../domain/base/ids';
+import { serverMs } from '../domain/base/time';
+import type { Client } from '../domain/cluster/clients/client-list';
+
+let cids = 0;
+
+/** An open, idle connection with a `cid` of its own. */
+export function aClient(given: Partial<Client> = {}): Client {
+  cids += 1;
+  return {
+    ...{ cid: cids, name: null, kind: 'Client', type: 'nats', language: 'go', version: '1.40.0' },
+    ...{ ip: '192.0.2.1', port: 50_000, account: accountId('APP'), user: 'app', isUserWithheld: false },
+    ...{ started: serverMs(0), lastActive: null, stopped: null, reason: null, rtt: null, pendingBytes: 0 },
+    ...{ inMessages: 0, outMessages: 0, inBytes: 0, outBytes: 0, subscriptions: 0 },
+    ...{ server: serverName('n1'), isOwn: false, idle: null, uptime: 0, closedAt: null },
+    ...given,
+  };
+}

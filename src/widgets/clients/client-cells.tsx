@@ -1,0 +1,66 @@
+import { clsx } from 'clsx';
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { isLeafNode, type Client } from '../../domain/cluster/clients/client-list';
+import { compareNames } from '../../lib/compare-names';
+import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
+import { formatCount, unknownText } from '../format';
+import { Name } from '../name';
+import { isApplication, type ClientRow } from './client-rows';
+
+/** The name, preceded by the state of the application's row and followed by what sets the connection apart. */
+export function ClientName({ row }: { readonly row: ClientRow }) {
+  const { t } = useTranslation();
+  const { name, place, clients, slow } = row;
+  const [client] = clients;
+  const Chevron = place === 'expanded' ? ChevronDown : ChevronRight;
+  const note = isApplication(row)
+    ? `×${formatCount(clients.length)}`
+    : client.isOwn
+      ? t('clients:own')
+      : isLeafNode(client) && t('clients:leafNode');
+  return (
+    <span className={clsx('flex items-center gap-1.5', place === 'child' && 'pl-5')}>
+      {isApplication(row) && (
+        <Chevron
+          size={14}
+          role="img"
+          aria-label={t(place === 'expanded' ? 'clients:expanded' : 'clients:collapsed')}
+          className="shrink-0 text-text-3"
+        />
+      )}
+      {slow > 0 && <Mark tone="warn" label={t('clients:slow')} />}
+      {name !== null ? (
+        <Name text={name} className={clsx('truncate', place !== 'child' && 'type-strong')} />
+      ) : (
+        <span className="truncate text-text-2">
+          {isApplication(row) ? t('clients:unnamed') : t('clients:unnamedConnection', { cid: String(client.cid) })}
+        </span>
+      )}
+      {note !== false && <span className="type-small shrink-0 text-text-3">{note}</span>}
+    </span>
+  );
+}
+
+/** The distinct values among a row's connections, in order. */
+export function distinct({ clients }: ClientRow, of: (client: Client) => string | null): readonly string[] {
+  return [...new Set(clients.flatMap((client) => of(client) ?? []))].sort(compareNames);
+}
+
+/** The first of several values, and how many more there are. `full`: all of them, for the title. */
+export function FirstOf({
+  values,
+  full = values,
+}: {
+  readonly values: readonly string[];
+  readonly full?: readonly string[];
+}) {
+  const [first] = values;
+  if (first === undefined) return <span className="text-text-3">{unknownText}</span>;
+  return (
+    <span className="flex items-baseline gap-1 text-text-2">
+      <Name text={first} full={full.join(', ')} className="truncate" />
+      {values.length > 1 && <span className="type-small shrink-0 text-text-3">+{formatCount(values.length - 1)}</span>}
+    </span>
+  );
+}

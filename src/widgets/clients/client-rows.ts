@@ -1,0 +1,59 @@
+import { compare } from '../../domain/base/count';
+import { alone, groupByApplication, type ClientGroup } from '../../domain/cluster/clients/applications';
+import type { Client } from '../../domain/cluster/clients/client-list';
+import { compareNames } from '../../lib/compare-names';
+
+export type ClientView = 'applications' | 'connections' | 'leafNodes' | 'closed';
+
+/** A connection, or an application with several. */
+export interface ClientRow extends ClientGroup {
+  /** `child`: a connection below its expanded application. */
+  readonly place: 'single' | 'collapsed' | 'expanded' | 'child';
+}
+
+/** Slow ones first, the slowest on top; the others by name, so that they keep their places from poll to poll. */
+function slowFirst(a: ClientGroup, b: ClientGroup): number {
+  const backlog = ({ slow, pendingBytes }: ClientGroup) => (slow > 0 ? pendingBytes : -1);
+  return (
+    compare(backlog(b), backlog(a)) ||
+    Number(a.name === null) - Number(b.name === null) ||
+    compareNames(a.name ?? '', b.name ?? '') ||
+    (a.key < b.key ? -1 : 1)
+  );
+}
+
+function latestFirst(a: ClientGroup, b: ClientGroup): number {
+  return (b.clients[0].closedAt ?? 0) - (a.clients[0].closedAt ?? 0);
+}
+
+/** The rows of a view. `sorted` applies the user's order, to applications and within the expanded one. */
+export function clientRows(
+  clients: readonly Client[],
+  view: ClientView,
+  expanded: string,
+  sorted: (rows: readonly ClientRow[]) => readonly ClientRow[],
+): readonly ClientRow[] {
+  const arranged = (groups: readonly ClientGroup[], place: (group: ClientGroup) => ClientRow['place']) =>
+    sorted(
+      groups.toSorted(view === 'closed' ? latestFirst : slowFirst).map((group) => ({ ...group, place: place(group) })),
+    );
+  if (view !== 'applications') return arranged(clients.map(alone), () => 'single');
+  const placeOf = ({ key, clients: { length } }: ClientGroup) =>
+    length === 1 ? 'single' : key === expanded ? 'expanded' : 'collapsed';
+  return arranged(groupByApplication(clients), placeOf).flatMap((row) =>
+    row.place === 'expanded' ? [row, ...arranged(row.clients.map(alone), () => 'child')] : [row],
+  );
+}
+
+export function isApplication({ place }: ClientRow): boolean {
+  return place === 'collapsed' || place === 'expanded';
+}
+
+export function addressOf({ ip, port }: Client): string | null {
+  if (ip === null) return null;
+  return port === null ? ip : `${ip.includes(':') ? `[${ip}]` : ip}:${String(port)}`;
+}
+
+export function libraryOf({ language, version }: Client): string | null {
+  return [language, version].filter((part) => part !== null).join(' ') || null;
+}
