@@ -28,9 +28,10 @@ const transport = ({ hasWebSocket, clientTls }) => ({
  * @param {import('../cluster/accounts.mjs').LoginName} login
  * @param {readonly import('../cluster/server.mjs').ServerInfo[]} [servers] defaults to all except leaf nodes, where a
  *   client would see the streams of the leaf node's domain
+ * @param {string} [name] of the application, as the servers report it
  * @returns {Promise<NatsConnection>}
  */
-export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf')) {
+export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf'), name) {
   const { user, password, inboxPrefix } = cluster.logins[login];
   return nats.connect({
     ...transport(cluster),
@@ -38,6 +39,7 @@ export function connectAs(cluster, login, servers = cluster.servers.filter(({ ki
     user,
     pass: password,
     ...(inboxPrefix === undefined ? {} : { inboxPrefix }),
+    ...(name === undefined ? {} : { name }),
     ignoreClusterUpdates: true,
     maxReconnectAttempts: -1,
     reconnectTimeWait: 500,

@@ -12,6 +12,7 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { ActivityLink } from '../../widgets/activity/activity-link';
 import { Age } from '../../widgets/age';
 import { leaderOf, streamAttributes } from '../../widgets/data-attributes';
 import { unknownText } from '../../widgets/format';
@@ -21,6 +22,7 @@ import { QuorumText } from '../../widgets/quorum';
 import { StreamTabs } from '../../widgets/stream-tabs';
 import { ConfigPanel } from './config-panel';
 import { ConsumersPanel } from './consumers-panel';
+import { DeletionNote } from './deletion-note';
 import { LagHistoryPanel } from './lag-history-panel';
 import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
 import { RaftLogPanel } from './raft-log-panel';
@@ -45,7 +47,7 @@ export function StreamPage({ stream: key }: { readonly stream: StreamKey }) {
     return (
       <Page title={<Name text={name} />}>
         <EmptyState title={t('streams:unknown')} action={<a href={paths.streams(cluster)}>{t('streams:all')}</a>}>
-          {t('streams:unknownBody')}
+          <DeletionNote thing={{ kind: 'stream', stream: key }}>{t('streams:unknownBody')}</DeletionNote>
         </EmptyState>
       </Page>
     );
@@ -91,6 +93,7 @@ function Actions({ stream }: { readonly stream: StreamModel }) {
   const { account, domain, name } = stream;
   return (
     <>
+      <ActivityLink href={paths.activityOf(cluster, { kind: 'stream', stream: stream.key })} />
       {EditStream !== undefined && (
         <ButtonLink href={paths.editStream(cluster, stream)}>{t('streams:edit')}</ButtonLink>
       )}
