@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { goTo, openHealthy } from './support/console';
+import { exportJson } from './support/export';
 import { keepSampling, sampleServers, type Sample, type StreamSample } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
@@ -162,4 +163,25 @@ test('with traffic paused, every number matches what the servers report', { tag:
   }
   await goTo(page, 'overview');
   await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', await world.cluster.waitForMetaLeader());
+});
+
+test("the servers' export and totals match what the servers report", async ({ page }) => {
+  await goTo(page, 'servers');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
+  const reported = await Promise.all(
+    world.cluster.servers.map(async ({ name }) => {
+      const varz = (await world.cluster.monitor(name, '/varz')) as {
+        version: string;
+        start: string;
+        slow_consumers: number;
+      };
+      const started = new Date(varz.start).toISOString();
+      return { server: name, version: varz.version, started, slow_consumers: varz.slow_consumers };
+    }),
+  );
+  await expect(page.getByTestId('totals-row').locator('[data-column="leads"]')).toHaveText(String(demoStreams));
+  await expect(page.getByTestId('totals-row').locator('[data-column="connections"]')).toHaveText(/^[1-9]\d*$/u);
+  const { rows } = await exportJson(page);
+  expect(rows).toMatchObject(reported);
+  for (const row of rows) expect(row['response_time_ms']).toEqual(expect.any(Number));
 });

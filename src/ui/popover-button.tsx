@@ -59,7 +59,9 @@ export function PopoverButton({ label, description, icon, isCompact, children }:
         popover="auto"
         role="dialog"
         aria-label={isOpen ? label : undefined}
-        onBeforeToggle={({ newState }) => setOpen(newState === 'open')}
+        // The content stays until it is closed: the browser returns the focus only if it is still inside.
+        onBeforeToggle={({ newState }) => newState === 'open' && setOpen(true)}
+        onToggle={({ newState }) => setOpen(newState === 'open')}
         onBlur={({ currentTarget, relatedTarget }) => {
           // The focus has moved on to a control that the popover might cover.
           if (relatedTarget?.matches(':focus-visible') && !frame.current?.contains(relatedTarget))

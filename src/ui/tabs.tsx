@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import { useId, type KeyboardEvent, type ReactNode } from 'react';
+import { TableHostContext, useTableHost } from './data-table/table-context';
 
 interface Tab<Id extends string> {
   readonly id: Id;
@@ -18,6 +19,7 @@ export interface TabsProps<Id extends string> {
 /** Controlled tabs; the page keeps the selection in the URL. Arrow keys switch tabs. */
 export function Tabs<Id extends string>({ label, tabs, current, onTab }: TabsProps<Id>) {
   const base = useId();
+  const [host, slotRef] = useTableHost(true);
   const at = Math.max(
     tabs.findIndex((tab) => tab.id === current),
     0,
@@ -32,33 +34,36 @@ export function Tabs<Id extends string>({ label, tabs, current, onTab }: TabsPro
   };
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col gap-4">
-      <div
-        role="tablist"
-        aria-label={label}
-        onKeyDown={move}
-        className="flex gap-4 overflow-x-auto border-b border-line"
-      >
-        {tabs.map((tab, index) => (
-          <button
-            key={tab.id}
-            type="button"
-            role="tab"
-            id={`${base}-${tab.id}`}
-            aria-selected={index === at}
-            aria-controls={`${base}-panel`}
-            tabIndex={index === at ? 0 : -1}
-            onClick={() => {
-              onTab(tab.id);
-            }}
-            className={clsx(
-              '-mb-px flex h-8 shrink-0 items-center gap-2 border-b-2 focus-visible:focus-ring-inset pointer-coarse:h-10',
-              index === at ? 'border-accent text-text' : 'border-transparent text-text-2 hover:text-text',
-            )}
-          >
-            {tab.label}
-            {tab.meta !== undefined && <span className="type-mono text-text-3">{tab.meta}</span>}
-          </button>
-        ))}
+      <div className="flex items-center">
+        <div
+          role="tablist"
+          aria-label={label}
+          onKeyDown={move}
+          className="flex min-w-0 flex-1 gap-4 overflow-x-auto border-b border-line"
+        >
+          {tabs.map((tab, index) => (
+            <button
+              key={tab.id}
+              type="button"
+              role="tab"
+              id={`${base}-${tab.id}`}
+              aria-selected={index === at}
+              aria-controls={`${base}-panel`}
+              tabIndex={index === at ? 0 : -1}
+              onClick={() => {
+                onTab(tab.id);
+              }}
+              className={clsx(
+                '-mb-px flex h-8 shrink-0 items-center gap-2 border-b-2 focus-visible:focus-ring-inset pointer-coarse:h-10',
+                index === at ? 'border-accent text-text' : 'border-transparent text-text-2 hover:text-text',
+              )}
+            >
+              {tab.label}
+              {tab.meta !== undefined && <span className="type-mono text-text-3">{tab.meta}</span>}
+            </button>
+          ))}
+        </div>
+        <div ref={slotRef} className="flex items-center self-stretch border-b border-line" />
       </div>
       <div
         role="tabpanel"
@@ -66,7 +71,7 @@ export function Tabs<Id extends string>({ label, tabs, current, onTab }: TabsPro
         aria-labelledby={`${base}-${tabs[at]?.id ?? ''}`}
         className="flex min-h-0 min-w-0 flex-1 flex-col gap-4"
       >
-        {tabs[at]?.content()}
+        <TableHostContext value={host}>{tabs[at]?.content()}</TableHostContext>
       </div>
     </div>
   );

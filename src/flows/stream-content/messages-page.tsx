@@ -8,10 +8,10 @@ import { paths, streamHrefs } from '../../state/paths';
 import { useAccountQuery } from '../../state/use-account-query';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { Message } from '../../ui/message';
 import { Page } from '../../ui/page';
-import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { formatCount } from '../../widgets/format';
@@ -71,7 +71,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
       ) : search.live === 'on' ? (
         <Live key={[stream, search.subject, incarnation].join('\n')} {...common} />
       ) : start.kind === 'looking' ? (
-        <Skeleton label={t('ui:loading')} lines={10} />
+        <TableSkeleton label={t('ui:loading')} lines={10} />
       ) : start.kind === 'failed' ? (
         <AccountQueryErrorNotice problem={start.problem} account={place.account} />
       ) : start.kind === 'none' ? (
@@ -114,7 +114,7 @@ function Listed({ query, ...common }: PartProps & { readonly query: ListQuery })
   const { account } = streamPlace(common.stream);
   if (list.last === null) {
     return list.failure === null ? (
-      <Skeleton label={t('ui:loading')} lines={10} />
+      <TableSkeleton label={t('ui:loading')} lines={10} />
     ) : (
       <AccountQueryErrorNotice problem={list.failure} account={account} onRetry={list.more} />
     );
@@ -179,7 +179,7 @@ function Live(common: PartProps) {
   );
   const { account } = streamPlace(common.stream);
   const problem = tail.failure !== null && <AccountQueryErrorNotice problem={tail.failure} account={account} />;
-  if (tail.last === null) return problem || <Skeleton label={t('ui:loading')} lines={10} />;
+  if (tail.last === null) return problem || <TableSkeleton label={t('ui:loading')} lines={10} />;
   const rows = held ?? tail.rows;
   const waiting = held === null ? 0 : newer(tail.rows, held);
   return (

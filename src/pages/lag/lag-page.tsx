@@ -8,6 +8,7 @@ import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../st
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
+import { MarkExportsPartial } from '../../ui/data-table/table-context';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
 import { Mark } from '../../ui/mark';
@@ -101,6 +102,7 @@ function Board({ board }: { readonly board: LagBoard }) {
         {board.more > 0 && (
           <p className="type-small border-t border-line px-3 py-2 text-text-3">
             {t('lag:board.more', { count: board.more })}
+            <MarkExportsPartial />
           </p>
         )}
       </Panel>

@@ -7,6 +7,7 @@ import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useFailureImpactRows } from '../../state/use-rows';
 import { Button } from '../../ui/button';
+import { MarkExportsPartial } from '../../ui/data-table/table-context';
 import { FilterField } from '../../ui/filter-field';
 import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
@@ -50,6 +51,7 @@ export function PlacementPage() {
       {unseen.length > 0 && (
         <Notice tone="unknown" title={t('placement:unseen', { accounts: formatList(unseen.map(literal)) })} />
       )}
+      {unseen.length > 0 && <MarkExportsPartial />}
       {loaded ? (
         <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
       ) : (

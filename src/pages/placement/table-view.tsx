@@ -3,12 +3,16 @@ import { arrange } from '../../domain/cluster/placement/arrange';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { sortOf, sortText } from '../../ui/data-table/column';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../../widgets/format';
 import { PlacementTable } from '../../widgets/placement/placement-table';
 import { NoRows } from './no-rows';
 import type { ViewProps } from './view-props';
 
 /** The matrix as a table: one row per stream, with its replicas as text. */
 export function TableView({ placement: { rows }, values, set }: ViewProps) {
+  const { t } = useTranslation();
   const cluster = useClusterKey();
   const shown = useMemo(
     () =>
@@ -16,7 +20,7 @@ export function TableView({ placement: { rows }, values, set }: ViewProps) {
     [rows, values.filter],
   );
   return (
-    <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+    <Panel title={t('streams:title')} meta={formatCount(shown.length)} padding="none" className="min-h-0 flex-1">
       <PlacementTable
         rows={shown}
         hrefOf={({ stream }) => paths.stream(cluster, stream)}
@@ -24,6 +28,6 @@ export function TableView({ placement: { rows }, values, set }: ViewProps) {
         onSort={(sort) => set({ sort: sortText(sort) })}
         empty={<NoRows filtered={rows.length > 0} set={set} />}
       />
-    </div>
+    </Panel>
   );
 }

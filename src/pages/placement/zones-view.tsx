@@ -4,7 +4,9 @@ import { spreadKinds, spreadOf, zoneChoices, zonesOf } from '../../domain/cluste
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { EmptyState } from '../../ui/empty-state';
+import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { SpreadTable } from '../../widgets/placement/spread-table';
 import { NoRows } from './no-rows';
@@ -59,14 +61,14 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
           onValue={(value) => set({ show: value })}
         />
       </div>
-      <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+      <Panel title={t('streams:title')} meta={formatCount(shown.length)} padding="none" className="min-h-0 flex-1">
         <SpreadTable
           spreads={shown}
           zones={zones}
           hrefOf={({ stream }) => paths.stream(cluster, stream)}
           empty={<NoRows filtered={rows.length > 0} set={set} />}
         />
-      </div>
+      </Panel>
     </>
   );
 }
