@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openHealthy, serverRow } from '../support/console';
+import { openHealthy, serverRow } from '../support/console';
 import { exportFile, exportJson } from '../support/export';
 import { expect, test } from './test';
 
