@@ -69,7 +69,7 @@ export function IconButton({ label, className, ...rest }: IconButtonProps) {
       aria-label={label}
       className={clsx(
         'inline-flex size-7 shrink-0 items-center justify-center rounded-control text-text-2 hover:bg-raised hover:text-text',
-        'pointer-coarse:size-10',
+        'disabled:bg-transparent disabled:text-text-3 disabled:opacity-50 pointer-coarse:size-10',
         className,
       )}
     />

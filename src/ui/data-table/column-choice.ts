@@ -10,6 +10,15 @@ export type ColumnChoice = ReadonlyMap<string, boolean>;
 
 export const defaultChoice: ColumnChoice = new Map();
 
+/** The first column names the row and holds its link, so it is always shown. */
+export function chosenColumns<Column extends { readonly id: string }>(
+  columns: readonly Column[],
+  defaults: readonly Column[],
+  choice: ColumnChoice,
+): readonly Column[] {
+  return columns.filter((column, at) => at === 0 || (choice.get(column.id) ?? defaults.includes(column)));
+}
+
 /** Whatever cannot be read counts as not chosen. */
 export function parseChoice(stored: string | null): ColumnChoice {
   try {

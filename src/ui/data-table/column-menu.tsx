@@ -1,22 +1,22 @@
 import { Button } from '../button';
 import { useTranslation } from '../translate';
-import type { Column } from './column';
-import { defaultChoice, saveChoice, type ColumnChoice } from './column-choice';
-import type { Layout } from './layout';
+import type { NamedColumn } from './column';
+import { chosenColumns, defaultChoice, saveChoice, useColumnChoice } from './column-choice';
 
 interface ColumnMenuProps<Row> {
   readonly table: string;
-  readonly columns: readonly Column<Row>[];
-  readonly layout: Layout<Row>;
-  readonly choice: ColumnChoice;
+  readonly columns: readonly NamedColumn<Row>[];
+  readonly defaults: readonly NamedColumn<Row>[];
 }
 
 /** One checkbox for each column, ticked if the table shows it now. */
-export function ColumnMenu<Row>({ table, columns, layout, choice }: ColumnMenuProps<Row>) {
+export function ColumnMenu<Row>({ table, columns, defaults }: ColumnMenuProps<Row>) {
   const { t } = useTranslation();
-  const choose = (column: Column<Row>, isShown: boolean) => {
+  const choice = useColumnChoice(table);
+  const shown = chosenColumns(columns, defaults, choice);
+  const choose = (column: NamedColumn<Row>, isShown: boolean) => {
     const next = new Map(choice).set(column.id, isShown);
-    if (isShown === layout.defaults.includes(column)) next.delete(column.id);
+    if (isShown === defaults.includes(column)) next.delete(column.id);
     saveChoice(table, next);
   };
   return (
@@ -29,7 +29,7 @@ export function ColumnMenu<Row>({ table, columns, layout, choice }: ColumnMenuPr
           <input
             type="checkbox"
             className="shrink-0 accent-accent"
-            checked={layout.line1.includes(column) || layout.line2.includes(column)}
+            checked={shown.includes(column)}
             disabled={at === 0}
             onChange={({ target }) => choose(column, target.checked)}
           />

@@ -31,6 +31,9 @@ export interface Column<Row> {
   readonly first?: Direction;
 }
 
+/** What the choice of columns and an export need to know. */
+export type NamedColumn<Row> = Pick<Column<Row>, 'id' | 'header' | 'value'>;
+
 /** Numbers are exact and in their base unit, times in ISO 8601, states untranslated. `null`: unknown. */
 export type ExportedValue = string | number | bigint | boolean | null;
 

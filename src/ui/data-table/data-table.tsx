@@ -4,8 +4,6 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode }
 import { useWidth } from '../use-width';
 import { filterRows, sortRows, type Column, type RowData, type RowTone, type Sort } from './column';
 import { useColumnChoice } from './column-choice';
-import { ColumnMenu } from './column-menu';
-import { ExportMenu } from './export-menu';
 import { HeaderRow } from './header-row';
 import { BodyRow } from './body-row';
 import { arrange } from './layout';
@@ -108,9 +106,12 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     <>
       {name !== '' && (
         <TableTools
+          name={name}
           label={label}
-          columnMenu={() => <ColumnMenu table={name} columns={columns} layout={layout} choice={choice} />}
-          exportMenu={(close) => <ExportMenu table={{ name, rows: shown, columns, isPartial }} onSaved={close} />}
+          rows={shown}
+          columns={columns}
+          defaults={layout.defaults}
+          isPartial={isPartial}
         />
       )}
       <div

@@ -1,6 +1,6 @@
 import { escapeCsvField } from '../../lib/csv-field';
 import { plainJson } from '../../lib/plain-json';
-import type { Column, ExportedValue } from './column';
+import type { NamedColumn, ExportedValue } from './column';
 import type { TableOrigin } from './table-context';
 
 export const exportFormats = ['csv', 'json'] as const;
@@ -13,7 +13,7 @@ export interface TableSnapshot<Row> extends TableOrigin {
   /** Filtered and sorted. */
   readonly rows: readonly Row[];
   /** All of them, so that a file has the same fields whatever the window's width and the user's choice. */
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly NamedColumn<Row>[];
   /** Rows may be missing. */
   readonly isPartial: boolean;
 }
@@ -60,7 +60,7 @@ export async function exportTable<Row>(
 }
 
 /** Keys are in snake case, like those of the NATS API, and the same in every language. */
-function fieldsOf<Row>(columns: readonly Column<Row>[]): readonly Field<Row>[] {
+function fieldsOf<Row>(columns: readonly NamedColumn<Row>[]): readonly Field<Row>[] {
   return columns
     .flatMap(({ id, value }) => Object.entries(typeof value === 'function' ? { [id]: value } : (value ?? {})))
     .map(([key, read]) => [key.replace(/(?<=[a-z\d])(?=[A-Z])|-/gu, '_').toLowerCase(), read]);

@@ -1,5 +1,5 @@
 import type { Column } from './column';
-import type { ColumnChoice } from './column-choice';
+import { chosenColumns, type ColumnChoice } from './column-choice';
 
 /** The column layout at one width. */
 export interface Layout<Row> {
@@ -24,12 +24,12 @@ const pxPerRem = 16;
 
 /**
  * Rows take two lines below 600 px. The user's choice overrides the defaults at any width, and never moves another
- * column in or out. The first column names the row and holds its link, so it is always shown.
+ * column in or out.
  */
 export function arrange<Row>(columns: readonly Column<Row>[], width: number, choice: ColumnChoice): Layout<Row> {
   const isNarrow = width > 0 && width < narrow;
   const defaults = defaultColumns(columns, width);
-  const shown = columns.filter((column, at) => at === 0 || (choice.get(column.id) ?? defaults.includes(column)));
+  const shown = chosenColumns(columns, defaults, choice);
   const line2 = isNarrow ? shown.filter(({ priority }) => priority === 2) : [];
   const line1 = shown.filter((column) => !line2.includes(column));
   return {

@@ -3,17 +3,43 @@ import { use, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { PopoverButton } from '../popover-button';
 import { useTranslation } from '../translate';
+import type { NamedColumn } from './column';
+import { ColumnMenu } from './column-menu';
+import { ExportMenu } from './export-menu';
 import { TableHostContext } from './table-context';
 
-interface TableToolsProps {
+interface TableToolsProps<Row> {
+  readonly name: string;
   /** The table's accessible name. */
+  readonly label: string;
+  readonly rows: readonly Row[];
+  readonly columns: readonly NamedColumn<Row>[];
+  /** The columns that are shown unless the user chooses otherwise. `null`: there is nothing to choose. */
+  readonly defaults: readonly NamedColumn<Row>[] | null;
+  readonly isPartial?: boolean;
+}
+
+/** A table's Columns and Export buttons. `DataTable` has them already; a table with markup of its own adds them. */
+export function TableTools<Row>({ name, label, rows, columns, defaults, isPartial = false }: TableToolsProps<Row>) {
+  return (
+    <TableButtons
+      label={label}
+      columnMenu={
+        defaults === null ? undefined : () => <ColumnMenu table={name} columns={columns} defaults={defaults} />
+      }
+      exportMenu={(close) => <ExportMenu table={{ name, rows, columns, isPartial }} onSaved={close} />}
+    />
+  );
+}
+
+interface TableButtonsProps {
   readonly label?: string;
-  readonly columnMenu?: () => ReactNode;
+  readonly columnMenu?: (() => ReactNode) | undefined;
   readonly exportMenu?: (close: () => void) => ReactNode;
 }
 
-/** The Columns and Export buttons, in the head of the nearest page, panel or dialog. Disabled without their menus. */
-export function TableTools({ label = '', columnMenu, exportMenu }: TableToolsProps) {
+/** Renders into the head of the nearest page, panel or dialog. A button without its menu is disabled. */
+export function TableButtons({ label = '', columnMenu, exportMenu }: TableButtonsProps) {
   const { t } = useTranslation();
   const { slot, isCompact } = use(TableHostContext);
   if (slot === null) return null;

@@ -1,6 +1,12 @@
+import { clsx } from 'clsx';
+import type { Count } from '../../domain/base/count';
 import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
+import type { Column } from '../../ui/data-table/column';
+import { chosenColumns, useColumnChoice } from '../../ui/data-table/column-choice';
+import { TableTools } from '../../ui/data-table/table-tools';
 import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { exportedTime, peerFields } from '../exported';
 import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
 import { PresenceLabel } from '../presence';
@@ -13,85 +19,148 @@ import {
   raftStateLabel,
 } from './lane-text';
 
-/** All numbers of the lanes, as a table. */
-export function LaneTable({ log }: { readonly log: RaftLog }) {
+interface LaneTableProps {
+  readonly log: RaftLog;
+  /** Only screen readers get the table, in place of the drawing, and with all columns. */
+  readonly isHidden?: boolean;
+}
+
+const name = 'raft-log';
+
+/** All numbers of the lanes, as a table whose columns are as wide as their text. */
+export function LaneTable({ log, isHidden = false }: LaneTableProps) {
   const { t } = useTranslation();
-  const columns = columnsOf(t);
+  const all = columnsOf(t);
+  const choice = useColumnChoice(name);
+  const columns = isHidden ? all : chosenColumns(all, all, choice);
   return (
-    <table className="type-small w-full border-collapse text-left whitespace-nowrap">
-      <caption className="sr-only">{t('lag:raftLog')}</caption>
-      <thead>
-        <tr className="border-b border-line">
-          <th scope="col" className="type-label px-3 py-1.5 text-text-3">
-            {t('lag:table.server')}
-          </th>
-          {columns.map(({ id, isNumber }) => (
-            <th
-              key={id}
-              scope="col"
-              className={
-                isNumber ? 'type-label px-3 py-1.5 text-right text-text-3' : 'type-label px-3 py-1.5 text-text-3'
-              }
-            >
-              {t(`lag:table.${id}`)}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {log.lanes.map((lane) => (
-          <tr key={lane.server ?? lane.peer} className="border-b border-line last:border-b-0">
-            <th scope="row" className="type-strong px-3 py-1.5">
-              <Name text={lane.server ?? lane.peer ?? '?'} />
-            </th>
-            {columns.map(({ id, isNumber, cell }) => (
-              <td key={id} className={isNumber ? 'px-3 py-1.5 text-right' : 'px-3 py-1.5 text-text-2'}>
-                {cell(lane)}
-              </td>
+    <>
+      <TableTools
+        name={name}
+        label={t('lag:raftLog')}
+        rows={log.lanes}
+        columns={all}
+        defaults={isHidden ? null : all}
+      />
+      <table className="type-small w-full border-collapse text-left whitespace-nowrap">
+        <caption className="sr-only">{t('lag:raftLog')}</caption>
+        <thead>
+          <tr className="border-b border-line">
+            {columns.map(({ id, header, align }) => (
+              <th
+                key={id}
+                scope="col"
+                className={clsx('type-label px-3 py-1.5 text-text-3', align === 'end' && 'text-right')}
+              >
+                {header}
+              </th>
             ))}
           </tr>
-        ))}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {log.lanes.map((lane) => (
+            <tr key={lane.server ?? lane.peer} className="border-b border-line last:border-b-0">
+              {columns.map(({ id, align, cell }, at) =>
+                at === 0 ? (
+                  <th key={id} scope="row" className="type-strong px-3 py-1.5">
+                    {cell(lane)}
+                  </th>
+                ) : (
+                  <td key={id} className={clsx('px-3 py-1.5', align === 'end' ? 'text-right' : 'text-text-2')}>
+                    {cell(lane)}
+                  </td>
+                ),
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
   );
 }
 
-function columnsOf(t: Translate) {
+type LaneColumn = Omit<Column<RaftLogLane>, 'width'>;
+
+function columnsOf(t: Translate): readonly LaneColumn[] {
   const listed = (texts: readonly string[]) => (texts.length === 0 ? unknownText : formatList(texts, 'comma'));
-  const index = (id: 'first' | 'applied' | 'committed' | 'last' | 'term') => ({
-    id,
-    isNumber: true,
-    cell: ({ raft }: RaftLogLane) => formatCount(raft?.[id] ?? null),
-  });
+  const count = (
+    id: 'term' | 'first' | 'applied' | 'committed' | 'last' | 'firstSeq' | 'lastSeq',
+    read: (lane: RaftLogLane) => Count | null | undefined,
+  ): LaneColumn => {
+    const value = (lane: RaftLogLane) => read(lane) ?? null;
+    return { id, header: t(`lag:table.${id}`), align: 'end', value, cell: (lane) => formatCount(value(lane)) };
+  };
   return [
-    { id: 'state', isNumber: false, cell: (lane: RaftLogLane) => <State lane={lane} /> },
-    index('term'),
-    index('first'),
-    index('applied'),
-    index('committed'),
-    index('last'),
-    { id: 'entries', isNumber: true, cell: ({ entries }: RaftLogLane) => describeEntriesLag(t, entries) },
-    { id: 'firstSeq', isNumber: true, cell: ({ state }: RaftLogLane) => formatCount(state?.firstSeq ?? null) },
-    { id: 'lastSeq', isNumber: true, cell: ({ state }: RaftLogLane) => formatCount(state?.lastSeq ?? null) },
-    { id: 'messages', isNumber: true, cell: ({ messages }: RaftLogLane) => describeMessagesLag(t, messages) },
-    { id: 'progress', isNumber: false, cell: (lane: RaftLogLane) => describeCatchUpProgress(t, lane) || unknownText },
+    {
+      id: 'server',
+      header: t('lag:table.server'),
+      value: peerFields,
+      cell: ({ server, peer }) => <Name text={server ?? peer ?? '?'} />,
+    },
+    {
+      id: 'state',
+      header: t('lag:table.state'),
+      value: { raft_state: ({ raft }) => raft?.state ?? null },
+      cell: (lane) => <State lane={lane} />,
+    },
+    ...(['term', 'first', 'applied', 'committed', 'last'] as const).map((id) => count(id, ({ raft }) => raft?.[id])),
+    {
+      id: 'entries',
+      header: t('lag:table.entries'),
+      align: 'end',
+      value: {
+        entries_behind: ({ entries }) =>
+          entries.kind === 'exact' ? entries.entries : entries.kind === 'leader' ? 0 : null,
+        entries_behind_at_most: ({ entries }) => (entries.kind === 'atMost' ? entries.entries : null),
+      },
+      cell: ({ entries }) => describeEntriesLag(t, entries),
+    },
+    count('firstSeq', ({ state }) => state?.firstSeq),
+    count('lastSeq', ({ state }) => state?.lastSeq),
+    {
+      id: 'messages',
+      header: t('lag:table.messages'),
+      align: 'end',
+      value: {
+        messages_behind: ({ messages }) =>
+          messages.kind === 'exact' ? messages.messages : messages.kind === 'leader' ? 0 : null,
+        messages_behind_at_most: ({ messages }) => (messages.kind === 'atMost' ? messages.messages : null),
+      },
+      cell: ({ messages }) => describeMessagesLag(t, messages),
+    },
+    {
+      id: 'progress',
+      header: t('lag:table.progress'),
+      value: { catching_up: ({ raft }) => raft?.catchingUp ?? null },
+      cell: (lane) => describeCatchUpProgress(t, lane) || unknownText,
+    },
     {
       id: 'queues',
-      isNumber: false,
-      cell: ({ raft }: RaftLogLane) =>
+      header: t('lag:table.queues'),
+      value: {
+        queued_apply: ({ raft }) => raft?.queues.apply ?? null,
+        queued_proposals: ({ raft }) => raft?.queues.proposals ?? null,
+        queued_entries: ({ raft }) => raft?.queues.entries ?? null,
+        queued_responses: ({ raft }) => raft?.queues.responses ?? null,
+      },
+      cell: ({ raft }) =>
         raft ? listed([...describeRaftQueues(t, raft), ...describeRaftFlags(t, raft)]) : unknownText,
     },
     {
       id: 'logAsOf',
-      isNumber: true,
-      cell: ({ raft }: RaftLogLane) => (raft ? formatClock(raft.asOf) : unknownText),
+      header: t('lag:table.logAsOf'),
+      align: 'end',
+      value: ({ raft }) => exportedTime(raft?.asOf),
+      cell: ({ raft }) => (raft ? formatClock(raft.asOf) : unknownText),
     },
     {
       id: 'storeAsOf',
-      isNumber: true,
-      cell: ({ asOf }: RaftLogLane) => (asOf === null ? unknownText : formatClock(asOf)),
+      header: t('lag:table.storeAsOf'),
+      align: 'end',
+      value: ({ asOf }) => exportedTime(asOf),
+      cell: ({ asOf }) => (asOf === null ? unknownText : formatClock(asOf)),
     },
-  ] as const;
+  ];
 }
 
 function State({ lane: { presence, raft, role } }: { readonly lane: RaftLogLane }) {
