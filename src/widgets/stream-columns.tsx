@@ -8,6 +8,7 @@ import { formatMoment } from '../ui/locale';
 import { useTranslation, type Translate } from '../ui/translate';
 import { Age } from './age';
 import { leaderOf } from './data-attributes';
+import { exportedTime } from './exported';
 import { formatTallyParts, unknownText, type FormattedValue } from './format';
 import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time';
 import { Name } from './name';
@@ -88,13 +89,11 @@ export function messageTimeColumn(id: string, header: string, end: StreamEnd): S
     compare: byMessageTime(end),
     value: (stream) => {
       const time = messageTime(stream, end);
-      return time === 'none' ? '' : isoTime(time);
+      return time === 'none' ? '' : exportedTime(time);
     },
     cell: (stream) => <MessageTime stream={stream} end={end} />,
   };
 }
-
-const isoTime = (time: number | null) => (time === null ? null : new Date(time).toISOString());
 
 const severity: Readonly<Record<HealthMark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };
 
@@ -116,7 +115,7 @@ export function commonColumns(t: Translate) {
       width: 'minmax(10rem, 1fr)',
       first: 'descending',
       compare: (a, b) => severity[a.mark] - severity[b.mark],
-      value: { state: conditionOf, reportedAt: ({ asOf }) => isoTime(asOf) },
+      value: { state: conditionOf, reportedAt: ({ asOf }) => exportedTime(asOf) },
       cell: (stream) => <Health stream={stream} />,
     },
     replicaCount: {
@@ -149,7 +148,7 @@ export function commonColumns(t: Translate) {
     },
     cluster: { ...textColumn('cluster', t('streams:cluster'), ({ cluster }) => cluster), width: 'minmax(6rem, 1fr)' },
     created: {
-      ...textColumn('created', t('streams:created'), ({ created }) => isoTime(created)),
+      ...textColumn('created', t('streams:created'), ({ created }) => exportedTime(created)),
       width: '10rem',
       compare: (a, b) => (a.created ?? 0) - (b.created ?? 0),
       cell: ({ created }) => (
@@ -174,13 +173,13 @@ function Health({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-/** A stream's value, with its source on hover. Muted if it is stale. */
+/** A stream's value, with its source on hover. Muted if it is stale or 0. */
 export function ReportedValue({ stream, reading }: { readonly stream: StreamModel; readonly reading: FormattedValue }) {
   const { t } = useTranslation();
   const isStale = isLastKnown(stream);
   const provenance = provenanceLabel(t, { by: leaderOf(stream), at: stream.asOf, isStale });
   return (
-    <span className={isStale ? 'text-text-3' : undefined}>
+    <span className={isStale || reading.value === '0' ? 'text-text-3' : undefined}>
       <Quantity reading={reading} provenance={provenance} />
     </span>
   );

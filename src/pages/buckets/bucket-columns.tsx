@@ -25,7 +25,7 @@ export function bucketColumns(t: Translate, kind: BucketKind): readonly StreamCo
     common.account,
     common.state,
     common.replicaCount,
-    { ...common.replicas, priority: kind === 'keyValue' ? 4 : 3, isOptional: true },
+    { ...common.replicas, priority: 4, isHidden: kind === 'keyValue' },
     ...(kind === 'keyValue' ? keyValueColumns(t) : [messagesColumn(t)]),
     {
       ...limitColumn(t, 'ttl', t('bucket-list:ttl'), ({ maxAge }) => maxAge, formatTtl, 'ttlMs'),
@@ -59,6 +59,7 @@ function keyValueColumns(t: Translate): readonly StreamColumn[] {
     countColumn('values', t('bucket-list:values'), ({ state }) => state?.messages ?? null),
     {
       ...limitColumn(t, 'history', t('bucket-list:history'), (config) => config.maxMessagesPerSubject, formatCount),
+      width: '5.75rem',
       priority: 3,
     },
     {
@@ -97,7 +98,7 @@ function limitColumn(
   return {
     id,
     header,
-    width: '6rem',
+    width: '5.25rem',
     align: 'end',
     compare: (a, b) => compare(rank(a), rank(b)),
     value: {

@@ -36,7 +36,7 @@ it('lists every limit, those that are set first, and does not round a duration',
   };
   show(streamConfig({ ...least, ...limits }));
   expect(section('Limits')).toEqual([
-    ...['Messages per subject: 5', 'Age: 1m30s', 'Message size: 1.00 KiB', 'Outstanding acks: 7'],
+    ...['Messages per subject: 5', 'Age: 1m30s', 'Message size: 1.00 KiB', 'Consumer outstanding acks: 7'],
     ...['Messages', 'Bytes', 'Consumers', 'Consumer inactivity'].map((label) => `${label}: unlimited`),
   ]);
   expect(section('Other settings')).toEqual([]);

@@ -19,7 +19,7 @@ export function StreamStats({ stream }: { readonly stream: StreamModel }) {
           label: t('streams:messages'),
           value: withNote(
             formatCount(state?.messages ?? null),
-            state !== null && t('streams:inSubjects', { count: state.subjects }),
+            state !== null && state.subjects > 0 && t('streams:inSubjects', { count: state.subjects }),
           ),
         },
         {
@@ -40,6 +40,7 @@ export function StreamStats({ stream }: { readonly stream: StreamModel }) {
         { label: t('streams:deletedMessages'), value: formatCount(state?.deleted ?? null) },
         {
           label: t('streams:lostMessages'),
+          title: t('streams:lostHint'),
           // Messages lost on disk are gone for good.
           value: <span className={lost ? 'text-crit-ink' : undefined}>{formatCount(lost)}</span>,
         },

@@ -31,6 +31,8 @@ export default {
   lost: 'Lost',
   deletedMessages: 'Deleted msgs',
   lostMessages: 'Lost msgs',
+  lostHint:
+    'In routine reports, servers count messages lost on disk as deleted. The Messages tab asks for the details.',
   consumers: 'Consumers',
   storage: 'Storage',
   storages: { file: 'File', memory: 'Memory' },
@@ -60,7 +62,7 @@ export default {
     maxAge: 'Age',
     maxMessageSize: 'Message size',
     maxConsumers: 'Consumers',
-    consumerMaxAckPending: 'Outstanding acks',
+    consumerMaxAckPending: 'Consumer outstanding acks',
     consumerMaxIdle: 'Consumer inactivity',
   },
   unlimited: 'unlimited',

@@ -60,6 +60,11 @@ describe('the consumers of a stream', () => {
     expect(consumers(poll(2_000, {}, false))).toEqual({ count: 0, complete: true });
   });
 
+  // Servers omit the list instead of sending an empty one.
+  it('are complete again once the last one is deleted', () => {
+    expect(consumers(poll(0, measured, true), poll(2_000, {}, false))).toEqual({ count: 0, complete: true });
+  });
+
   it('exclude those from before the stream was recreated', () => {
     expect(consumers(poll(0, measured, true), poll(2_000, measured, false, 1_900))).toEqual({
       count: 5,

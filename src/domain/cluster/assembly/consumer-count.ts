@@ -20,7 +20,8 @@ export function consumerCount(
   for (const { detail, source } of records) {
     const { consumers } = detail.state;
     const kept = source.kept.get(detail.name)?.consumers;
-    const known = kept && kept.created === detail.created ? kept.value : [];
+    // A replica without consumers sends no list that would replace the last one.
+    const known = consumers > 0 && kept && kept.created === detail.created ? kept.value : [];
     highest = Math.max(highest, consumers);
     if (known.length !== consumers) continue;
     settled += 1;
