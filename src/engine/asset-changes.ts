@@ -6,8 +6,8 @@ import type { AccountEvent, AssetAction, AssetConfig, EventChannel } from '../do
 import type { ActivityEntry, ActivityLog } from './activity-log';
 import { assetSubject, threadOf } from './activity-subject';
 
-/** A change's two advisories may come from different servers. They were measured 10 ms apart at most (ms). */
-export const pairingTime: DurationMs = 2000;
+/** A change's two advisories may come from different servers. On an idle cluster they are up to 10 ms apart (ms). */
+export const pairingTime: DurationMs = 5000;
 /** Configurations kept from the audit advisories. The model has the others, but may be a minute behind. */
 const maxConfigs = 2000;
 
@@ -145,7 +145,7 @@ type Verdict = Pick<ActivityEntry, 'changes' | 'isRoutine'> & {
 const routine = { isRoutine: true } as const;
 
 function compared({ before, request }: Change): Omit<Verdict, 'kind'> {
-  const changes = before === null || request?.config == null ? null : configChanges(before, request.config);
-  if (changes === null) return {};
+  if (before === null || request?.config == null) return {};
+  const changes = configChanges(before, request.config);
   return changes.length === 0 ? { changes, ...routine } : { changes };
 }

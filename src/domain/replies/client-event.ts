@@ -16,9 +16,6 @@ export interface EventClient {
   readonly language: string | null;
 }
 
-/** An event about what clients do. It feeds the timeline, never the model. */
-export type ClientEvent = RefusedLogin | AccountEvent;
-
 /** `$SYS.SERVER.<id>.CLIENT.AUTH.ERR` */
 export interface RefusedLogin {
   readonly kind: 'loginRefused';

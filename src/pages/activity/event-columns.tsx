@@ -8,9 +8,11 @@ import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { clientName, detailTexts, eventText, eventTone } from '../../widgets/activity/activity-text';
 import { When } from '../../widgets/activity/when';
+import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 
 const iso = (ms: number) => new Date(ms).toISOString();
+const nobody = <span className="text-text-3">{unknownText}</span>;
 
 export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
   return [
@@ -41,7 +43,10 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.client'),
       width: 'minmax(7rem, 1fr)',
       priority: 2,
-      cell: ({ client }) => client && <Clipped text={clientName(t, client) ?? ''} />,
+      cell: ({ client }) => {
+        const name = client === undefined ? null : clientName(t, client);
+        return name === null ? nobody : <Clipped text={name} />;
+      },
       value: { client: ({ client }) => client?.name ?? null, clientAccount: ({ client }) => client?.account ?? null },
     },
     {
@@ -105,7 +110,8 @@ function EventName({ row }: { readonly row: ActivityRow }) {
 
 export function Target({ row: { subject, place } }: { readonly row: ActivityRow }) {
   const cluster = useClusterKey();
-  if (place === null || subject === '') return <Name text={subject} />;
+  if (subject === '') return nobody;
+  if (place === null) return <Name text={subject} />;
   return (
     <a href={paths.subject(cluster, place)} className="hover:underline">
       <Name text={subject} />

@@ -2,7 +2,16 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesS
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import { serverName } from '../../domain/base/ids';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  domainName,
+  serverName,
+  streamKey,
+  streamName,
+} from '../../domain/base/ids';
+import { serverMs } from '../../domain/base/time';
 import { SessionHistory } from '../../engine/session-history';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { aRun } from '../../testing/evacuate';
@@ -94,6 +103,46 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
       { kind: 'return', subject: 'n3' },
       { kind: 'notRunning', since: at(20_100), at: at(100_000) },
     ]);
+  });
+
+  it('has who did what, and the failed messages', async () => {
+    const folder = temporaryFolder();
+    const first = await identified(folder, 0);
+    await first.poll(healthy, 1);
+    const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
+    const client = {
+      account: 'APP',
+      name: 'deployer',
+      user: null,
+      isUserWithheld: true,
+      address: '::1',
+      language: null,
+    };
+    const facts = { client, changes: [{ field: 'max_msgs', from: null, to: '1' }], amount: 3, sequence: '9' };
+    const entries = [
+      { kind: 'streamChanged', at: at(1), subject: 'APP/S', ...facts, isRoutine: true, isPolled: true },
+      { kind: 'flood', channel: 'requests', at: at(2), subject: 'APP', account: accountId('APP') },
+    ] as const;
+    const failure = {
+      ...{ consumer: consumerKey(stream, consumerName('C')), sequence: '18446744073709551615', deliveries: 2 },
+      ...({ event: 'messageTerminated', why: 'bad', at: at(3), time: serverMs(3) } as const),
+    };
+    for (const entry of entries) first.history.activity.log.add(entry);
+    first.history.failedMessages.add(failure);
+    await first.stop();
+    const second = await restarted(folder, healthy);
+    expect(second.activity()).toMatchObject([...entries, { kind: 'notRunning' }]);
+    expect(second.history.failedMessages.all).toEqual([failure]);
+  });
+
+  it('has the events of a version that knew neither clients nor failed messages', async () => {
+    const folder = temporaryFolder();
+    const row = { id: '1', at: at(5), times: 2, since: at(1), kind: 'quorumLost', subject: 'APP/S' };
+    const items = [{ ...row, from: null, to: null, place: { kind: 'stream', stream: '\nAPP\nS' } }];
+    mkdirSync(join(folder, 'history'), { recursive: true });
+    writeFileSync(join(folder, 'history', 'prod.activity.json'), JSON.stringify({ version: 1, head: null, items }));
+    const run = await restarted(folder, healthy);
+    expect(run.activity()).toEqual([{ ...items[0], id: '1' }, expect.objectContaining({ kind: 'notRunning' })]);
   });
 
   it('claims no election in the gap', async () => {

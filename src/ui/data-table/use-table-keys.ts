@@ -41,6 +41,8 @@ export function useTableKeys<Row>(
     if (!(target instanceof HTMLElement) || target.getAttribute('role') !== 'row') return;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === 'Enter') {
+      // If the link opens a dialog, the same key press would otherwise activate its close button.
+      event.preventDefault();
       target.querySelector('a')?.click();
       return;
     }

@@ -1,4 +1,4 @@
-import { floodPause, type ActivityRow, type ConfigChange } from '../../domain/actions/audit/activity';
+import { floodPause, type ActivityRow, type ChangedField } from '../../domain/actions/audit/activity';
 import type { EventClient } from '../../domain/replies/client-event';
 import { formatClock, formatList, joinFacts } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
@@ -56,7 +56,7 @@ export function detailTexts(t: Translate, row: ActivityRow): readonly string[] {
   ].filter((text) => text !== '');
 }
 
-function changeText(t: Translate, { field, from, to }: ConfigChange): string {
+function changeText(t: Translate, { field, from, to }: ChangedField): string {
   const valueText = (value: string | null) => (value === null ? t('activity:detail.unset') : literal(value));
   return t('activity:detail.change', { field: literal(field), from: valueText(from), to: valueText(to) });
 }

@@ -74,7 +74,7 @@ export default {
   showRoutine_one: 'Show {{count}} routine event',
   showRoutine_other: 'Show {{count}} routine events',
   hideRoutine: 'Hide routine events',
-  bound: 'The latest {{max}} entries of each kind are kept until this tab is closed.',
+  bound: 'The latest {{max}} entries of each kind are kept until this page is closed or reloaded.',
   bound_service: 'The service keeps the latest {{max}} entries of each kind.',
   column: {
     time: 'Time',

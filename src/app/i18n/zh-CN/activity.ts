@@ -72,7 +72,7 @@ export default {
   onlyRoutine: '只有常规事件',
   showRoutine_other: '显示 {{count}} 个常规事件',
   hideRoutine: '隐藏常规事件',
-  bound: '每个类别保留最近 {{max}} 条记录，直到关闭此标签页。',
+  bound: '每个类别保留最近 {{max}} 条记录，直到关闭或重新加载此页面。',
   bound_service: 'Conclave 服务为每个类别保留最近 {{max}} 条记录。',
   column: {
     time: '时间',

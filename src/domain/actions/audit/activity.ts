@@ -27,7 +27,7 @@ export interface ActivityFacts {
   readonly account?: AccountId;
   readonly client?: EventClient;
   /** Omitted if the earlier configuration is unknown. */
-  readonly changes?: readonly ConfigChange[];
+  readonly changes?: readonly ChangedField[];
   /** Messages purged or requests dropped, summed over the repetitions. */
   readonly amount?: number;
   /** The digits of the latest message's stream sequence. */
@@ -39,7 +39,7 @@ export interface ActivityFacts {
 }
 
 /** A field under the servers' name for it. `null`: not set. */
-export interface ConfigChange {
+export interface ChangedField {
   readonly field: string;
   readonly from: string | null;
   readonly to: string | null;

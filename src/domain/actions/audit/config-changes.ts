@@ -4,22 +4,19 @@ import type { DurationMs } from '../../base/time';
 import { goDuration, millisecond } from '../../config/schema/duration';
 import type { AssetConfig } from '../../replies/client-event';
 import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../replies/jsz';
-import type { ConfigChange } from './activity';
+import type { ChangedField } from './activity';
 
 /** The timeline keeps hundreds of changes, and a list of subjects can have any length. */
 const maxChanges = 20;
 const maxValueLength = 200;
 
-/** The fields that differ. `null` if none does, but the configuration has parts that are not compared. */
-export function configChanges(before: AssetConfig, after: AssetConfig): readonly ConfigChange[] | null {
+/** The fields that differ. */
+export function configChanges(before: AssetConfig, after: AssetConfig): readonly ChangedField[] {
   const [old, fresh] = [textsOf(before), textsOf(after)];
-  const changes = [...new Set([...fresh.keys(), ...old.keys()])]
+  return [...new Set([...fresh.keys(), ...old.keys()])]
     .filter((field) => old.get(field) !== fresh.get(field))
     .slice(0, maxChanges)
     .map((field) => ({ field: shorten(field), from: valueOf(old, field), to: valueOf(fresh, field) }));
-  // Of a mirror or a source, only the name is known.
-  const hasUpstream = 'subjects' in after && (after.mirrorOf !== null || after.sourcesOf.length > 0);
-  return changes.length === 0 && hasUpstream ? null : changes;
 }
 
 function valueOf(texts: ReadonlyMap<string, string>, field: string): string | null {
@@ -34,7 +31,8 @@ function shorten(text: string): string {
 /** Servers maintain these themselves. */
 const ignored = /^(metadata\._nats\.|pause_until$)/;
 /** Fields of `other` that are in nanoseconds. */
-const durations = /^(duplicate_window|inactive_threshold|idle_heartbeat|max_expires|backoff|priority_timeout|\w+_ttl)$/;
+const durations =
+  /(^|limits\.)(duplicate_window|inactive_threshold|idle_heartbeat|max_expires|backoff|priority_timeout|\w+_ttl)$/;
 
 /** Every field that is set, by its path. Servers of different versions omit different zeros, so none counts as set. */
 function textsOf(config: AssetConfig): ReadonlyMap<string, string> {
@@ -75,14 +73,7 @@ function streamFields(config: ReportedStreamConfig) {
     max_msgs_per_subject: config.maxMessagesPerSubject,
     max_msg_size: config.maxMessageSize,
     max_consumers: config.maxConsumers,
-    consumer_limits: {
-      max_ack_pending: config.consumerMaxAckPending,
-      inactive_threshold: durationOf(config.consumerMaxIdle),
-    },
     discard: config.discard,
-    placement: { cluster: config.placementCluster, tags: config.placementTags },
-    mirror: config.mirrorOf,
-    sources: config.sourcesOf,
     sealed: config.sealed,
   };
 }

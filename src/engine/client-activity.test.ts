@@ -1,0 +1,236 @@
+import { describe, expect, it } from 'vitest';
+import { floodLimit } from '../collect/client-event-listener';
+import { floodPause, isRoutine, maxEntries } from '../domain/actions/audit/activity';
+import { maxFailedMessages } from '../domain/actions/audit/failed-message';
+import { accountId } from '../domain/base/ids';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { aCluster, at, clockSkew, type TestCluster } from '../testing/builders';
+import { fakeClock } from '../testing/fakes/fake-clock';
+import { fakeTransport } from '../testing/fakes/fake-transport';
+import { Replay } from '../testing/replay';
+import { generateCluster } from '../testing/scripted-server/cluster';
+import { Activity } from './activity';
+import { echoTime } from './advisory-check';
+import { pairingTime } from './asset-changes';
+import { ClientActivity } from './client-activity';
+import { FailedMessages } from './failed-messages';
+
+const cluster = aCluster().withServers('n1').withStream('OLD', ['n1']).withStream('O', ['n1'], { account: 'OTHER' });
+const deployer = { acc: 'APP', name: 'deployer', user: 'app', host: '10.0.0.7', server: 'n1' };
+
+/** The engine's part between the connection and the timeline. Advisories have the fields that 2.15.3 sends. */
+function listening() {
+  const clock = fakeClock(at(100));
+  const transport = fakeTransport(generateCluster({ servers: 1, accounts: 1, streams: 0 }), clock);
+  const history = { since: at(50), activity: new Activity(), failedMessages: new FailedMessages() };
+  const probes = [{ over: 'prefix', subject: 'APP.$JS.API.INFO', answer: 'answered' }] as const;
+  const reaches = () => [{ id: accountId('APP'), name: 'APP', domain: null, probes }];
+  const asked: string[] = [];
+  transport.request = (subject) => {
+    asked.push(subject);
+    return Promise.resolve({
+      ok: true,
+      value: { subject, payload: new Uint8Array(), headers: new Map(), receivedAt: clock.now() },
+    });
+  };
+  const activity = new ClientActivity({
+    transport,
+    clock,
+    history,
+    collector: { reaches },
+    onError: (error) => expect.unreachable(String(error)),
+  });
+  const [replay, own] = [new Replay(), new Map()];
+  const show = (state: TestCluster = cluster, change: Partial<ClusterModel> = {}) => {
+    const ms = clock.now() - at(0);
+    const model = replay.then(ms, state.poll(ms - 10));
+    const accounts = new Map([...model.accounts].map(([id, one]) => [id, { ...one, access: 'prefix' } as const]));
+    activity.see({ ...model, accounts, ...change }, own);
+  };
+  show();
+  let id = 0;
+  const advise = (subject: string, type: string, fields: object, account = 'APP') =>
+    transport.emit({
+      subject: `${account}.$JS.EVENT.ADVISORY.${subject}`,
+      json: { type: `io.nats.jetstream.advisory.v1.${type}`, id: String((id += 1)), ...fields },
+    });
+  const audit = (subject: string, type: string, response: object = {}, account = 'APP') => {
+    const text = JSON.stringify({ type: `io.nats.jetstream.api.v1.${type}_response`, ...response });
+    advise('API', 'api_audit', { client: deployer, subject: `$JS.API.${subject}`, response: text }, account);
+  };
+  return {
+    ...{ clock, transport, asked, advise, audit, show, failed: history.failedMessages },
+    coverage: () => activity.coverage().get('APP'),
+    stream: (what: string, action: string) => advise(`STREAM.${what}.S`, 'stream_action', { stream: 'S', action }),
+    consumer: (what: string, action: string, consumer: string) =>
+      advise(`CONSUMER.${what}.S.${consumer}`, 'consumer_action', { stream: 'S', consumer, action }),
+    putStream: (type: string, config: object) => audit('STREAM.X.S', type, { config: { num_replicas: 1, ...config } }),
+    putConsumer: (name: string, config: object) =>
+      audit(`CONSUMER.CREATE.S.${name}.a.b`, 'consumer_create', { stream_name: 'S', name, config }),
+    /** Once no half of a change is awaited any more. */
+    async rows(state: TestCluster = cluster) {
+      await clock.advance(pairingTime);
+      show(state);
+      return [...history.activity.rows.values()];
+    },
+  };
+}
+
+describe('a change by a client', () => {
+  it('is one entry with that client, whichever of its two advisories comes first', async () => {
+    const one = listening();
+    one.putStream('stream_create', {});
+    one.stream('CREATED', 'create');
+    one.stream('UPDATED', 'modify');
+    one.putStream('stream_update', { max_msgs: 10 });
+    one.audit('STREAM.PURGE.S', 'stream_purge', { purged: 3 });
+    one.audit('STREAM.PURGE.S', 'stream_purge', { purged: 4 });
+    one.stream('DELETED', 'delete');
+    one.audit('STREAM.DELETE.S', 'stream_delete');
+    const by = { subject: 'APP/S', client: { name: 'deployer', user: 'app', address: '10.0.0.7' } };
+    expect(await one.rows()).toMatchObject([
+      { kind: 'streamCreated', ...by },
+      { kind: 'streamChanged', ...by, changes: [{ field: 'max_msgs', from: 'unlimited', to: '10' }] },
+      { kind: 'streamPurged', ...by, times: 2, amount: 7 },
+      { kind: 'streamDeleted', ...by },
+    ]);
+  });
+
+  it('is not listed if the server rejected it, and neither is a read or a malformed advisory', async () => {
+    const one = listening();
+    one.audit('STREAM.DELETE.S', 'stream_delete', { error: { code: 404 } });
+    one.audit('STREAM.INFO.S', 'stream_info', {
+      config: { description: 'io.nats.jetstream.api.v1.stream_delete_response' },
+    });
+    one.advise('API', 'api_audit', { response: 'io.nats.jetstream.api.v1.stream_purge_response' });
+    expect(await one.rows()).toEqual([]);
+  });
+
+  it('is routine if it only declares what exists, and important once a consumer differs', async () => {
+    const one = listening();
+    one.putConsumer('C', { durable_name: 'C' });
+    one.consumer('CREATED', 'create', 'C');
+    one.putConsumer('C', { durable_name: 'C' });
+    one.putConsumer('C', { durable_name: 'C', max_deliver: 5 });
+    for (let replica = 0; replica < 3; replica += 1) one.putStream('stream_create', {});
+    expect((await one.rows()).filter((row) => !isRoutine(row))).toMatchObject([
+      { kind: 'consumerCreated', subject: 'APP/S/C' },
+      { kind: 'consumerChanged', changes: [{ field: 'max_deliver', to: '5' }] },
+    ]);
+  });
+
+  it('is listed without a client if its audit advisory never comes', async () => {
+    const one = listening();
+    one.stream('DELETED', 'delete');
+    const [row] = await one.rows();
+    expect(row).toMatchObject({ kind: 'streamDeleted', at: at(100) });
+    expect(row).not.toHaveProperty('client');
+  });
+
+  it('outlasts any number of ephemeral consumers and refused sign-ins', async () => {
+    const one = listening();
+    one.audit('STREAM.DELETE.GONE', 'stream_delete');
+    await one.rows();
+    const server = { name: 'n1', id: 'N1', ver: '2.15.3', seq: 1, time: '2026-01-01T00:00:00Z' };
+    for (let n = 0; n < 2 * maxEntries; n += 1) {
+      one.putConsumer(`e${String(n)}`, {});
+      one.consumer('CREATED', 'create', `e${String(n)}`);
+      one.consumer('DELETED', 'delete', `e${String(n)}`);
+      const json = { id: `l${String(n)}`, server, client: { user: `guess${String(n)}` } };
+      one.transport.emit({ subject: '$SYS.SERVER.N1.CLIENT.AUTH.ERR', json });
+    }
+    const rows = await one.rows();
+    expect(rows.filter(({ kind }) => kind === 'loginRefused')).toHaveLength(maxEntries);
+    expect(rows.filter(({ kind }) => kind !== 'loginRefused')).toMatchObject([
+      { kind: 'streamDeleted', subject: 'APP/GONE' },
+      { kind: 'ephemeralCreated', subject: 'APP/S', times: 2 * maxEntries },
+      { kind: 'ephemeralDeleted', subject: 'APP/S', times: 2 * maxEntries },
+    ]);
+  });
+});
+
+describe('a flood of API requests', () => {
+  it('pauses only that account’s audit advisories, says so, and ends by itself', async () => {
+    const one = listening();
+    for (let n = 0; n <= floodLimit.events; n += 1) one.audit('STREAM.INFO.S', 'stream_info');
+    one.audit('STREAM.PURGE.MISSED', 'stream_purge');
+    one.audit('STREAM.PURGE.O', 'stream_purge', {}, 'OTHER');
+    one.stream('DELETED', 'delete');
+    await one.rows();
+    expect(one.coverage()).toMatchObject({ state: 'paused' });
+    await one.clock.advance(floodPause);
+    one.show();
+    const resumed = one.clock.now();
+    one.audit('STREAM.PURGE.LATER', 'stream_purge');
+    expect((await one.rows()).map(({ kind, subject }) => `${kind} ${subject}`)).toEqual([
+      'flood APP',
+      'streamPurged OTHER/O',
+      'streamDeleted APP/S',
+      'streamPurged APP/LATER',
+    ]);
+    expect(one.coverage()).toMatchObject({ state: 'received', since: resumed });
+  });
+});
+
+describe('an account', () => {
+  it('is asked only while somebody looks, and lacks advisories if its response has none', async () => {
+    const one = listening();
+    await one.rows();
+    expect(one.asked).toEqual([]);
+    expect(one.coverage()).toMatchObject({ state: 'unknown' });
+    await one.clock.advance(echoTime);
+    expect(one.coverage()).toMatchObject({ state: 'missing' });
+    expect(one.asked).toEqual(['APP.$JS.API.INFO']);
+  });
+
+  it('is heard only since the connection came back', async () => {
+    const one = listening();
+    one.audit('INFO', 'account_info');
+    expect(one.coverage()).toMatchObject({ state: 'received', since: at(100) });
+    one.show(cluster, { link: 'reconnecting' });
+    expect(one.coverage()).toMatchObject({ state: 'unknown' });
+    await one.rows();
+    one.audit('INFO', 'account_info');
+    expect(one.coverage()).toMatchObject({ state: 'received', since: at(100 + pairingTime) });
+  });
+
+  it('without advisories has its new and deleted streams found by polling', async () => {
+    const one = listening();
+    const later = cluster.withoutStream('OLD').withStream('NEW', ['n1'], { created: at(1000) + clockSkew });
+    for (let poll = 0; poll < 3; poll += 1) await one.rows(later);
+    expect(await one.rows(later)).toMatchObject([
+      { kind: 'streamCreated', subject: 'APP/NEW', isPolled: true },
+      { kind: 'streamDeleted', subject: 'APP/OLD', isPolled: true },
+    ]);
+  });
+});
+
+describe('failed messages', () => {
+  const fail = (one: ReturnType<typeof listening>, consumer: string, seq: number) =>
+    one.advise(`CONSUMER.MAX_DELIVERIES.S.${consumer}`, 'max_deliver', {
+      stream: 'S',
+      consumer,
+      stream_seq: seq,
+      deliveries: 3,
+    });
+
+  it('are one entry of the timeline, and a list of the latest', async () => {
+    const one = listening();
+    for (let seq = 1; seq <= 150; seq += 1) fail(one, 'C', seq);
+    expect(await one.rows()).toMatchObject([{ kind: 'maxDeliveries', times: 150, sequence: '150' }]);
+    expect(one.failed.all).toHaveLength(maxFailedMessages.perConsumer);
+    expect(one.failed.all[0]).toMatchObject({ sequence: '51', deliveries: 3 });
+  });
+
+  it('are bounded across consumers, and dropped with their stream', async () => {
+    const one = listening();
+    for (let n = 0; n <= maxFailedMessages.total; n += 1) {
+      if (n === 2000) await one.clock.advance(floodLimit.window);
+      fail(one, `C${String(n)}`, 1);
+    }
+    expect(one.failed.all).toHaveLength(maxFailedMessages.total);
+    one.stream('DELETED', 'delete');
+    await one.rows();
+    expect(one.failed.all).toEqual([]);
+  });
+});
