@@ -31,7 +31,8 @@ observers() {
   for request in \
     '$SYS.REQ.SERVER.*.VARZ' '$SYS.REQ.SERVER.*.JSZ' '$SYS.REQ.SERVER.*.STATSZ' '$SYS.REQ.SERVER.*.HEALTHZ' \
     '$SYS.REQ.SERVER.*.ROUTEZ' '$SYS.REQ.SERVER.*.GATEWAYZ' '$SYS.REQ.SERVER.*.LEAFZ' '$SYS.REQ.SERVER.*.RAFTZ' \
-    '$SYS.REQ.SERVER.*.IPQUEUESZ' '$SYS.REQ.SERVER.*.ACCOUNTZ' '$SYS.REQ.SERVER.*.IDZ' '$SYS.REQ.ACCOUNT.*.JSZ'; do
+    '$SYS.REQ.SERVER.*.IPQUEUESZ' '$SYS.REQ.SERVER.*.ACCOUNTZ' '$SYS.REQ.SERVER.*.IDZ' '$SYS.REQ.ACCOUNT.*.JSZ' \
+    '$SYS.REQ.ACCOUNT.*.STATZ'; do
     share SYS MON "$request" "$request" --service --response-type Stream
   done
   for event in \
@@ -44,7 +45,7 @@ observers() {
     share SYS MON "$event" "$event"
   done
   nsc add user --account MON --name observer \
-    --allow-pub '$SYS.REQ.SERVER.*.*,$SYS.REQ.ACCOUNT.*.JSZ,$SYS.REQ.USER.INFO' \
+    --allow-pub '$SYS.REQ.SERVER.*.*,$SYS.REQ.ACCOUNT.*.JSZ,$SYS.REQ.ACCOUNT.PING.STATZ,$SYS.REQ.USER.INFO' \
     --allow-sub '_INBOX_observer.>,$SYS.SERVER.>,$JS.EVENT.ADVISORY.>'
   nsc generate creds --account MON --name observer --output-file observer.creds
 }

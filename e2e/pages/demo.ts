@@ -9,6 +9,7 @@ export function demoCluster(): ScriptedCluster {
   const accounts = ['ORDERS', 'APP'];
   const cluster = generateCluster({ servers, streams: 0, accounts, imports: accounts });
   for (const [index, name] of servers.entries()) cluster.nodes.get(name)!.tags = [zones[index]!];
+  cluster.nodes.get('n1')!.clients = [{ cid: 1, started: cluster.now(), account: 'APP', more: { name: 'shop' } }];
   for (const [index, { account, config, consumers = [] }] of demoStreams.entries()) {
     const { tags = [] } = (config['placement'] ?? {}) as { readonly tags?: readonly string[] };
     const fitting = servers.filter((_, at) => tags.every((tag) => tag === zones[at]));

@@ -37,6 +37,7 @@ const OBSERVER_REQUESTS = [
     (request) => `$SYS.REQ.SERVER.*.${request}`,
   ),
   '$SYS.REQ.ACCOUNT.*.JSZ',
+  '$SYS.REQ.ACCOUNT.*.STATZ',
 ];
 
 /** Events that the observer receives. */
@@ -147,7 +148,12 @@ function jetStreamAccount(name, login, isAdministered) {
 
 /** @param {Login} observer */
 function monitorAccount(observer) {
-  const publish = quoted(['$SYS.REQ.SERVER.*.*', '$SYS.REQ.ACCOUNT.*.JSZ', '$SYS.REQ.USER.INFO']);
+  const publish = quoted([
+    '$SYS.REQ.SERVER.*.*',
+    '$SYS.REQ.ACCOUNT.*.JSZ',
+    '$SYS.REQ.ACCOUNT.PING.STATZ',
+    '$SYS.REQ.USER.INFO',
+  ]);
   const subscribe = quoted([`${observer.inboxPrefix}.>`, ...OBSERVER_EVENTS]);
   const rights = `permissions: { publish: { allow: [${publish}] }, subscribe: { allow: [${subscribe}] } }`;
   return block('MON', [

@@ -18,7 +18,7 @@ function rescued({ cluster, transport }: CommandTestSession): void {
 const n2 = serverName('n2');
 const nothing = () => Promise.resolve();
 function connectClient({ cluster, clock }: CommandTestSession, more: number): void {
-  nodeOf(cluster, 'n2').clients = new Map([[7, clock.now() + more]]);
+  nodeOf(cluster, 'n2').clients = [{ cid: 7, started: clock.now() + more }];
 }
 const withClient = (session: CommandTestSession) => {
   connectClient(session, 0);
@@ -80,13 +80,13 @@ const cases: Readonly<Record<string, FaultCase>> = {
   'asking a client to reconnect': {
     command: { kind: 'clientNudge', server: n2, cid: 7 },
     prepare: withClient,
-    apply: ({ cluster }) => nodeOf(cluster, 'n2').clients!.clear(),
+    apply: ({ cluster }) => void (nodeOf(cluster, 'n2').clients = []),
     interfere: (session) => connectClient(session, 1000),
   },
   'closing a connection': {
     command: { kind: 'clientClose', server: n2, cid: 7 },
     prepare: withClient,
-    apply: ({ cluster }) => nodeOf(cluster, 'n2').clients!.clear(),
+    apply: ({ cluster }) => void (nodeOf(cluster, 'n2').clients = []),
     interfere: (session) => connectClient(session, 1000),
   },
   'reloading a configuration': {

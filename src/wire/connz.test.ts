@@ -10,3 +10,32 @@ it('a connection without an account belongs to the default account', () => {
     value: { connections: [{ account: '$G' }, { account: 'APP' }] },
   });
 });
+
+const decoded = (ver: string, fields: object) => {
+  const server = { name: 'n1', id: 'N1', ver, time: '2026-01-01T00:00:00Z' };
+  const connections = [{ cid: 7, start: '2026-01-01T00:00:00Z', ...fields }];
+  const reply = connzReply.decode({ server, data: { total: 1, connections } });
+  return reply.ok ? reply.value.connections[0] : null;
+};
+
+it('a connection that was refused belongs to no account', () => {
+  expect(decoded('2.15.3', { reason: 'Authentication Failure' })).toMatchObject({ account: null });
+});
+
+it.each([
+  ['2.9.10', undefined, 'might-be-a-token', false],
+  ['2.9.10', 'APP', 'app', true],
+  ['2.10.27', 'APP', 'might-be-a-token', false],
+  ['2.10.27', 'APP', `U${'A'.repeat(55)}`, true],
+  ['2.10.28', undefined, 'app', true],
+  ['2.11.0-RC.1', 'APP', 'might-be-a-token', false],
+  ['2.11.1', 'APP', 'might-be-a-token', false],
+  ['2.11.2', undefined, 'app', true],
+  ['unknown', 'APP', 'might-be-a-token', false],
+  ['2.15.3', 'APP', 'eyJhbGci.eyJzdWIi.signature', false],
+  ['2.15.3', 'APP', `SU${'A'.repeat(56)}`, false],
+])('from %s, in account %s, the user %s is kept: %s', (version, account, user, isKept) => {
+  const connection = decoded(version, { account, authorized_user: user, jwt: 'a-bearer-jwt' });
+  expect(connection).toMatchObject({ user: isKept ? user : null, isUserWithheld: !isKept });
+  expect(JSON.stringify(connection)).not.toContain('a-bearer-jwt');
+});

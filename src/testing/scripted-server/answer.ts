@@ -3,7 +3,7 @@ import { nextLeader, streamId, type ScriptedCluster, type ScriptedNode } from '.
 import { gatewayz, leafz, routez } from './link-replies';
 import { raftz } from './raft-replies';
 import { accountJsz, accountz, idz, jsz, statsz, time, userInfo, type ScriptedJszOptions } from './replies';
-import { connz, healthz, varz } from './server-replies';
+import { accountStatz, connz, healthz, varz } from './server-replies';
 
 /** The result of a request: replies by server (`null`: from the cluster as a whole), or "no responders". */
 export type ScriptedResponse =
@@ -49,6 +49,7 @@ export function answer(
   }
   const account = /^\$SYS\.REQ\.ACCOUNT\.([^.]+)\.JSZ$/.exec(subject)?.[1];
   if (account !== undefined) return each(up, (node) => accountJsz(cluster, node, account, options(body)));
+  if (subject === '$SYS.REQ.ACCOUNT.PING.STATZ') return each(up, (node) => accountStatz(cluster, node));
   if (subject === '$SYS.REQ.USER.INFO') return info(cluster, up, asker);
   if (subject === '$JS.API.META.LEADER.STEPDOWN') return metaStepDown(cluster, emit);
   const api = /^([^.$]+)\.\$JS\.API\.(.+)$/.exec(subject);
@@ -169,7 +170,13 @@ function accountApi(cluster: ScriptedCluster, account: string, what: string, bod
     return api(type, { error });
   }
   if (what === 'INFO')
-    return api(type, { memory: 0, storage: 0, streams: streams.length, consumers: 0, limits: withoutLimits });
+    return api(type, {
+      memory: 0,
+      storage: 0,
+      streams: streams.length,
+      consumers: 0,
+      limits: { ...withoutLimits, ...cluster.limits },
+    });
   return what === 'STREAM.NAMES'
     ? api(
         type,

@@ -17,12 +17,24 @@ export interface ScriptedNode {
   cluster?: string;
   /** When its configuration was loaded, as Unix time in milliseconds. Default: its start time. */
   loaded?: number;
-  /** Its clients' connection times by `cid`. */
-  clients?: Map<number, number>;
+  clients?: readonly ScriptedClient[];
   /** JetStream is disabled, as after a full disk. */
   disabled?: boolean;
   /** The errors that it reports in HEALTHZ. */
   unwell?: readonly Readonly<Record<string, string>>[];
+}
+
+/** A connection, open unless it has a `reason`. */
+export interface ScriptedClient {
+  readonly cid: number;
+  /** Unix time in milliseconds. */
+  readonly started: number;
+  readonly account?: string;
+  readonly subjects?: readonly string[];
+  readonly reason?: string;
+  readonly pending?: number;
+  /** Additional fields of the reply. */
+  readonly more?: Readonly<Record<string, unknown>>;
 }
 
 /** A stream of a simulated cluster, with the servers that hold a replica. */
@@ -91,6 +103,8 @@ export interface ScriptedCluster {
   readonly streams: Map<string, ScriptedStream>;
   metaLeader: string | null;
   metaMembers: string[];
+  /** Limits that the API of every account reports, using its field names. Default: none. */
+  limits?: Readonly<Record<string, number>>;
   /** The reduced quorum after a rescue. */
   rescuedTo?: number;
   readonly now: () => number;

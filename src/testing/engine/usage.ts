@@ -1,0 +1,17 @@
+import type { AccountList } from '../../domain/cluster/accounts/account-usage';
+import type { ClientList, ClientQuery } from '../../domain/cluster/clients/client-list';
+import type { Result } from '../../lib/result';
+import type { TestPage } from './test-page';
+
+export async function readClients(page: TestPage, query: ClientQuery): Promise<ClientList> {
+  return valueOf(valueOf(await page.call('clients', query)));
+}
+
+export async function readAccounts(page: TestPage): Promise<AccountList> {
+  return valueOf(valueOf(await page.call('accounts', null)));
+}
+
+function valueOf<Value>(result: Result<Value, unknown>): Value {
+  if (!result.ok) throw new Error(`the poll failed: ${JSON.stringify(result.error)}`);
+  return result.value;
+}
