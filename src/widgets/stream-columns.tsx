@@ -115,7 +115,7 @@ export function commonColumns(t: Translate) {
       width: 'minmax(10rem, 1fr)',
       first: 'descending',
       compare: (a, b) => severity[a.mark] - severity[b.mark],
-      value: { state: conditionOf, reportedAt: ({ asOf }) => exportedTime(asOf) },
+      value: { state: conditionOf, asOf: ({ asOf }) => exportedTime(asOf) },
       cell: (stream) => <Health stream={stream} />,
     },
     replicaCount: {

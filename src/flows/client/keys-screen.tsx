@@ -147,7 +147,8 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
           {keys.cut && <p className="px-3 py-2 text-warn-ink">{t('buckets:keys.cut', { max: maxKeys })}</p>}
           <DataTable
             name="keys"
-            isPartial={!keys.complete || keys.cut || isOver || own !== 'live'}
+            isPartial={!keys.complete || keys.cut}
+            isStale={isOver || own !== 'live'}
             label={t('buckets:keys.list')}
             rows={shown}
             columns={columns}

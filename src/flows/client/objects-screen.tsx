@@ -118,7 +118,8 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
           ) : (
             <DataTable
               name="objects"
-              isPartial={found === null || found.cut || found.unreadable > 0 || list?.ok !== true}
+              isPartial={found === null || found.cut || found.unreadable > 0}
+              isStale={!isLive || list?.ok !== true}
               label={t('buckets:objects.list')}
               rows={rows}
               columns={columns}

@@ -45,6 +45,7 @@ export function AccessPage() {
         <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_minmax(0,1.2fr)]">
           <Panel title={t('access:accounts')} meta={formatNumber(rows.length)} padding="none">
             <DataTable
+              name="account-access"
               label={t('access:accounts')}
               rows={rows}
               columns={columns}
@@ -76,12 +77,14 @@ function accountColumns(t: Translate): readonly Column<AccountReachability>[] {
       id: 'account',
       header: t('access:account'),
       width: 'minmax(7rem, 1fr)',
+      value: { account: ({ id }) => id, name: ({ name }) => name },
       cell: ({ name }) => <Name text={name} className="type-strong" />,
     },
     {
       id: 'reached',
       header: t('access:reached'),
       width: 'minmax(11rem, 1.4fr)',
+      value: { reached_by: (row) => routeOf(row).kind },
       cell: (row) => <RouteStatus reach={row} />,
     },
   ];

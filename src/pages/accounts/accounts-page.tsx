@@ -12,6 +12,7 @@ import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-s
 import { useAccountUsage } from '../../state/use-usage';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { TableButtons } from '../../ui/data-table/table-tools';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
 import { joinSentences } from '../../ui/locale';
@@ -54,7 +55,10 @@ export function AccountsPage() {
       <AccountNotices poll={poll} />
       <div className="flex min-h-48 flex-1 flex-col rounded-panel border border-line bg-panel">
         {list === null ? (
-          <NoAccountsYet failure={poll.failure} />
+          <>
+            <TableButtons />
+            <NoAccountsYet failure={poll.failure} />
+          </>
         ) : (
           <>
             <DataTable
@@ -72,6 +76,7 @@ export function AccountsPage() {
               filter={filter}
               filterText={searchableText}
               isPartial={list.unresponsive.length > 0 || list.trafficFailure !== null}
+              isStale={poll.failure !== null}
               empty={<EmptyState title={t(filter === '' ? 'accounts:none' : 'accounts:noneFiltered')} />}
             />
             <Notes list={list} />

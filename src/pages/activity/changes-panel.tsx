@@ -8,6 +8,7 @@ import { formatMoment, formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { commandMessageKey, commandTargetPath, describeOutcome } from '../../widgets/command-text';
+import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
@@ -35,6 +36,8 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
     <Panel title={title} meta={formatNumber(entries.length)} padding="none">
       {note !== undefined && <p className="border-b border-line px-3 py-2 text-text-2">{note}</p>}
       <DataTable
+        name="audit-log"
+        isPartial={!isRead}
         label={title}
         rows={newest}
         columns={columns}
@@ -64,6 +67,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       id: 'time',
       header: t('audit:time'),
       width: '11rem',
+      value: ({ at }) => exportedTime(at),
       cell: ({ at }) => <span className="type-mono text-text-2">{formatMoment(at)}</span>,
     },
     {
@@ -71,6 +75,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       header: t('audit:who'),
       width: 'minmax(6rem, 1fr)',
       priority: 3,
+      value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
       cell: ({ actor: { user, userName } }) => (
         <Name text={userName ?? user ?? unknownText} full={user ?? unknownText} className="text-text-2" />
       ),
@@ -79,6 +84,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       id: 'what',
       header: t('audit:what'),
       width: 'minmax(10rem, 2fr)',
+      value: { command: ({ command }) => command.kind },
       cell: ({ command }) => t(`actions:done.${commandMessageKey(command)}`),
     },
     {
@@ -86,6 +92,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       header: t('audit:object'),
       width: 'minmax(8rem, 2fr)',
       priority: 2,
+      value: { target: ({ command }) => commandTargetPath(command, (id) => id) },
       cell: ({ command }) => (
         // Only the meta group without a domain has an empty path.
         <Name
@@ -100,6 +107,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       header: t('audit:leaders'),
       width: 'minmax(7rem, 1fr)',
       priority: 3,
+      value: { leader_before: ({ before }) => before.leader, leader_after: ({ end }) => end?.after.leader ?? null },
       cell: ({ before, end }) => (
         <span className="type-mono flex min-w-0 gap-1">
           <Name text={before.leader ?? unknownText} />
@@ -117,6 +125,7 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
       header: t('audit:outcome'),
       width: 'minmax(14rem, 4fr)',
       priority: 2,
+      value: ({ end }) => end?.outcome.kind ?? null,
       cell: ({ end }) => <Ended t={t} end={end} />,
     },
   ];
@@ -129,6 +138,7 @@ function publishedColumn(t: Translate): Column<AuditEntry> {
     header: t('audit:published'),
     width: 'minmax(8rem, 1.2fr)',
     priority: 2,
+    value: ({ published }) => published ?? null,
     cell: ({ published }) =>
       published === undefined ? (
         unknownText

@@ -8,10 +8,10 @@ import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { clientName, detailTexts, eventText, eventTone } from '../../widgets/activity/activity-text';
 import { When } from '../../widgets/activity/when';
+import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 
-const iso = (ms: number) => new Date(ms).toISOString();
 const nobody = <span className="text-text-3">{unknownText}</span>;
 
 export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
@@ -21,7 +21,11 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.time'),
       width: '6.5rem',
       cell: ({ at }) => <When at={at} />,
-      value: { time: ({ at }) => iso(at), firstTime: ({ since }) => iso(since), times: ({ times }) => times },
+      value: {
+        time: ({ at }) => exportedTime(at),
+        firstTime: ({ since }) => exportedTime(since),
+        times: ({ times }) => times,
+      },
     },
     {
       id: 'event',

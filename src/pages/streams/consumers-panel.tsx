@@ -9,12 +9,13 @@ import { useConsumers } from '../../state/use-rows';
 import { ButtonLink } from '../../ui/button';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
-import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { consumerAttributes } from '../../widgets/data-attributes';
+import { consumerAttributes, leaderOf } from '../../widgets/data-attributes';
+import { exportedTime } from '../../widgets/exported';
 import { formatCount, unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { ReplicaSummary } from '../../widgets/replica-summary';
@@ -43,6 +44,8 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
     >
       {consumers.loaded ? (
         <DataTable
+          name="stream-consumers"
+          isPartial={unread > 0 || !isCounted}
           label={t('streams:consumers')}
           rows={consumers.rows}
           columns={columns}
@@ -60,7 +63,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
           }
         />
       ) : (
-        <Skeleton label={t('model:loading')} />
+        <TableSkeleton label={t('model:loading')} />
       )}
     </Panel>
   );
@@ -79,6 +82,7 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
     align: 'end',
     priority,
     compare: (a, b) => compare(read(a) ?? -1, read(b) ?? -1),
+    value: read,
     cell: (consumer) => formatCount(read(consumer)),
   });
   return [
@@ -86,6 +90,12 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       id: 'name',
       header: t('streams:consumer.name'),
       width: 'minmax(8rem, 2fr)',
+      value: {
+        consumer: ({ name }) => name,
+        state: ({ mark }) => mark,
+        paused: ({ paused }) => paused,
+        as_of: ({ asOf }) => exportedTime(asOf),
+      },
       cell: (consumer) => (
         <span className="flex min-w-0 items-center gap-2">
           <Mark tone={consumer.mark} label={t(`model:mark.${consumer.mark}`)} />
@@ -99,6 +109,10 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       header: t('streams:consumer.kind'),
       width: '7.5rem',
       priority: 3,
+      value: {
+        durable: ({ config }) => config?.durable ?? null,
+        mode: ({ config }) => config && (config.deliverSubject === null ? 'pull' : 'push'),
+      },
       cell: ({ config }) => {
         if (config === null) return unknownText;
         const lifetime = config.durable ? 'durable' : 'ephemeral';
@@ -126,6 +140,10 @@ function consumerColumns(t: Translate): readonly Column<ConsumerModel>[] {
       header: t('streams:replicas'),
       width: 'minmax(7rem, 4fr)',
       priority: 3,
+      value: {
+        leader: (consumer) => leaderOf(consumer) || null,
+        servers: ({ replicas }) => replicas.flatMap(({ server }) => server ?? []).join(' ') || null,
+      },
       cell: (consumer) => <ReplicaSummary copies={consumer.replicas} />,
     },
   ];
@@ -140,6 +158,7 @@ function actionColumn(t: Translate, Actions: Flows['ConsumerActions']): readonly
       header: t('streams:actions'),
       width: '11rem',
       align: 'end',
+      value: null,
       cell: (consumer) => <Actions consumer={consumer} />,
     },
   ];

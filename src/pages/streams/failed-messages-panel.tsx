@@ -10,6 +10,7 @@ import { useClusterKey } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { exportedTime } from '../../widgets/exported';
 import { formatMoment, formatNumber, joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -99,7 +100,7 @@ function failureColumns(t: Translate): readonly Column<FailedMessage>[] {
       header: t('activity:failed.time'),
       width: 'minmax(6.5rem, 1fr)',
       cell: ({ at }) => <When at={at} />,
-      value: ({ at }) => new Date(at).toISOString(),
+      value: ({ at }) => exportedTime(at),
     },
     {
       id: 'deliveries',

@@ -12,6 +12,7 @@ const columns: readonly Column<Row>[] = [
     id: 'name',
     header: 'Name',
     width: '1fr',
+    value: null,
     cell: (row) => row.name,
     compare: (a, b) => a.name.localeCompare(b.name),
   },
@@ -21,10 +22,11 @@ const columns: readonly Column<Row>[] = [
     width: '6rem',
     priority: 2,
     first: 'descending',
+    value: null,
     cell: (row) => row.size,
     compare: (a, b) => a.size - b.size,
   },
-  { id: 'note', header: 'Note', width: '6rem', priority: 3, cell: () => '' },
+  { id: 'note', header: 'Note', width: '6rem', priority: 3, value: null, cell: () => '' },
 ];
 const rows: readonly Row[] = [
   { name: 'b', size: 1 },

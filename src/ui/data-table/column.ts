@@ -10,7 +10,7 @@ export interface Column<Row> {
    * What an export contains, under the column's id. A cell that shows several things names a field for each:
    * `{ stream: …, account: … }`. `null` for drawings and buttons.
    */
-  readonly value?: ReadValue<Row> | Readonly<Record<string, ReadValue<Row>>> | null;
+  readonly value: ReadValue<Row> | Readonly<Record<string, ReadValue<Row>>> | null;
   /** The cell of the last row, which sums up the rows that pass the filter. */
   readonly total?: (rows: readonly Row[]) => ReactNode;
   /** Not shown until the user chooses it. */

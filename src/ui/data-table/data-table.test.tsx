@@ -21,12 +21,13 @@ const columns: readonly Column<Row>[] = [
     header: 'Name',
     width: '1fr',
     compare: (a, b) => a.name.localeCompare(b.name),
+    value: null,
     cell: (row) => {
       drawn(row.name);
       return row.name;
     },
   },
-  { id: 'size', header: 'Size', width: '6rem', align: 'end', cell: (row) => String(row.size) },
+  { id: 'size', header: 'Size', width: '6rem', align: 'end', value: null, cell: (row) => String(row.size) },
 ];
 const numerous: readonly Row[] = Array.from({ length: 10_000 }, (_, i) => ({
   name: `s${String(i).padStart(5, '0')}`,
@@ -36,6 +37,7 @@ const numerous: readonly Row[] = Array.from({ length: 10_000 }, (_, i) => ({
 function table(rows: readonly Row[], sort: Sort | null = null, onSort: (sort: Sort) => void = () => undefined) {
   return (
     <DataTable
+      name="test"
       label="Streams"
       rows={rows}
       columns={columns}

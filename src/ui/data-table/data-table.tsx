@@ -13,7 +13,7 @@ import { useTableKeys } from './use-table-keys';
 
 export interface DataTableProps<Row> {
   /** Names the table's stored column choice and its exported files: `streams`. */
-  readonly name?: string;
+  readonly name: string;
   /** The table's accessible name. */
   readonly label: string;
   /** Keep unchanged row objects identical: only changed rows re-render. */
@@ -35,6 +35,8 @@ export interface DataTableProps<Row> {
   readonly onEnd?: (() => void) | undefined;
   /** Rows may be missing, for example because not all are loaded. Exports say so. */
   readonly isPartial?: boolean;
+  /** These rows are no longer updated, although the cluster's model may be. Exports say so. */
+  readonly isStale?: boolean;
   /** Shown when there are no rows after filtering. */
   readonly empty?: ReactNode;
   readonly className?: string;
@@ -58,7 +60,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     fill = false,
     className,
   } = props;
-  const { name = '', sort = null, onSort, isPartial = false } = props;
+  const { name, sort = null, onSort, isPartial = false, isStale = false } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
   // Rows wait for the width, which decides their columns. Otherwise all of them would be rendered twice.
@@ -104,16 +106,15 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
 
   return (
     <>
-      {name !== '' && (
-        <TableTools
-          name={name}
-          label={label}
-          rows={shown}
-          columns={columns}
-          defaults={layout.defaults}
-          isPartial={isPartial}
-        />
-      )}
+      <TableTools
+        name={name}
+        label={label}
+        rows={shown}
+        columns={columns}
+        defaults={layout.defaults}
+        isPartial={isPartial}
+        isStale={isStale}
+      />
       <div
         ref={scroller}
         role="grid"

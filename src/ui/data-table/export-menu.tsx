@@ -4,10 +4,10 @@ import { saveFile } from '../save-file';
 import { useTranslation } from '../translate';
 import { currentTime } from '../use-now';
 import { exportFormats, exportTable, type ExportFormat, type TableSnapshot } from './export';
-import { TableHostContext, TableOriginContext, type TableOrigin } from './table-context';
+import { TableHostContext, TableOriginContext } from './table-context';
 
 interface ExportMenuProps<Row> {
-  readonly table: Omit<TableSnapshot<Row>, keyof TableOrigin>;
+  readonly table: Omit<TableSnapshot<Row>, 'cluster'>;
   readonly onSaved: () => void;
 }
 
@@ -16,13 +16,16 @@ export function ExportMenu<Row>({ table, onSaved }: ExportMenuProps<Row>) {
   const { t } = useTranslation();
   const note = useId();
   const origin = use(TableOriginContext);
+  const isStale = origin.isStale || table.isStale;
   const isPartial = use(TableHostContext).isPartial || table.isPartial;
   const [isWriting, setWriting] = useState(false);
   const save = async (format: ExportFormat) => {
     setWriting(true);
-    const { content, name } = await exportTable({ ...table, ...origin, isPartial }, format, currentTime()).finally(() =>
-      setWriting(false),
-    );
+    const { content, name } = await exportTable(
+      { ...table, cluster: origin.cluster, isPartial, isStale },
+      format,
+      currentTime(),
+    ).finally(() => setWriting(false));
     saveFile(content, name);
     onSaved();
   };
@@ -31,7 +34,7 @@ export function ExportMenu<Row>({ table, onSaved }: ExportMenuProps<Row>) {
       <div id={note} className="flex flex-col gap-1">
         <p>{t('ui:table.contents', { count: table.rows.length })}</p>
         {isPartial && <p className="type-small text-warn-ink">{t('ui:table.partial')}</p>}
-        {origin.isStale && <p className="type-small text-warn-ink">{t('ui:table.stale')}</p>}
+        {isStale && <p className="type-small text-warn-ink">{t('ui:table.stale')}</p>}
       </div>
       <div className="grid grid-cols-2 gap-2">
         {exportFormats.map((format) => (

@@ -17,17 +17,19 @@ interface TableToolsProps<Row> {
   /** The columns that are shown unless the user chooses otherwise. `null`: there is nothing to choose. */
   readonly defaults: readonly NamedColumn<Row>[] | null;
   readonly isPartial?: boolean;
+  readonly isStale?: boolean;
 }
 
 /** A table's Columns and Export buttons. `DataTable` has them already; a table with markup of its own adds them. */
-export function TableTools<Row>({ name, label, rows, columns, defaults, isPartial = false }: TableToolsProps<Row>) {
+export function TableTools<Row>(props: TableToolsProps<Row>) {
+  const { name, label, rows, columns, defaults, isPartial = false, isStale = false } = props;
   return (
     <TableButtons
       label={label}
       columnMenu={
         defaults === null ? undefined : () => <ColumnMenu table={name} columns={columns} defaults={defaults} />
       }
-      exportMenu={(close) => <ExportMenu table={{ name, rows, columns, isPartial }} onSaved={close} />}
+      exportMenu={(close) => <ExportMenu table={{ name, rows, columns, isPartial, isStale }} onSaved={close} />}
     />
   );
 }

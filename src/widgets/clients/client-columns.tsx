@@ -7,6 +7,7 @@ import type { Column } from '../../ui/data-table/column';
 import type { Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { Figure, figureColumn } from '../figure-column';
+import { exportedTime } from '../exported';
 import { formatAge, formatDuration, unknownText } from '../format';
 import { Name } from '../name';
 import { ClientName, distinct, FirstOf } from './client-cells';
@@ -88,7 +89,7 @@ function closingColumns(t: Translate): ClientColumn[] {
       priority: 2,
       first: 'descending',
       cell: ({ clients: [{ closedAt: at }] }) => (at === null ? unknownText : <Age at={at} ago />),
-      value: ({ clients: [{ stopped }] }) => (stopped === null ? null : new Date(stopped).toISOString()),
+      value: ({ clients: [{ stopped }] }) => exportedTime(stopped),
       compare: (a, b) => (closedAt(a) ?? 0) - (closedAt(b) ?? 0),
     },
   ];

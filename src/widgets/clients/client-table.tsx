@@ -59,6 +59,7 @@ export function ClientTable(props: ClientTableProps) {
       rowData={rowData}
       sort={sortOf(sort)}
       onSort={(next) => onSort(sortText(next))}
+      isStale={poll.failure !== null}
       isPartial={poll.value.isCut || poll.value.unresponsive.length > 0}
       empty={empty}
     />
