@@ -106,7 +106,6 @@ function streamColumns(t: Translate): readonly StreamColumn[] {
     sequenceColumn('first', t('streams:first'), ({ state }) => state?.firstSeq ?? null, { isHidden: true }),
     sequenceColumn('last', t('streams:last'), ({ state }) => state?.lastSeq ?? null, { priority: 4 }),
     { ...countColumn('deleted', t('streams:deleted'), ({ state }) => state?.deleted ?? null), isHidden: true },
-    { ...countColumn('lost', t('streams:lost'), ({ state }) => state?.lost ?? null), width: '4.5rem', priority: 4 },
     {
       ...countColumn('consumers', t('streams:consumers'), ({ consumers }) => consumers?.count ?? null),
       width: '5.75rem',

@@ -11,7 +11,7 @@ import { streamFacts } from './stream-facts';
 /** A list of half a million sequences takes a while (ms). */
 const detailsDeadline = 15_000;
 
-/** Finds the deleted messages between the first and the last sequence. */
+/** Finds the deleted messages between the first and the last sequence, and counts the lost ones. */
 export async function deleted(
   deps: PipelineDeps,
   { stream }: { readonly stream: StreamKey },
@@ -20,8 +20,7 @@ export async function deleted(
   const facts = await streamFacts(deps, place);
   if (!facts.ok) return facts;
   const { firstSeq, lastSeq, deleted: count } = facts.value;
-  if (count === 0) return ok({ firstSeq, lastSeq, count, map: listed([], firstSeq, lastSeq) });
-  if (count > maxDeletedListed) return ok({ firstSeq, lastSeq, count, map: { kind: 'tooMany' } });
+  if (count > maxDeletedListed) return ok({ firstSeq, lastSeq, count, lost: null, map: { kind: 'tooMany' } });
   const tokens = ['STREAM', 'INFO', place.name];
   const details = await requestApi(
     deps,
@@ -37,6 +36,7 @@ export async function deleted(
     firstSeq: known.firstSeq,
     lastSeq: known.lastSeq,
     count: known.deleted.length,
+    lost: known.lost,
     map: listed(known.deleted, known.firstSeq, known.lastSeq),
   });
 }

@@ -25,9 +25,10 @@ const refreshIntervalMs = 30_000;
 /** Shows the stream's sequence range and its deleted parts, with a slider to jump to any sequence. */
 export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
   const { t } = useTranslation();
-  const answer = useAccountQuery('deleted', { stream }, { every: refreshIntervalMs, enabled: state.deleted > 0 });
+  const answer = useAccountQuery('deleted', { stream }, { every: refreshIntervalMs });
   const known = state.deleted > 0 && answer?.ok === true ? answer.value : null;
-  if (state.messages === 0 && state.deleted === 0) return null;
+  const lost = answer?.ok === true ? (answer.value.lost ?? 0) : 0;
+  if (state.messages === 0 && state.deleted === 0 && lost === 0) return null;
   const span = subtract(state.lastSeq, state.firstSeq);
   const seqAt = (step: number) => add(state.firstSeq, shareOf(span, step));
   const stepOf = (seq: Count) =>
@@ -54,7 +55,7 @@ export function RangePanel({ stream, state, at, onJump }: RangePanelProps) {
             })}
           </span>
         )}
-        {state.lost > 0 && <span className="text-crit-ink">{t('messages:range.lost', { count: state.lost })}</span>}
+        {lost > 0 && <span className="text-crit-ink">{t('messages:range.lost', { count: lost })}</span>}
         {known !== null && <Ranges known={known} onJump={onJump} />}
       </p>
     </section>

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useFlows } from '../../state/flows';
+import { useAccountQuery } from '../../state/use-account-query';
 import { StatRow } from '../../ui/key-values';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, formatBytesParts, formatCount, unknownText } from '../../widgets/format';
@@ -10,7 +12,7 @@ import { Quantity } from '../../widgets/quantity';
 export function StreamStats({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const { state, config, spare } = stream;
-  const lost = state?.lost ?? null;
+  const lost = useLostMessages(stream);
   const maxBytes = config?.maxBytes ?? 'unlimited';
   return (
     <StatRow
@@ -53,6 +55,17 @@ export function StreamStats({ stream }: { readonly stream: StreamModel }) {
       ]}
     />
   );
+}
+
+/** A reply of about 80 kB. */
+const maxDeletedForLost = 10_000;
+
+/** Servers report lost messages only together with every deleted sequence, so this is asked once and not polled. */
+function useLostMessages({ key, state }: StreamModel): number | null {
+  const canQuery = useFlows().StreamMessages !== undefined;
+  const enabled = canQuery && state !== null && state.deleted <= maxDeletedForLost;
+  const answer = useAccountQuery('deleted', { stream: key }, { enabled, keep: false });
+  return answer?.ok === true ? answer.value.lost : null;
 }
 
 function withNote(value: ReactNode, note: ReactNode) {

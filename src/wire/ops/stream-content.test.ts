@@ -37,6 +37,11 @@ describe('STREAM.INFO for browsing a stream', () => {
       expect(deletedDetailsReply.read(info({ deleted }))).toMatchObject({ ok: false });
   });
 
+  it('counts lost messages', () => {
+    const lost = { msgs: [18, 19, 20], bytes: 411 };
+    expect(deletedDetailsReply.read(info({ lost }))).toMatchObject({ value: { lost: 3 } });
+  });
+
   it('counts subjects, whatever their names', () => {
     const subjects = JSON.parse('{"a.b":2,"__proto__":1}') as object;
     expect(subjectsReply.read(info({ subjects }, {}, { total: 2, offset: 0, limit: 100000 }))).toMatchObject({

@@ -37,15 +37,14 @@ export interface DeletedDetails {
   readonly lastSeq: Count;
   /** In ascending order. */
   readonly deleted: readonly Count[];
+  /** No other reply reports lost messages. */
+  readonly lost: number;
 }
 
 export const deletedDetailsReply = apiFamily<DeletedDetails>('STREAM.INFO', (reply) => {
   const state = field(reply, 'state', fields);
-  return {
-    firstSeq: field(state, 'first_seq', counter),
-    lastSeq: field(state, 'last_seq', counter),
-    deleted: optional(state, 'deleted', sequences, []),
-  };
+  const { firstSeq, lastSeq, lost } = streamState(state);
+  return { firstSeq, lastSeq, lost, deleted: optional(state, 'deleted', sequences, []) };
 });
 
 /** One page of `STREAM.INFO` with `subjects_filter`. */

@@ -28,11 +28,10 @@ export default {
   subjectCount: 'Subjects in use',
   apiLevel: 'API level',
   deleted: 'Deleted',
-  lost: 'Lost',
   deletedMessages: 'Deleted msgs',
   lostMessages: 'Lost msgs',
   lostHint:
-    'In routine reports, servers count messages lost on disk as deleted. The Messages tab asks for the details.',
+    'Messages that the leader could not read back from its disk, as of when this page opened. Unknown without access to the account, or if the stream has very many deleted messages.',
   consumers: 'Consumers',
   storage: 'Storage',
   storages: { file: 'File', memory: 'Memory' },

@@ -110,6 +110,8 @@ export interface DeletedMap {
   readonly lastSeq: Count;
   /** The number of deleted messages. */
   readonly count: number;
+  /** Messages that the leader could not read back from its disk. `null`: unknown, if `map` is `tooMany`. */
+  readonly lost: number | null;
   readonly map:
     | {
         readonly kind: 'listed';
