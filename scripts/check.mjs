@@ -35,6 +35,8 @@ const checks = {
   calm: { files: ['calm.check'], kind: 'browser' },
   // Checks what pages show in twenty failure scenarios.
   truth: { files: ['truth.check'], kind: 'browser' },
+  // Compares the numbers on the pages with those of the nats CLI.
+  parity: { files: ['parity.check'], kind: 'browser' },
   // The service's first view, its requests for 1, 10 and 50 pages, a shortage of CPU, and its memory.
   service: { files: ['service.check'], kind: 'browser' },
   // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
