@@ -87,7 +87,7 @@ test(
     await expect(page).not.toHaveURL(/open=/);
 
     // Each state change is listed on the activity page.
-    await goTo(page, 'activity');
+    await goTo(page, 'activity?kind=own');
     const lines = page.locator('[data-testid="activity"][data-kind^="evacuation"]').filter({ hasText: server });
     await expect(lines).toHaveCount(4);
     const kinds = await lines.evaluateAll((all) => all.map((line) => line.getAttribute('data-kind')));

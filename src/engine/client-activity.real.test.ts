@@ -1,6 +1,10 @@
 import '../testing/engine/websocket';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
+import { request } from '../../scripts/cluster/request.mjs';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
@@ -9,7 +13,8 @@ import { createCommands } from '../commands/create-commands';
 import { isRoutine, type ActivityRow } from '../domain/actions/audit/activity';
 import { accountId } from '../domain/base/ids';
 import type { Credentials } from '../domain/session/access/credentials';
-import { signedAccounts, type AccountSetup } from '../testing/account-worlds';
+import { accessSnippet } from '../domain/session/access/snippet';
+import { configuredAccounts, signedAccounts, type AccountSetup } from '../testing/account-worlds';
 import { startTestPage, type TestPage } from '../testing/engine/test-page';
 import { connectTransport } from '../transport/connect';
 import { subject, tokens } from '../transport/subject';
@@ -123,5 +128,29 @@ describeLines()('an account in operator mode that exports no advisories, on %s',
       { kind: 'streamPurged', subject: 'ORDERS/S', ...by },
       { kind: 'restoreBegun', subject: 'ORDERS/R', ...by },
     ]);
+  });
+});
+
+describeLines('2.10')('an account that is given the configuration on its page, on %s', (line) => {
+  beforeAll(() => start(line, configuredAccounts()));
+  afterAll(stop);
+
+  it('is heard after a reload, on the same connection', async () => {
+    await covered('ORDERS', 'missing');
+    const facts = { account: accountId('ORDERS'), name: 'ORDERS', pattern: '', system: '$SYS' };
+    const { text } = accessSnippet({ ...facts, parts: ['advisories'] })!;
+    const [exported, imported] = [...text.matchAll(/ports: \[\n([^]*?)\n {4}\]/g)].map(([, entry]) => entry);
+    const file = join(cluster.dir, 'accounts.conf');
+    const merged = readFileSync(file, 'utf8')
+      .replace('imports: [', () => `imports: [ ${imported!}, `)
+      .replace('ORDERS { ', () => `ORDERS { exports: [ ${exported!} ], `);
+    writeFileSync(file, merged);
+    for (const { pid } of cluster.servers) process.kill(pid!, 'SIGHUP');
+    const coverage = page.watch('advisoryCoverage');
+    const isHeard = async () => {
+      await request(cluster.server('n1').clientPort, cluster.logins.orders, '$JS.API.INFO');
+      return coverage.rows().some(({ account, state }) => account === facts.account && state === 'received');
+    };
+    expect(await waitFor(isHeard, { what: 'an advisory of ORDERS' })).toBe(true);
   });
 });

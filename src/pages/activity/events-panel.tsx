@@ -39,7 +39,7 @@ export function EventsPanel() {
   const missing = coverage.filter(({ state }) => state === 'missing');
   const columns = useMemo(() => eventColumns(t), [t]);
   const { shown, routine } = useMemo(() => {
-    const selected = filterRows(selectEvents(rows, search), (row) => searchableText(t, row), search.filter);
+    const selected = filterRows(selectEvents(rows, search), searchableText(t), search.filter);
     return {
       shown: search.routine === 'shown' ? selected : selected.filter((row) => !isRoutine(row)),
       routine: selected.reduce((sum, row) => sum + (isRoutine(row) ? row.times : 0), 0),

@@ -1,6 +1,6 @@
 import { floodPause, type ActivityRow, type ChangedField } from '../../domain/actions/audit/activity';
 import type { EventClient } from '../../domain/replies/client-event';
-import { formatClock, formatList, joinFacts } from '../../ui/locale';
+import { formatClock, formatList } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { formatWhen } from '../days';
@@ -14,8 +14,9 @@ export function eventText(t: Translate, row: ActivityRow): string {
 }
 
 const tones: Partial<Readonly<Record<ActivityRow['kind'], Tone>>> = {
-  quorumLost: 'crit',
   outOfStorage: 'crit',
+  // Servers also report it during an ordinary election.
+  quorumLost: 'warn',
   silence: 'warn',
   apiLimitReached: 'warn',
   loginRefused: 'warn',
@@ -42,7 +43,7 @@ export function detailTexts(t: Translate, row: ActivityRow): readonly string[] {
     const { since, at } = row;
     return since < at ? [t('activity:notRunning', { from: formatWhen(since, at), to: formatClock(at) })] : [];
   }
-  if (row.isPolled) return [t('activity:detail.polled')];
+  if (row.isPolled) return [t(kind === 'streamDeleted' ? 'activity:detail.vanished' : 'activity:detail.polled')];
   if (kind === 'streamChanged' || kind === 'consumerChanged') {
     if (changes === undefined) return [t('activity:detail.uncompared')];
     return changes.length === 0 ? [t('activity:detail.unchanged')] : changes.map((change) => changeText(t, change));
@@ -80,9 +81,27 @@ export function deletionText(t: Translate, { at, client, isPolled }: ActivityRow
   return t('activity:deleted.by', { time, client: formatList(parts, 'comma') });
 }
 
-/** All that a text filter searches. */
-export function searchableText(t: Translate, row: ActivityRow): string {
-  const { name, user, address, language, account } = row.client ?? {};
-  const client = [name, user, address, language, account].filter((part) => part != null);
-  return joinFacts([eventText(t, row), row.subject, ...client, ...detailTexts(t, row)]);
+/** Returns what a text filter searches in an entry. Of all words, only the event's are translated, each once. */
+export function searchableText(t: Translate): (row: ActivityRow) => string {
+  const events = new Map<string, string>();
+  return (row) => {
+    const key = row.kind === 'action' ? row.action : row.kind;
+    const event = events.get(key) ?? eventText(t, row);
+    events.set(key, event);
+    const { name, user, address, language, account } = row.client ?? {};
+    const changes = row.changes?.flatMap(({ field, from, to }) => [field, from, to]) ?? [];
+    return [
+      event,
+      row.subject,
+      name,
+      user,
+      address,
+      language,
+      account,
+      row.from,
+      row.to,
+      row.sequence,
+      ...changes,
+    ].join(' ');
+  };
 }

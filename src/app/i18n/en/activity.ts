@@ -103,6 +103,7 @@ export default {
     unset: 'not set',
     unchanged: 'same configuration as before',
     uncompared: 'what changed, if anything, is unknown',
+    vanished: 'found by polling; deleted, or lost with a server’s data',
     polled: 'found by polling; the client is unknown',
   },
   flood: {
@@ -115,7 +116,7 @@ export default {
   deleted: {
     by: 'Deleted at {{time}} by {{client}}.',
     anonymously: 'Deleted at {{time}}. No client was reported.',
-    polled: 'Found to be deleted at {{time}}. The client is unknown.',
+    polled: 'At {{time}}, no server had it any more. It was deleted, or lost with a server’s data.',
     user: 'user {{user}}',
     view: 'View its activity',
   },

@@ -98,6 +98,7 @@ export default {
     unset: '未设置',
     unchanged: '配置与之前相同',
     uncompared: '无法得知是否有变化以及变化的内容',
+    vanished: '通过轮询发现：已被删除，或随某台服务器的数据一起丢失',
     polled: '通过轮询发现，客户端未知',
   },
   flood: {
@@ -110,7 +111,7 @@ export default {
   deleted: {
     by: '于 {{time}} 被 {{client}} 删除。',
     anonymously: '于 {{time}} 被删除。服务器未报告客户端。',
-    polled: '于 {{time}} 发现已被删除。客户端未知。',
+    polled: '{{time}} 时已没有任何服务器持有它。它已被删除，或随某台服务器的数据一起丢失。',
     user: '用户 {{user}}',
     view: '查看其活动',
   },
