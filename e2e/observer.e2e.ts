@@ -21,7 +21,9 @@ test('an observer who signs in after a crash sees which accounts may have hidden
   await expect(serverRow(page, holder)).toHaveAttribute('data-presence', /silent|neverHeard/, { timeout: 15_000 });
   const sentence = page.getByTestId('overview-sentence');
   // This user cannot discover a stream whose only replica is on the dead server, so the list must not look complete.
-  await expect(sentence).toContainText(/Streams of [^.]*ORDERS[^.]* are not visible/, { timeout: 15_000 });
+  await expect(page.getByTestId('overview-reasons')).toContainText(/Streams of [^.]*ORDERS[^.]* are not visible/, {
+    timeout: 15_000,
+  });
   await expect(sentence).not.toHaveAttribute('data-state', 'ok');
   await goTo(page, 'streams');
   await expect(page.getByText(/This user cannot see streams of .*ORDERS/)).toBeVisible();

@@ -73,7 +73,7 @@ for (const width of [1440, 390]) {
       await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-streams', '3');
       const key = decodeURIComponent(new URL(page.url()).hash.split('/')[2]!);
       world.server.shutDown(silent);
-      await expect(page.getByTestId('overview-sentence')).toContainText('silent\\u202e<b', { timeout: 15_000 });
+      await expect(page.getByTestId('overview-reasons')).toContainText('silent\\u202e<b', { timeout: 15_000 });
       for (const screen of screens) {
         await goTo(page, screen, key);
         await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
@@ -147,7 +147,7 @@ for (const [what, spoiler] of Object.entries(hostile)) {
       await expect(copiesOf('n3')).not.toHaveAttribute('data-copies', /./);
       await goTo(page, 'overview');
       await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'unknown');
-      await expect(page.getByTestId('overview-sentence')).not.toContainText('electing');
+      await expect(page.getByTestId('overview-reasons')).not.toContainText('electing');
     },
   );
 }

@@ -39,7 +39,7 @@ test.describe('in a Chinese browser', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     expect(await untranslated(page)).toEqual([]);
     if (!isServiceMode()) await page.getByRole('button', { name: '以管理员身份打开' }).click();
-    await expect(page.getByTestId('overview-sentence')).toHaveText(/^健康。/);
+    await expect(page.getByTestId('overview-sentence')).toHaveText('健康');
     await expectClean(page);
     await page.setViewportSize({ width: 390, height: 844 });
     for (const [path, shown] of Object.values(mainPages)) {
@@ -66,13 +66,13 @@ test('the language changes without ending the session, and the choice is remembe
   page.on('request', (request) => loaded.push(request.url()));
   await openHealthy(page, await start());
   const headline = page.getByTestId('overview-sentence');
-  await expect(headline).toHaveText(/^Healthy\./);
+  await expect(headline).toHaveText('Healthy');
   expect(await untranslated(page)).toContain('Overview');
   expect(loaded.filter((url) => url.includes('/chinese-'))).toEqual([]);
   const [worker] = page.workers();
 
   await page.getByRole('combobox', { name: 'Language' }).selectOption('zh-CN');
-  await expect(headline).toHaveText(/^健康。/);
+  await expect(headline).toHaveText('健康');
   await expect.poll(() => untranslated(page)).toEqual([]);
   expect(page.workers()[0]).toBe(worker);
 

@@ -33,7 +33,7 @@ test('while accounts are loading, the page shows progress and does not report th
   const reading = page.getByTestId('reading').first();
   await expect(reading).toHaveText('Loading streams: 92%');
   await expect(sentence).toHaveAttribute('data-state', 'unknown');
-  await expect(sentence).toContainText('Streams are loading (92%).');
+  await expect(page.getByTestId('overview-reasons')).toContainText('Streams are loading (92%).');
   await goTo(page, 'streams/TENANT_1/NONE');
   await expect(page.getByRole('link', { name: 'All streams' })).toBeVisible();
   await goTo(page, 'streams/TENANT_7/S1');

@@ -20,7 +20,7 @@ test('the main pages', async ({ page }) => {
   try {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openHealthy(page, world);
-    await expect(page.getByTestId('overview-sentence')).toHaveText(/^Healthy\./, { timeout: 60_000 });
+    await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy', { timeout: 60_000 });
     for (const language of languages) {
       await page.setViewportSize(viewports[0]!);
       await page.getByRole('combobox', { name: /^(Language|语言)$/ }).selectOption(language);

@@ -8,6 +8,7 @@ export const mainPages = {
   streams: ['streams', '[data-testid="stream-row"]'],
   stream: ['streams/ORDERS/ORDERS', '[data-testid="raft-lane"]'],
   consumer: ['streams/ORDERS/ORDERS/consumers/billing', '[data-testid="consumer-title"]'],
+  consumers: ['consumers', '[data-testid="consumer-row"]'],
   kv: ['kv', 'main:has([href$="/create/kv"]) [role="grid"]'],
   objects: ['objects', 'main:has([href$="/create/objects"]) [role="grid"]'],
   topology: ['topology', '[data-testid="topology-server"]'],

@@ -22,6 +22,7 @@ export const StreamContentPage = screen(
   async () => (await import('../pages/streams/stream-content-page')).StreamContentPage,
 );
 export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
+export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
 export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
 
 /** Loads the screen translations for screens that flows provide. */

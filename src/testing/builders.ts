@@ -68,6 +68,8 @@ export interface ServerSpec {
   readonly started: number;
   readonly jetstream: boolean;
   readonly tags: readonly string[];
+  /** Bytes on its disk. */
+  readonly storage: number;
 }
 
 interface TestClusterState {
@@ -105,6 +107,7 @@ export class TestCluster {
       started: -3_600_000,
       jetstream: true,
       tags: [],
+      storage: 0,
       ...spec,
     };
     const metaLeaders = { [server.domain]: name, ...this.state.metaLeaders };
@@ -284,7 +287,8 @@ export class TestCluster {
 
   private jsz(name: string, ms: number, accounts: readonly AccountDetail[]): JszReply {
     const streams = accounts.reduce((sum, account) => sum + account.streams.length, 0);
-    return { server: this.info(name, ms), totals: { ...totals, streams }, meta: this.meta(name), accounts };
+    const { storage } = this.server(name);
+    return { server: this.info(name, ms), totals: { ...totals, streams, storage }, meta: this.meta(name), accounts };
   }
 
   private statszReply(name: string, ms: number): StatszReply {

@@ -26,7 +26,11 @@ import type {
  * - `stream-row`, `stream-title`: account, stream, health, intake, source, leader, messages, last-seq, messages-behind
  * - `copy-row`: server, role, presence, contact, heard (ms since the leader saw it), log, store, entries-behind,
  *   last-entries, messages-behind
- * - `consumer-row`: consumer, leader, pending
+ * - `consumer-row`: consumer, stream, leader, pending, drain
+ * - `tile`: tile
+ * - `chart-lane`: lane. In it, `chart-layer`: value (the current one); `chart-gap`: a time without data
+ * - `rate`: value
+ * - `recording-since`: since
  * - `finding`: code, phase
  * - `activity`: kind, times
  * - `resilience`: survives

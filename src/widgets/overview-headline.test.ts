@@ -77,14 +77,14 @@ function reported(summary: Partial<Summary>, rest: Partial<OverviewHeadlineInput
     now,
     ...rest,
   };
-  const { head, rest: more } = overviewHeadline(t, input);
+  const { verdict, reason, rest: more } = overviewHeadline(t, input);
+  const head = `${verdict}. ${reason}`;
   return more === '' ? head : `${head} | ${more}`;
 }
 
 const healthy = 'Healthy. 5/5 servers responding, 34/34 streams available.';
 const good = 'All 26 replicated streams tolerate any one server failure.';
 const stillGood = 'All 26 replicated streams tolerate one more server failure.';
-const ten = '10 of 26 replicated streams tolerate one more server failure.';
 const noSingles = { single: [] } as const;
 
 it('reports a missing meta group except for a standalone server', () => {
@@ -95,21 +95,17 @@ it('reports a missing meta group except for a standalone server', () => {
 
 describe('the overview headline', () => {
   const table: readonly (readonly [string, Partial<Summary>, string])[] = [
-    [
-      'says what a cluster in good order can lose',
-      {},
-      `${healthy} | ${good} 8 streams are not replicated and would stop if their server failed (5 on n4, 3 on n1).`,
-    ],
+    ['says what a cluster in good order can lose', {}, `${healthy} | ${good} 8 streams are not replicated.`],
     ['leaves out what there is none of', noSingles, `${healthy} | ${good}`],
     [
       'speaks of one stream in the singular',
       { replicated: 1, surviveOne: 1, single: single(['n1', 1]) },
-      `${healthy} | 1 replicated stream tolerates any one server failure. 1 stream is not replicated and would stop if its server failed (1 on n1).`,
+      `${healthy} | 1 replicated stream tolerates any one server failure. 1 stream is not replicated.`,
     ],
     [
       'says which loss would stop what',
       { surviveOne: 23, nextLoss: losses(['n2', 3]), single: [] },
-      `${healthy} | 23 of 26 replicated streams tolerate any one server failure. Losing n2 would stop 3 replicated streams.`,
+      `${healthy} | Losing n2 would stop 3 replicated streams.`,
     ],
     [
       'says where all copies of a stream are that cannot be reached',
@@ -121,7 +117,7 @@ describe('the overview headline', () => {
         nextLoss: losses(['n4', 7]),
         ...noSingles,
       },
-      `Critical. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. | ${ten} Losing n4 as well would stop 7 replicated streams.`,
+      `Outage. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. | Losing n4 as well would stop 7 replicated streams.`,
     ],
     [
       'does not call it the only copy when several servers are silent',
@@ -132,22 +128,22 @@ describe('the overview headline', () => {
         surviveOne: 10,
         ...noSingles,
       },
-      `Critical. n3 and n4 have not responded for up to 14 s. 1 stream is unavailable: it has no replica on a responding server. | ${ten}`,
+      `Outage. n3 and n4 have not responded for up to 14 s. 1 stream is unavailable: it has no replica on a responding server.`,
     ],
     [
       'does not say where, when a copy was on a server that is no longer known',
       { unresponsive: unresponsive(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
-      `Critical. n3 has not responded for 14 s. 3 streams are unavailable. | ${ten}`,
+      `Outage. n3 has not responded for 14 s. 3 streams are unavailable.`,
     ],
     [
       'gives no age to a server that was never heard',
       { unresponsive: unresponsive(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
-      `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since Conclave connected. | ${ten}`,
+      `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since Conclave connected.`,
     ],
     [
       'tells of a member that no server can name',
       { unnamedPeers: [peerId('C8OtEtgR')], unreachable: 1, surviveOne: 10, ...noSingles },
-      `Critical. C8OtEtgR is in the cluster but has not responded since Conclave connected. 1 stream is unavailable. | ${ten}`,
+      `Outage. C8OtEtgR is in the cluster but has not responded since Conclave connected. 1 stream is unavailable.`,
     ],
     [
       'names the servers that would each stop something',
@@ -157,12 +153,12 @@ describe('the overview headline', () => {
         nextLoss: losses(['n2', 7], ['n4', 4]),
         ...noSingles,
       },
-      `Degraded. n3 has not responded for 14 s. | ${ten} Losing one more server would stop replicated streams (7 on n2, 4 on n4).`,
+      `Degraded. n3 has not responded for 14 s. | Losing one more server would stop replicated streams (7 on n2, 4 on n4).`,
     ],
     [
       'names together the servers that would each stop as much',
       { surviveOne: 25, nextLoss: losses(['n2', 1], ['n5', 1]), ...noSingles },
-      `${healthy} | 25 of 26 replicated streams tolerate any one server failure. Losing n2 or n5 would stop 1 replicated stream.`,
+      `${healthy} | Losing n2 or n5 would stop 1 replicated stream.`,
     ],
     [
       'says all that is wrong before what could be',
@@ -174,22 +170,22 @@ describe('the overview headline', () => {
         surviveOne: 10,
         ...noSingles,
       },
-      `Critical. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. 4 streams have lost quorum; writes fail. | ${ten}`,
+      `Outage. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. 4 streams have lost quorum; writes fail.`,
     ],
     [
       'puts what takes no writes before what waits for a leader',
       { noQuorum: 2, electing: 1, surviveOne: 0, ...noSingles },
-      'Critical. 2 streams have lost quorum; writes fail. 1 stream is electing a leader; writes are paused. | None of the 26 replicated streams has any fault tolerance.',
+      'Outage. 2 streams have lost quorum; writes fail. 1 stream is electing a leader; writes are paused.',
     ],
     [
       'claims nothing of streams whose state is not known',
       { uncertain: 6, unknown: 7, surviveOne: 20, unknownServers: n('n2'), ...noSingles },
-      'Status incomplete. The state of n2 is unknown. 7 streams are in an unknown state. | 20 of 20 replicated streams with known quorum tolerate any one server failure.',
+      'Unknown. The state of n2 is unknown. 7 streams are in an unknown state.',
     ],
     [
       'claims nothing of survival when no quorum is known',
       { uncertain: 26, unknown: 26, surviveOne: 0, ...noSingles },
-      'Status incomplete. 26 streams are in an unknown state.',
+      'Unknown. 26 streams are in an unknown state.',
     ],
     [
       'says which accounts hide streams, by their names',
@@ -199,12 +195,12 @@ describe('the overview headline', () => {
         unseenAccounts: [accountId('ACC123')],
         ...noSingles,
       },
-      `Degraded. n3 has not responded for 14 s. | ${ten} Streams of ORDERS on servers that are not responding are not visible.`,
+      `Degraded. n3 has not responded for 14 s. | Streams of ORDERS on servers that are not responding are not visible.`,
     ],
     [
       'does not blame silent servers when there are none',
       { unseenAccounts: [accountId('OTHER')], ...noSingles },
-      `Status incomplete. The list of streams in OTHER may be incomplete. | ${good}`,
+      `Unknown. The list of streams in OTHER may be incomplete. | ${good}`,
     ],
     [
       'says when there are no streams',
@@ -214,7 +210,7 @@ describe('the overview headline', () => {
     [
       'does not say that there are none while some cannot be seen',
       { streams: 0, replicated: 0, surviveOne: 0, unseenAccounts: [accountId('ACC123')], ...noSingles },
-      'Status incomplete. The list of streams in ORDERS may be incomplete. | No streams found.',
+      'Unknown. The list of streams in ORDERS may be incomplete. | No streams found.',
     ],
     [
       'says what would stop the meta group',
@@ -241,16 +237,18 @@ describe('the overview headline', () => {
 
   it('makes no claims while the cluster state is unknown', () => {
     const worst = { ...quiet, unresponsive: unresponsive(['n3', 1]), noQuorum: 7 };
-    expect(reported(worst, { stale: 'link' })).toMatch(/^Disconnected from the cluster\. Its current state is unknown/);
-    expect(reported(worst, { stale: 'engine' })).toMatch(
-      /^The background worker is not responding\. .* state is unknown/,
+    expect(reported(worst, { stale: 'link' })).toMatch(
+      /^Unknown\. Disconnected from the cluster\. Its current state is unknown/,
     );
-    expect(reported({ ...quiet, servers: 0, streams: 0 })).toBe('No server has responded yet.');
+    expect(reported(worst, { stale: 'engine' })).toMatch(
+      /^Unknown\. The background worker is not responding\. .* state is unknown/,
+    );
+    expect(reported({ ...quiet, servers: 0, streams: 0 })).toBe('Unknown. No server has responded yet.');
   });
 
   it('does not mistake streams that are still loading for no streams', () => {
     const before = { ...noSingles, streams: 0, replicated: 0, surviveOne: 0 };
-    expect(reported({ ...before, reading: { read: 0, of: 0 } })).toBe('Still checking. Streams are loading (0%).');
+    expect(reported({ ...before, reading: { read: 0, of: 0 } })).toBe('Checking. Streams are loading (0%).');
   });
 });
 
@@ -258,14 +256,14 @@ describe('the verdict', () => {
   const details = 'See Streams and Meta group for details.';
   const open = [{ phase: 'open' }] as const;
   it.each<readonly [string, Partial<Summary>, OverviewHeadlineInput['findings']]>([
-    [`Critical. ${details}`, { mark: 'crit' }, []],
+    [`Outage. ${details}`, { mark: 'crit' }, []],
     [`Degraded. ${details}`, { mark: 'warn' }, []],
-    [`In transition. ${details}`, { mark: 'busy' }, []],
-    [`Status incomplete. ${details}`, { mark: 'unknown' }, []],
-    [`Status incomplete. ${details}`, { uncertain: 1 }, []],
+    [`Settling. ${details}`, { mark: 'busy' }, []],
+    [`Unknown. ${details}`, { mark: 'unknown' }, []],
+    [`Unknown. ${details}`, { uncertain: 1 }, []],
     ['Degraded. 1 open problem.', { mark: 'warn' }, open],
-    ['Needs attention. 1 open problem.', {}, open],
-    ['Still checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, []],
+    ['Degraded. 1 open problem.', {}, open],
+    ['Checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, []],
     [healthy, {}, [{ phase: 'quiet' }]],
   ])('is "%s" for %j with findings %j', (head, summary, findings) => {
     expect(reported(summary, { findings }).split(' | ')[0]).toBe(head);
@@ -278,29 +276,25 @@ describe('the meta group in the headline', () => {
     [
       'an election',
       [group({ kind: 'electing', last: null, since })],
-      `Needs attention. The meta group is electing a leader; nothing can be created or changed until it has one. | ${good}`,
+      `Degraded. The meta group is electing a leader; nothing can be created or changed until it has one. | ${good}`,
     ],
     [
       'a lost quorum',
       [group({ kind: 'noQuorum', last: null, since }, 2)],
-      `Needs attention. The meta group has lost quorum (2/5 peers up, 3 needed); nothing can be created or changed. | ${good}`,
+      `Degraded. The meta group has lost quorum (2/5 peers up, 3 needed); nothing can be created or changed. | ${good}`,
     ],
-    [
-      'not knowing',
-      [group({ kind: 'unknown', last: null }, null)],
-      `Needs attention. The meta leader is unknown. | ${good}`,
-    ],
+    ['not knowing', [group({ kind: 'unknown', last: null }, null)], `Degraded. The meta leader is unknown. | ${good}`],
     [
       'which of several',
       [group(led), group({ kind: 'electing', last: null, since }, 3, 'leaf')],
-      `Needs attention. The meta group of domain leaf is electing a leader; nothing can be created or changed there until it has one. | ${good}`,
+      `Degraded. The meta group of domain leaf is electing a leader; nothing can be created or changed there until it has one. | ${good}`,
     ],
     [
       'which of several, without a domain',
       [group({ kind: 'unknown', last: null }, null), group(led, 5, 'leaf')],
-      `Needs attention. The leader of the meta group without a domain is unknown. | ${good}`,
+      `Degraded. The leader of the meta group without a domain is unknown. | ${good}`,
     ],
-    ['that there is none', [], `Needs attention. No responding server is in a meta group. | ${good}`],
+    ['that there is none', [], `Degraded. No responding server is in a meta group. | ${good}`],
   ])('reports %s', (_, metas, texts) => {
     expect(reported(noSingles, { metas })).toBe(texts);
   });

@@ -1,5 +1,5 @@
 import type { LocalMs } from '../domain/base/time';
-import type { AccountModel, MetaGroup } from '../domain/cluster/model/cluster-model';
+import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
 import type { Finding } from '../domain/cluster/model/finding';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import { formatList, formatNumber, joinSentences, type ListKind } from '../ui/locale';
@@ -9,7 +9,10 @@ import { literal } from './literal';
 
 /** The overview's first line: what is wrong and what the next failure would cost. */
 export interface OverviewHeadline {
-  readonly head: string;
+  /** One word. */
+  readonly verdict: string;
+  readonly mark: HealthMark;
+  readonly reason: string;
   readonly rest: string;
 }
 
@@ -24,36 +27,47 @@ export interface OverviewHeadlineInput {
 }
 
 /**
- * Builds the headline from codes and counts; each sentence must be true of every summary. The head is a verdict and the
- * reasons for it. The rest says what the next failure would cost.
+ * Builds the headline from codes and counts; each sentence must be true of every summary. The verdict comes with its
+ * reasons. The rest says what the next failure would cost.
  */
 export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): OverviewHeadline {
   const { stale, summary } = input;
-  if (stale !== null) return { head: t(`overview:sentence.lost.${stale}`), rest: t('overview:sentence.lost.rest') };
-  if (summary.servers === 0) return { head: t('overview:sentence.noServers'), rest: '' };
+  const worded = (verdict: keyof typeof marks) => ({ verdict: t(`overview:verdict.${verdict}`), mark: marks[verdict] });
+  if (stale !== null)
+    return {
+      ...worded('unknown'),
+      reason: t(`overview:sentence.lost.${stale}`),
+      rest: t('overview:sentence.lost.rest'),
+    };
+  if (summary.servers === 0) return { ...worded('unknown'), reason: t('overview:sentence.noServers'), rest: '' };
   const wrong = whatIsWrong(t, input);
   const gaps = [...beingRead(t, summary), ...notKnown(t, summary), ...unseen(t, input)];
-  const risks = [
-    ...(summary.reading === null ? [...survival(t, summary), ...nextLoss(t, summary)] : []),
-    ...metaNextLoss(t, input),
-  ];
+  const risks = [...(summary.reading === null ? streamRisks(t, summary) : []), ...metaNextLoss(t, input)];
   const verdict = verdictOf(summary, wrong.length > 0, gaps.length > 0);
   const [reasons, notes] = wrong.length > 0 ? [wrong, gaps] : [gaps, []];
   const fallback = verdict === 'healthy' ? allUp(t, summary) : t('overview:sentence.details');
   return {
-    head: joinSentences([
-      t(`overview:sentence.verdict.${verdict}`),
-      ...(reasons.length > 0 ? reasons.slice(0, maxHeadSentences) : [fallback]),
-    ]),
+    ...worded(verdict),
+    reason: reasons.length > 0 ? joinSentences(reasons.slice(0, maxHeadSentences)) : fallback,
     rest: joinSentences([...reasons.slice(maxHeadSentences), ...risks, ...notes]),
   };
 }
 
+const marks = {
+  healthy: 'ok',
+  settling: 'busy',
+  degraded: 'warn',
+  outage: 'crit',
+  checking: 'unknown',
+  unknown: 'unknown',
+} as const satisfies Record<string, HealthMark>;
+
 /** "Healthy" needs more than an ok mark: nothing may be wrong, unknown or still loading. */
 function verdictOf({ mark, reading, readingConsumers, uncertain }: Summary, isWrong: boolean, hasGaps: boolean) {
-  if (mark === 'crit' || mark === 'warn' || mark === 'busy') return mark;
-  if (isWrong) return 'attention';
-  if (reading !== null || readingConsumers !== null) return 'loading';
+  if (mark === 'crit') return 'outage';
+  if (mark === 'warn' || isWrong) return 'degraded';
+  if (mark === 'busy') return 'settling';
+  if (reading !== null || readingConsumers !== null) return 'checking';
   return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
 }
 
@@ -141,30 +155,16 @@ function beingRead(t: Translate, { reading, readingConsumers }: Summary): readon
   return readingConsumers === null ? [] : [t('overview:sentence.readingConsumers', shareOf(readingConsumers))];
 }
 
-function survival(t: Translate, summary: Summary): readonly string[] {
-  const { streams, unseenAccounts, single } = summary;
+/** What the next failure would cost the streams. The page of failure impact has the details. */
+function streamRisks(t: Translate, summary: Summary): readonly string[] {
+  const { streams, unseenAccounts, single, replicated, surviveOne } = summary;
   if (streams === 0) return [t(unseenAccounts.length > 0 ? 'overview:sentence.noneKnown' : 'overview:sentence.none')];
   const r1Streams = single.reduce((sum, entry) => sum + entry.streams, 0);
-  const servers = counted(
-    t,
-    single.map((entry) => [entry.server, entry.streams]),
-  );
+  const tolerant = t(`overview:sentence.survive.${isAnyLost(summary) ? 'further' : 'first'}`, { count: replicated });
   return [
-    ...surviving(t, summary),
-    ...(r1Streams === 0 ? [] : [t('overview:sentence.single', { count: r1Streams, servers })]),
+    ...(replicated > 0 && surviveOne === replicated ? [tolerant] : nextLoss(t, summary)),
+    ...(r1Streams === 0 ? [] : [t('overview:sentence.single', { count: r1Streams })]),
   ];
-}
-
-/** Reports how many of the replicated streams with a known quorum would keep it. */
-function surviving(t: Translate, { replicated, uncertain, surviveOne, ...summary }: Summary): readonly string[] {
-  const known = replicated - uncertain;
-  if (known === 0) return [];
-  const count = surviveOne;
-  const all = uncertain === 0;
-  if (count === 0) return [t(`overview:sentence.survive.${all ? 'none' : 'noneKnown'}`, { count: known })];
-  const failure = isAnyLost(summary) ? 'further' : 'first';
-  const share = count === replicated ? 'all' : all ? 'some' : 'known';
-  return [t(`overview:sentence.survive.${failure}.${share}`, { count, known })];
 }
 
 function nextLoss(t: Translate, { nextLoss: losses, ...summary }: Summary): readonly string[] {

@@ -125,7 +125,7 @@ export function commonColumns(t: Translate) {
     replicas: {
       id: 'copies',
       header: t('streams:replicas'),
-      width: 'minmax(12rem, 3fr)',
+      width: 'minmax(11rem, 4fr)',
       priority: 2,
       compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
       value: {

@@ -2,6 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import type { Count } from '../domain/base/count';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { compareStreams } from '../domain/cluster/model/stream-order';
+import type { RowTrend } from '../domain/cluster/trends/trend';
 import { isRecord } from '../lib/is-record';
 import type { Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
@@ -18,9 +19,12 @@ import {
   textColumn,
   type StreamColumn,
 } from './stream-columns';
+import { growthColumn, rateColumn, sparkColumn } from './trends/trend-columns';
 
 export interface StreamTableProps {
   readonly streams: readonly StreamModel[];
+  /** By stream key. */
+  readonly trends: ReadonlyMap<string, RowTrend>;
   readonly hrefOf: (stream: StreamModel) => string;
   readonly sort?: Sort | null;
   readonly onSort?: (sort: Sort) => void;
@@ -34,6 +38,7 @@ export interface StreamTableProps {
 /** Lists streams with their state and replica locations. */
 export function StreamTable({
   streams,
+  trends,
   hrefOf,
   sort = null,
   onSort,
@@ -43,7 +48,7 @@ export function StreamTable({
   empty,
 }: StreamTableProps) {
   const { t } = useTranslation();
-  const columns = useMemo(() => streamColumns(t), [t]);
+  const columns = useMemo(() => streamColumns(t, trends), [t, trends]);
   const rows = useMemo(() => streams.toSorted(compareStreams), [streams]);
   return (
     <DataTable
@@ -88,23 +93,27 @@ function placementOf({ config }: StreamModel): string | null {
 }
 
 /** The columns of `nats stream ls` and `nats stream report`. */
-function streamColumns(t: Translate): readonly StreamColumn[] {
+function streamColumns(t: Translate, trends: StreamTableProps['trends']): readonly StreamColumn[] {
   const common = commonColumns(t);
+  const trendOf = ({ key }: StreamModel) => trends.get(key);
   return [
     nameColumn('stream', t('streams:stream'), ({ name }) => name),
     common.account,
     common.state,
-    common.replicaCount,
+    { ...common.replicaCount, priority: 4, isOptional: true },
     common.replicas,
     { ...countColumn('messages', t('streams:messages'), ({ state }) => state?.messages ?? null), priority: 2 },
     {
       ...countColumn('bytes', t('streams:bytes'), ({ state }) => state?.bytes ?? null, formatBytesParts),
       width: '5.5rem',
     },
+    growthColumn(t, trendOf),
+    rateColumn(t('trends:column.rate'), trendOf),
+    { ...sparkColumn(t, trendOf), isOptional: true },
     { ...messageTimeColumn('firstMessage', t('streams:firstMessage'), 'first'), width: '8.5rem', isHidden: true },
     messageTimeColumn('lastMessage', t('streams:lastMessage'), 'last'),
     sequenceColumn('first', t('streams:first'), ({ state }) => state?.firstSeq ?? null, { isHidden: true }),
-    sequenceColumn('last', t('streams:last'), ({ state }) => state?.lastSeq ?? null, { priority: 4 }),
+    sequenceColumn('last', t('streams:last'), ({ state }) => state?.lastSeq ?? null, { priority: 4, isOptional: true }),
     { ...countColumn('deleted', t('streams:deleted'), ({ state }) => state?.deleted ?? null), isHidden: true },
     {
       ...countColumn('consumers', t('streams:consumers'), ({ consumers }) => consumers?.count ?? null),

@@ -34,6 +34,7 @@ import streamFields from './zh-CN/stream-fields';
 import streamRules from './zh-CN/stream-rules';
 import streams from './zh-CN/streams';
 import topology from './zh-CN/topology';
+import trends from './zh-CN/trends';
 import ui from './zh-CN/ui';
 import whatIf from './zh-CN/what-if';
 import wizard from './zh-CN/wizard';
@@ -76,6 +77,7 @@ export const chinese = {
   'stream-rules': streamRules,
   streams,
   topology,
+  trends,
   ui,
   'what-if': whatIf,
   wizard,

@@ -22,6 +22,7 @@ import placement from './en/placement';
 import servers from './en/servers';
 import streams from './en/streams';
 import topology from './en/topology';
+import trends from './en/trends';
 import whatIf from './en/what-if';
 
 /** Words of the screens and of what is done on them: loaded with the first screen. */
@@ -50,5 +51,6 @@ export const pageMessages = {
   servers,
   streams,
   topology,
+  trends,
   'what-if': whatIf,
 };

@@ -7,6 +7,7 @@ import {
   History,
   Grid3x3,
   LayoutDashboard,
+  Inbox,
   Layers,
   Plug,
   Server,
@@ -24,6 +25,7 @@ export type Screen =
   | 'servers'
   | 'placement'
   | 'streams'
+  | 'consumers'
   | 'kv'
   | 'objects'
   | 'lag'
@@ -49,6 +51,13 @@ export const navGroups: readonly (readonly NavItem[])[] = [
   [
     { screen: 'servers', key: 's', icon: Server, href: paths.servers, count: (c) => formatCount(c.summary.servers) },
     { screen: 'streams', key: 't', icon: Layers, href: paths.streams, count: (c) => formatCount(c.summary.streams) },
+    {
+      screen: 'consumers',
+      key: 'n',
+      icon: Inbox,
+      href: paths.consumers,
+      count: (c) => formatCount(c.summary.consumers),
+    },
     {
       screen: 'kv',
       key: 'v',

@@ -10,6 +10,7 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';
 import { useClusterKey } from '../../state/use-page-search';
+import { useTrendCharts } from '../../state/use-trend-charts';
 import { useAccountUsage, useClients } from '../../state/use-usage';
 import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
@@ -23,6 +24,7 @@ import { Figure } from '../../widgets/figure-column';
 import { formatShare } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { AccountNotices, NoAccountsYet } from './account-notices';
 import { QuotaPanel, TrafficPanel } from './limit-panels';
 
@@ -84,6 +86,7 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
         ))}
         <TrafficPanel account={account} className={old} />
       </div>
+      {jetStream !== null && <History account={account} />}
       <AccountClients account={id} />
     </Page>
   );
@@ -112,6 +115,10 @@ function Totals({ usage }: { readonly usage: JetStreamUsage }) {
       }))}
     />
   );
+}
+
+function History({ account: { id, name } }: { readonly account: AccountUsage }) {
+  return <TrendPanel {...useTrendCharts('account', id)} path={name} />;
 }
 
 function AccountClients({ account }: { readonly account: AccountId }) {

@@ -9,6 +9,7 @@ import {
 import { compareNames } from '../../lib/compare-names';
 import { accountHrefs, paths } from '../../state/paths';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useRowTrends } from '../../state/use-trends';
 import { useAccountUsage } from '../../state/use-usage';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -20,6 +21,7 @@ import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { AccountTabs } from '../../widgets/account-tabs';
 import { Age } from '../../widgets/age';
+import { growthColumn, rateColumn, sparkColumn } from '../../widgets/trends/trend-columns';
 import { accountColumns } from './account-columns';
 import { AccountNotices, NoAccountsYet } from './account-notices';
 
@@ -32,7 +34,12 @@ export function AccountsPage() {
   const poll = useAccountUsage();
   const list = poll.value;
   const [{ filter, sort }, set] = usePageSearch(search);
-  const columns = useMemo(() => accountColumns(t), [t]);
+  const trends = useRowTrends('account');
+  const columns = useMemo(() => {
+    const trendOf = ({ id }: AccountUsage) => trends.get(id);
+    const rate = rateColumn(t('trends:column.storedRate'), trendOf);
+    return [...accountColumns(t), rate, sparkColumn(t, trendOf), { ...growthColumn(t, trendOf), isHidden: true }];
+  }, [t, trends]);
   const rows = useMemo(() => list?.accounts.toSorted(nearLimitFirst) ?? [], [list]);
   const near = rows.filter((row) => alarmingShare(row) > 0).length;
   return (

@@ -3,6 +3,7 @@ import type { RowImpacts } from '../../domain/cluster/failure-impact/failure-imp
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { useRowTrends } from '../../state/use-trends';
 import { EmptyState } from '../../ui/empty-state';
 import { Tabs } from '../../ui/tabs';
 import { useTranslation } from '../../ui/translate';
@@ -25,6 +26,7 @@ interface ImpactTabsProps {
 export function ImpactTabs({ fates, consumers, current, onList }: ImpactTabsProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const trends = useRowTrends('stream');
   return (
     <div data-testid="what-if-streams" data-list={current}>
       <Tabs
@@ -41,7 +43,12 @@ export function ImpactTabs({ fates, consumers, current, onList }: ImpactTabsProp
                 {fates[id].length === 0 ? (
                   <EmptyState title={t('what-if:lists.none')} />
                 ) : (
-                  <StreamTable streams={fates[id]} hrefOf={(stream) => paths.stream(cluster, stream)} empty={null} />
+                  <StreamTable
+                    streams={fates[id]}
+                    trends={trends}
+                    hrefOf={(stream) => paths.stream(cluster, stream)}
+                    empty={null}
+                  />
                 )}
               </div>
             ),

@@ -1,40 +1,51 @@
-import { clsx } from 'clsx';
 import { localMs } from '../../domain/base/time';
-import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import type { ClusterRow } from '../../engine/protocol';
+import { paths } from '../../state/paths';
 import { useStaleness } from '../../state/use-engine-state';
+import { useClusterKey } from '../../state/use-page-search';
+import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { overviewHeadline } from '../../widgets/overview-headline';
+import { overviewHeadline, type OverviewHeadline } from '../../widgets/overview-headline';
 
-const edge: Readonly<Record<HealthMark, string>> = {
-  ok: 'border-ok',
-  busy: 'border-busy',
-  warn: 'border-warn',
-  crit: 'border-crit',
-  unknown: 'border-unknown border-dashed',
-};
-
-/** The overview's first line: a one-sentence status and its consequences. */
-export function Headline({ cluster }: { readonly cluster: ClusterRow }) {
+function useHeadline(cluster: ClusterRow): OverviewHeadline {
   const { t } = useTranslation();
   const now = localMs(useNow());
-  const staleness = useStaleness();
-  const stale = staleness ?? (cluster.link === 'live' ? null : 'link');
-  const { summary } = cluster;
-  const { head, rest } = overviewHeadline(t, { ...cluster, stale, now });
-  const mark = stale === null ? summary.mark : 'unknown';
+  const stale = useStaleness() ?? (cluster.link === 'live' ? null : 'link');
+  return overviewHeadline(t, { ...cluster, stale, now });
+}
+
+/** The cluster's state in one word. */
+export function Verdict({ cluster }: { readonly cluster: ClusterRow }) {
+  const { verdict, mark } = useHeadline(cluster);
   return (
     <span
       data-testid="overview-sentence"
       data-state={mark}
-      data-streams={summary.streams}
-      data-unreachable={summary.unreachable}
+      data-streams={cluster.summary.streams}
+      data-unreachable={cluster.summary.unreachable}
       data-as-of={cluster.now}
-      className={clsx('block border-l-[3px] pl-3', edge[mark])}
+      className="type-verdict flex items-center gap-2"
     >
-      <span className="block">{head}</span>
-      {rest !== '' && <span className="type-body block max-w-[130ch] text-pretty font-normal text-text-2">{rest}</span>}
+      <Mark tone={mark} size={20} />
+      {verdict}
+    </span>
+  );
+}
+
+/** Why that is the verdict, and what the next failure would cost. */
+export function Reasons({ cluster }: { readonly cluster: ClusterRow }) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const { reason, rest } = useHeadline(cluster);
+  return (
+    <span data-testid="overview-reasons" className="block pl-7 text-pretty @3xl:max-w-[calc(100cqw-16rem)]">
+      <span className="text-text">{reason}</span> {rest !== '' && `${rest} `}
+      {rest !== '' && cluster.link === 'live' && (
+        <a href={paths.whatIf(key)} className="whitespace-nowrap text-accent underline">
+          {t('what-if:link')}
+        </a>
+      )}
     </span>
   );
 }

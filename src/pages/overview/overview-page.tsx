@@ -1,24 +1,20 @@
 import type { ClusterRow } from '../../engine/protocol';
 import { useFlows } from '../../state/flows';
-import { paths } from '../../state/paths';
-import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServers } from '../../state/use-rows';
-import { EmptyState } from '../../ui/empty-state';
-import { formatNumber } from '../../ui/locale';
+import { useTrendCharts } from '../../state/use-trend-charts';
 import { Page } from '../../ui/page';
-import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { FaultToleranceLine } from '../../widgets/failure-impact/fault-tolerance-line';
-import { NoMeta } from '../../widgets/meta/no-meta';
-import { PartialChip } from '../../widgets/partial-chip';
-import { ServerTable, useServerColumns } from '../../widgets/server-table';
-import { ActivityPanel } from './activity-panel';
-import { Headline } from './headline';
+import { RangeSwitch } from '../../widgets/trends/range-switch';
+import { RecordingNote } from '../../widgets/trends/trend-chart';
+import { Reasons, Verdict } from './headline';
+import { HistoryPanel } from './history-panel';
 import { MetaPanel } from './meta-panel';
-import { ProblemsPanel } from './problems-panel';
+import { ProblemList } from './problem-list';
+import { ServersPanel } from './servers-panel';
+import { Tiles } from './tiles';
 
-/** Shows whether anything is wrong and what can fail next without loss. */
+/** One word, then four figures or what is wrong, then time. */
 export function OverviewPage() {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -33,47 +29,32 @@ export function OverviewPage() {
 }
 
 function Overview({ cluster }: { readonly cluster: ClusterRow }) {
-  const { t } = useTranslation();
-  const key = useClusterKey();
   const servers = useServers();
-  const columns = useServerColumns(servers.rows, 'health');
+  const { onRange, ...chart } = useTrendCharts('cluster', '');
+  const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
+  const hasProblems = cluster.findings.some(({ phase }) => phase === 'open');
+  // A group with a leader is one line in the list of servers.
+  const troubledMetas = cluster.metas.filter(({ mark }) => mark === 'crit');
   return (
-    <Page title={<Headline cluster={cluster} />}>
-      {UnfinishedRestores !== undefined && <UnfinishedRestores />}
-      <FaultToleranceLine summary={cluster.summary} known={cluster.link === 'live'} href={paths.whatIf(key)} />
-      <div className="grid gap-4 @4xl:grid-cols-[minmax(0,3fr)_minmax(0,5fr)]">
-        {cluster.metas.map((meta) => (
-          <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
-        ))}
-        {cluster.metas.length === 0 && (
-          <Panel title={t('meta:title')} padding="none">
-            <NoMeta alone={cluster.summary.alone} />
-          </Panel>
-        )}
-        <div className="flex min-w-0 flex-col gap-4">
-          <ProblemsPanel cluster={cluster} />
-          <ActivityPanel />
+    <Page
+      title={<Verdict cluster={cluster} />}
+      lead={<Reasons cluster={cluster} />}
+      actions={
+        <div className="flex flex-row-reverse flex-wrap items-center justify-end gap-x-3 gap-y-1 @3xl:max-w-60 @3xl:flex-col-reverse @3xl:items-end @3xl:text-right">
+          <RecordingNote trend={trend} range={range} />
+          <RangeSwitch range={range} onRange={onRange} />
         </div>
-      </div>
-      <Panel
-        title={<a href={paths.servers(key)}>{t('servers:title')}</a>}
-        meta={servers.loaded ? formatNumber(servers.rows.length) : undefined}
-        right={<PartialChip cluster={cluster} of={['statsz', 'placement']} />}
-        padding="none"
-      >
-        {servers.loaded ? (
-          <ServerTable
-            name="overview-servers"
-            columns={columns}
-            servers={servers.rows}
-            hrefOf={(server) => paths.server(key, server.name)}
-            empty={<EmptyState title={t('servers:none')} />}
-          />
-        ) : (
-          <Skeleton label={t('model:loading')} lines={5} />
-        )}
-      </Panel>
+      }
+    >
+      {UnfinishedRestores !== undefined && <UnfinishedRestores />}
+      {!hasProblems && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
+      {cluster.findings.length > 0 && <ProblemList cluster={cluster} />}
+      {troubledMetas.map((meta) => (
+        <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
+      ))}
+      <HistoryPanel {...chart} />
+      <ServersPanel cluster={cluster} servers={servers} range={range} />
     </Page>
   );
 }

@@ -5,6 +5,8 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServer, useStreams } from '../../state/use-rows';
+import { useTrendCharts } from '../../state/use-trend-charts';
+import { useRowTrends } from '../../state/use-trends';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, StatRow } from '../../ui/key-values';
 import { formatMoment } from '../../ui/locale';
@@ -26,6 +28,7 @@ import { PresenceLabel } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
 import { StreamTable } from '../../widgets/stream-table';
 import { ServerClients } from './server-clients';
+import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { HealthReasons, ServerHealthStatus } from './server-health';
 import { Usage } from './usage';
 
@@ -112,6 +115,7 @@ function Server({ server }: { readonly server: ServerModel }) {
           },
         ]}
       />
+      <History server={server.name} />
       <div className="grid gap-4 @4xl:grid-cols-2">
         <Panel title={t('servers:jetstream')} right={<PanelAge at={server.totalsAt} />} className={old}>
           <KeyValues items={jetstreamFacts(t, server, isAlone)} />
@@ -124,6 +128,10 @@ function Server({ server }: { readonly server: ServerModel }) {
       {isResponding && <ServerClients server={server.name} />}
     </Page>
   );
+}
+
+function History({ server }: { readonly server: ServerName }) {
+  return <TrendPanel {...useTrendCharts('server', server)} path={server} />;
 }
 
 /** Shows the age of a panel's values. */
@@ -213,12 +221,13 @@ interface HoldingProps {
 
 function Holding({ title, count, rows, none }: HoldingProps) {
   const cluster = useClusterKey();
+  const trends = useRowTrends('stream');
   return (
     <Panel title={title} meta={count} padding="none">
       {rows.length === 0 ? (
         <EmptyState title={none} />
       ) : (
-        <StreamTable streams={rows} hrefOf={(stream) => paths.stream(cluster, stream)} empty={null} />
+        <StreamTable streams={rows} trends={trends} hrefOf={(stream) => paths.stream(cluster, stream)} empty={null} />
       )}
     </Panel>
   );

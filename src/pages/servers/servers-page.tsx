@@ -1,15 +1,18 @@
+import { useMemo } from 'react';
 import * as v from 'valibot';
 import { useTranslation } from '../../ui/translate';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useServers } from '../../state/use-rows';
+import { useRowTrends } from '../../state/use-trends';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { PartialChip } from '../../widgets/partial-chip';
+import { serverTrendColumns } from '../../widgets/server-columns/trend';
 import { ServerTable, useServerColumns } from '../../widgets/server-table';
 
 const search = v.object({ sort: searchText(''), view: searchChoice(['health', 'report'] as const) });
@@ -21,7 +24,9 @@ export function ServersPage() {
   const servers = useServers();
   const { FleetActions } = useFlows();
   const [{ sort, view }, set] = usePageSearch(search);
-  const columns = useServerColumns(servers.rows, view);
+  const reported = useServerColumns(servers.rows, view);
+  const trends = useRowTrends('server');
+  const columns = useMemo(() => [...reported, ...serverTrendColumns(t, trends, 'minutes')], [t, reported, trends]);
   return (
     <Page
       title={t('servers:title')}

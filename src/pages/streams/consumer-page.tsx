@@ -9,6 +9,7 @@ import { useAccountNames } from '../../state/use-account-names';
 import { useAccountQuery, type AccountQueryResult } from '../../state/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers, useStream } from '../../state/use-rows';
+import { useTrendCharts } from '../../state/use-trend-charts';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { formatMoment, joinSentences } from '../../ui/locale';
@@ -22,6 +23,7 @@ import { Age } from '../../widgets/age';
 import { consumerAttributes } from '../../widgets/data-attributes';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { ConsumerConfigPanel } from './consumer-config-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
@@ -186,6 +188,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
       {isPaused && <ConsumerPaused facts={facts} />}
       <ConsumerStats consumer={consumer} facts={facts} />
       {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
+      <History consumer={consumer} />
       <ConsumerReplicasPanel consumer={consumer} />
       {facts !== null && facts.priorityGroups.length > 0 && (
         <ConsumerGroupsPanel consumer={consumer.key} groups={facts.priorityGroups} />
@@ -196,6 +199,12 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
       </div>
     </>
   );
+}
+
+function History({ consumer: { key, stream, name } }: { readonly consumer: ConsumerModel }) {
+  const place = streamPlace(stream);
+  const path = [useAccountNames()(place.account), place.name, name].join('/');
+  return <TrendPanel {...useTrendCharts('consumer', key)} path={path} />;
 }
 
 /** A one-sentence summary of the consumer and its location. */

@@ -5,6 +5,7 @@ import { useFlows } from '../../state/flows';
 import { paths, streamHrefs } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useStream } from '../../state/use-rows';
+import { useTrendCharts } from '../../state/use-trend-charts';
 import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
@@ -20,6 +21,7 @@ import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
 import { StreamTabs } from '../../widgets/stream-tabs';
+import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { ConfigPanel } from './config-panel';
 import { ConsumersPanel } from './consumers-panel';
 import { DeletionNote } from './deletion-note';
@@ -64,6 +66,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
       {StreamMessages !== undefined && <StreamTabs current="overview" hrefs={streamHrefs(cluster, stream)} />}
       {UnfinishedRestores !== undefined && <UnfinishedRestores stream={stream.key} />}
       <StreamStats stream={stream} />
+      <History stream={stream} />
       <Panel
         title={t('streams:replicas')}
         meta={stream.group.name === null ? undefined : <Name text={stream.group.name} />}
@@ -83,6 +86,10 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
       <ConfigPanel stream={stream} />
     </Page>
   );
+}
+
+function History({ stream: { key, accountName, name } }: { readonly stream: StreamModel }) {
+  return <TrendPanel {...useTrendCharts('stream', key)} path={`${accountName}/${name}`} />;
 }
 
 /** The stream actions that this document offers. */

@@ -5,6 +5,7 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useStreamList } from '../../state/use-rows';
+import { useRowTrends } from '../../state/use-trends';
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
@@ -33,6 +34,7 @@ export function StreamsPage() {
   const cluster = useCluster();
   const { CreateStream, RestoreStream } = useFlows();
   const streams = useStreamList();
+  const trends = useRowTrends(streams.loaded ? 'stream' : null);
   const [{ filter, sort, account, health }, set] = usePageSearch(search);
   const rows = useMemo(
     () =>
@@ -100,6 +102,7 @@ export function StreamsPage() {
           <StreamTable
             fill
             streams={shown}
+            trends={trends}
             hrefOf={(stream) => paths.stream(key, stream)}
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}

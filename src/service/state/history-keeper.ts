@@ -16,9 +16,10 @@ import {
   leadersPart,
 } from './history-parts';
 import { readHistory, restoreHistory, type EarlierHistory, type LoadedHistory } from './history-restore';
+import { savedTrends, trendsPart } from './trends-part';
 
 /** The least time between two saves of a part (ms). */
-export const saveIntervals = { events: 2000, alive: 10_000, lag: 180_000 } as const;
+export const saveIntervals = { events: 2000, alive: 10_000, trends: 60_000, lag: 180_000 } as const;
 
 /** Restores one cluster's history into a session, then saves each part when it has changed. */
 export class FileHistoryKeeper implements HistoryKeeper {
@@ -46,15 +47,15 @@ export class FileHistoryKeeper implements HistoryKeeper {
   }
 
   flush(now: LocalMs): void {
-    this.#save(now, { events: 0, alive: 0, lag: 0 });
+    this.#save(now, { events: 0, alive: 0, trends: 0, lag: 0 });
   }
 
   #restored(now: LocalMs): LoadedHistory | null {
     const [session, earlier] = [this.#session, this.#earlier];
-    const [lag, incidents] = [session.lag.get(), session.incidents.get()];
-    if (earlier && lag && incidents) {
+    const [lag, incidents, trends] = [session.lag.get(), session.incidents.get(), session.trends.get()];
+    if (earlier && lag && incidents && trends) {
       this.#earlier = null;
-      this.#history = { session, lag, incidents };
+      this.#history = { session, lag, incidents, trends };
       restoreHistory(this.#history, earlier, now);
     }
     return this.#history;
@@ -94,6 +95,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
     }
     // An open incident counts as seen up to this time, so it must not be older than the incident.
     if (isDue(alivePart, hasNews ? 0 : intervals.alive, now)) this.#write(alivePart, now);
+    const trends = history.trends.history;
+    if (isDue(trendsPart, intervals.trends, trends.version)) this.#write(trendsPart, null, savedTrends(trends));
     const lag = isDue(lagPart, intervals.lag, now) ? saveLag(history.lag.history, now) : null;
     if (lag) {
       const { entries, ...head } = lag;

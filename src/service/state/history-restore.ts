@@ -6,6 +6,7 @@ import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
 import type { IncidentView } from '../../engine/incident-view';
 import type { LagView } from '../../engine/lag-view';
 import type { SessionHistory } from '../../engine/session-history';
+import type { TrendView } from '../../engine/trend-view';
 import type { HistoryFiles } from './history-files';
 import {
   activityPart,
@@ -16,18 +17,20 @@ import {
   lagPart,
   leadersPart,
 } from './history-parts';
+import { restoreTrends, trendsPart } from './trends-part';
 
 /** A session's history once all its parts are loaded. */
 export interface LoadedHistory {
   readonly session: SessionHistory;
   readonly lag: LagView;
   readonly incidents: IncidentView;
+  readonly trends: TrendView;
 }
 
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 
 export async function readHistory(files: HistoryFiles, cluster: string) {
-  const [alive, activity, failed, leaders, incidents, evacuation, lag] = await Promise.all([
+  const [alive, activity, failed, leaders, incidents, evacuation, lag, trends] = await Promise.all([
     files.read(cluster, alivePart),
     files.read(cluster, activityPart),
     files.read(cluster, failedMessagesPart),
@@ -35,13 +38,14 @@ export async function readHistory(files: HistoryFiles, cluster: string) {
     files.read(cluster, incidentsPart),
     files.read(cluster, evacuationPart),
     files.read(cluster, lagPart),
+    files.read(cluster, trendsPart),
   ]);
-  return { alive, activity, failed, leaders, incidents, evacuation, lag };
+  return { alive, activity, failed, leaders, incidents, evacuation, lag, trends };
 }
 
 /** Puts an earlier run's history before what the session has seen, with the time between the two as a gap. */
 export function restoreHistory(
-  { session, lag, incidents }: LoadedHistory,
+  { session, lag, incidents, trends }: LoadedHistory,
   earlier: EarlierHistory,
   now: LocalMs,
 ): void {
@@ -79,6 +83,7 @@ export function restoreHistory(
     session.activity.evacuation(session.earlierEvacuation, since);
   }
 
+  if (earlier.trends) restoreTrends(trends.history, earlier.trends.items, now);
   if (earlier.lag) restoreLag(lag.history, { ...earlier.lag.head, entries: earlier.lag.items }, since, now);
 }
 

@@ -37,7 +37,9 @@ async function service(folder: string, start: number, cluster = 'prod') {
     onChange: () => undefined,
     onError: (error) => warnings.push(String(error)),
   });
-  await expect.poll(() => [history.lag.get(), history.incidents.get()], { timeout: 30_000 }).not.toContain(null);
+  await expect
+    .poll(() => [history.lag.get(), history.incidents.get(), history.trends.get()], { timeout: 30_000 })
+    .not.toContain(null);
   let keeper: ReturnType<typeof store.keep> | null = null;
   let ms = start;
   const topics = () => history.topics(replay.model);
@@ -52,6 +54,7 @@ async function service(folder: string, start: number, cluster = 'prod') {
       const series = [...topics().lagHistory(replay.stream('S')?.key).values()].find((one) => one.server === server);
       return valueAt(series!, at(time));
     },
+    rates: () => topics().trends?.trend(replay.model, { kind: 'cluster', id: '', range: 'day' }),
     async identify() {
       keeper = store.keep(cluster, history);
       await store.settled();
@@ -103,6 +106,18 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
       { kind: 'return', subject: 'n3' },
       { kind: 'notRunning', since: at(20_100), at: at(100_000) },
     ]);
+  });
+
+  it('has the trends, with a gap while the service was not running', async () => {
+    const folder = temporaryFolder();
+    const first = await identified(folder, 0);
+    for (let n = 0; n < 15; n += 1) await first.poll(healthy.changeStream('S', { lastSeq: 100 + 20 * n }), 1);
+    await first.stop();
+    const trend = (await restarted(folder, healthy)).rates();
+    const rates = trend?.lines.rate?.values ?? [];
+    expect(trend?.since).toBe(at(100));
+    expect(rates.slice(0, 20)).toEqual([null, ...new Array(5).fill(10), ...new Array(14).fill(null)]);
+    expect(rates.at(-1)).toBe(0);
   });
 
   it('has who did what, and the failed messages', async () => {

@@ -21,6 +21,7 @@ interface BodyRowProps<Row> {
 const tones: Readonly<Record<RowTone, string>> = {
   normal: '',
   silent: 'hatched text-text-2',
+  warn: 'bg-warn-tint',
   crit: 'shadow-[inset_2px_0_var(--crit)]',
   selected: 'bg-accent-tint',
 };

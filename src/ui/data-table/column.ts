@@ -47,7 +47,7 @@ export interface Sort {
 }
 
 /** A row's background. `silent` is hatched to mark last known values. */
-export type RowTone = 'normal' | 'silent' | 'crit' | 'selected';
+export type RowTone = 'normal' | 'silent' | 'warn' | 'crit' | 'selected';
 
 /** Attributes by their full names, for example `data-state`. */
 export type RowData = Readonly<Record<`data-${string}`, string | number | null>>;

@@ -1,17 +1,24 @@
-/** The overview page: its headline, problems and events. */
+/** The overview page: its verdict, figures and problems. */
 export default {
   title: 'Overview',
+  /** The overview's first word. */
+  verdict: {
+    healthy: 'Healthy',
+    degraded: 'Degraded',
+    outage: 'Outage',
+    settling: 'Settling',
+    checking: 'Checking',
+    unknown: 'Unknown',
+  },
+  tile: {
+    responding: 'responding',
+    available: 'available',
+    cpu: 'CPU {{percent}}%',
+    stored: '{{messages}} messages',
+    peak: 'peak {{rate}}/s',
+    of: '{{unit}} of {{limit}}',
+  },
   sentence: {
-    /** The first words of the headline. */
-    verdict: {
-      healthy: 'Healthy.',
-      crit: 'Critical.',
-      warn: 'Degraded.',
-      busy: 'In transition.',
-      attention: 'Needs attention.',
-      loading: 'Still checking.',
-      unknown: 'Status incomplete.',
-    },
     lost: {
       link: 'Disconnected from the cluster. Its current state is unknown.',
       engine: 'The background worker is not responding. The cluster’s current state is unknown.',
@@ -72,31 +79,15 @@ export default {
     noneKnown: 'No streams found.',
     /** `first`: all servers are up. `further`: at least one is already missing. */
     survive: {
-      first: {
-        all_one: '{{count}} replicated stream tolerates any one server failure.',
-        all_other: 'All {{count}} replicated streams tolerate any one server failure.',
-        some_one: '{{count}} of {{known}} replicated streams tolerates any one server failure.',
-        some_other: '{{count}} of {{known}} replicated streams tolerate any one server failure.',
-        known_one: '{{count}} of {{known}} replicated streams with known quorum tolerates any one server failure.',
-        known_other: '{{count}} of {{known}} replicated streams with known quorum tolerate any one server failure.',
-      },
-      further: {
-        all_one: '{{count}} replicated stream tolerates one more server failure.',
-        all_other: 'All {{count}} replicated streams tolerate one more server failure.',
-        some_one: '{{count}} of {{known}} replicated streams tolerates one more server failure.',
-        some_other: '{{count}} of {{known}} replicated streams tolerate one more server failure.',
-        known_one: '{{count}} of {{known}} replicated streams with known quorum tolerates one more server failure.',
-        known_other: '{{count}} of {{known}} replicated streams with known quorum tolerate one more server failure.',
-      },
-      none_one: '{{count}} replicated stream has no fault tolerance.',
-      none_other: 'None of the {{count}} replicated streams has any fault tolerance.',
-      noneKnown_one: '{{count}} replicated stream with known quorum has no fault tolerance.',
-      noneKnown_other: 'None of the {{count}} replicated streams with known quorum has any fault tolerance.',
+      first_one: '{{count}} replicated stream tolerates any one server failure.',
+      first_other: 'All {{count}} replicated streams tolerate any one server failure.',
+      further_one: '{{count}} replicated stream tolerates one more server failure.',
+      further_other: 'All {{count}} replicated streams tolerate one more server failure.',
     },
-    /** An item of the `servers` list in `single` and `nextLosses`. */
+    /** An item of the `servers` list in `nextLosses`. */
     onServer: '{{streams}} on {{server}}',
-    single_one: '{{count}} stream is not replicated and would stop if its server failed ({{servers}}).',
-    single_other: '{{count}} streams are not replicated and would stop if their server failed ({{servers}}).',
+    single_one: '{{count}} stream is not replicated.',
+    single_other: '{{count}} streams are not replicated.',
     nextLoss_one: 'Losing {{servers}} would stop {{count}} replicated stream.',
     nextLoss_other: 'Losing {{servers}} would stop {{count}} replicated streams.',
     nextLossAlso_one: 'Losing {{servers}} as well would stop {{count}} replicated stream.',
@@ -113,15 +104,6 @@ export default {
   },
   problems: {
     title: 'Problems',
-    open: '{{open}} open',
-    none: 'No problems',
-    noneBody: 'All checks passed.',
-    soon: 'Checking a new problem…',
-    soonBody: 'It will be listed here with advice if it lasts for two polls (about 4 s).',
-    partly: 'No problems found so far',
-    partlyBody: 'Some data is missing or still loading and has not been checked.',
-    unknown: 'Status unknown',
-    unknownBody: 'Checks cannot run while Conclave is disconnected from the cluster.',
     quiet: 'cleared {{age}} ago',
     lastSeen: 'last seen {{age}} ago',
     firstSeen: 'first seen {{time}}',
@@ -207,9 +189,5 @@ export default {
     metaRescue: 'Remove the failed servers within five minutes of the rescue. Do not start any of them meanwhile.',
     streamReduced: 'Reads and writes still work. Bring the missing replica back.',
   },
-  activity: {
-    title: 'Activity',
-    latestIncident: 'Latest incident',
-    all: 'View all',
-  },
+  latestIncident: 'Latest incident',
 } as const;

@@ -17,7 +17,7 @@ export default {
   openProblems_other: '{{count}} open problems',
   worst: {
     ok: 'Healthy',
-    busy: 'Changing',
+    busy: 'Settling',
     warn: 'Degraded',
     crit: 'Outage',
     unknown: 'State unknown',
@@ -31,6 +31,7 @@ export default {
     servers: 'Servers',
     placement: 'Placement',
     streams: 'Streams',
+    consumers: 'Consumers',
     kv: 'KV buckets',
     objects: 'Object stores',
     lag: 'Replica lag',

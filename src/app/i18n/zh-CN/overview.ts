@@ -1,15 +1,22 @@
 export default {
   title: '概览',
+  verdict: {
+    healthy: '健康',
+    degraded: '已降级',
+    outage: '服务中断',
+    settling: '调整中',
+    checking: '检查中',
+    unknown: '未知',
+  },
+  tile: {
+    responding: '有响应',
+    available: '可用',
+    cpu: 'CPU {{percent}}%',
+    stored: '{{messages}} 条消息',
+    peak: '峰值 {{rate}}/s',
+    of: '{{unit}}，共 {{limit}}',
+  },
   sentence: {
-    verdict: {
-      healthy: '健康。',
-      crit: '严重故障。',
-      warn: '已降级。',
-      busy: '变更中。',
-      attention: '需要关注。',
-      loading: '仍在检查。',
-      unknown: '状态不完整。',
-    },
     lost: {
       link: '与集群的连接已断开，集群现状未知。',
       engine: '后台工作线程无响应，集群现状未知。',
@@ -56,21 +63,11 @@ export default {
     none: '目前没有流。',
     noneKnown: '未发现流。',
     survive: {
-      first: {
-        all_other: '全部 {{count}} 个多副本流均可容忍任意一台服务器故障。',
-        some_other: '{{known}} 个多副本流中有 {{count}} 个可容忍任意一台服务器故障。',
-        known_other: '法定人数已知的 {{known}} 个多副本流中有 {{count}} 个可容忍任意一台服务器故障。',
-      },
-      further: {
-        all_other: '全部 {{count}} 个多副本流均可再容忍一台服务器故障。',
-        some_other: '{{known}} 个多副本流中有 {{count}} 个可再容忍一台服务器故障。',
-        known_other: '法定人数已知的 {{known}} 个多副本流中有 {{count}} 个可再容忍一台服务器故障。',
-      },
-      none_other: '{{count}} 个多副本流均无容错能力。',
-      noneKnown_other: '法定人数已知的 {{count}} 个多副本流均无容错能力。',
+      first_other: '全部 {{count}} 个多副本流均可容忍任意一台服务器故障。',
+      further_other: '全部 {{count}} 个多副本流均可再容忍一台服务器故障。',
     },
     onServer: '{{server}} 上 {{streams}} 个',
-    single_other: '{{count}} 个流只有单副本，所在服务器故障时将不可用（{{servers}}）。',
+    single_other: '{{count}} 个流只有单副本。',
     nextLoss_other: '若 {{servers}} 故障，{{count}} 个多副本流将中断。',
     nextLossAlso_other: '若 {{servers}} 也发生故障，{{count}} 个多副本流将中断。',
     nextLosses: '一台服务器故障即可导致多副本流中断（{{servers}}）。',
@@ -84,15 +81,6 @@ export default {
   },
   problems: {
     title: '问题',
-    open: '{{open}} 个未解决',
-    none: '没有问题',
-    noneBody: '所有检查均已通过。',
-    soon: '正在确认新问题…',
-    soonBody: '若持续两次轮询（约 4 秒），将在此列出并给出建议。',
-    partly: '暂未发现问题',
-    partlyBody: '部分数据缺失或仍在加载，尚未检查。',
-    unknown: '状态未知',
-    unknownBody: 'Conclave 与集群断开连接期间无法执行检查。',
     quiet: '{{age}}前已解除',
     lastSeen: '最后一次发现于 {{age}}前',
     firstSeen: '首次发现于 {{time}}',
@@ -167,9 +155,5 @@ export default {
     metaRescue: '请在救援后五分钟内移除故障服务器，其间不要启动其中任何一台。',
     streamReduced: '读写仍然正常。请恢复缺失的副本。',
   },
-  activity: {
-    title: '活动',
-    latestIncident: '最近一次故障',
-    all: '查看全部',
-  },
+  latestIncident: '最近一次故障',
 } as const;

@@ -29,6 +29,7 @@ export default {
     servers: '服务器',
     placement: '放置',
     streams: '流',
+    consumers: '消费者',
     kv: '键值存储桶',
     objects: '对象存储',
     lag: '副本滞后',

@@ -69,6 +69,7 @@ function factsOf(consumer: ConsumerModel, stream: StreamModel) {
     mark,
     state: stateOf(consumer),
     mode: config === null ? null : config.deliverSubject === null ? 'pull' : 'push',
+    isDurable: config?.durable ?? false,
     leader: group.leadership.kind === 'led' ? group.leadership.by : null,
     unprocessed: pending,
     outstanding: ackPending,

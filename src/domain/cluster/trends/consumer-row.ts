@@ -16,6 +16,7 @@ export interface ConsumerRow {
   readonly state: ConsumerState;
   /** `null` until the configuration is known. */
   readonly mode: 'pull' | 'push' | null;
+  readonly isDurable: boolean;
   readonly leader: ServerName | null;
   /** `null` without a responding leader. */
   readonly unprocessed: Count | null;

@@ -36,3 +36,9 @@ function thinned(values: TrendValues): TrendValues {
     return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0) / known.length;
   });
 }
+
+/** From the first known point to the last, as a share of the highest. `null`: nothing is known. */
+export function riseOf(spark: string): number | null {
+  const known = spark.trim();
+  return known === '' ? null : (known.charCodeAt(known.length - 1) - known.charCodeAt(0)) / levels;
+}

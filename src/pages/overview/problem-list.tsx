@@ -1,13 +1,11 @@
+import { ChevronRight } from 'lucide-react';
 import type { Finding, FindingCode, Severity } from '../../domain/cluster/model/finding';
 import type { ClusterRow } from '../../engine/protocol';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { Chip } from '../../ui/chip';
-import { EmptyState } from '../../ui/empty-state';
 import { formatMoment } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';
-import { Panel } from '../../ui/panel';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
@@ -16,48 +14,21 @@ import { describeFinding } from '../../widgets/finding-text';
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy' };
 const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'busy' : tones[severity]);
 
-const emptyBodyKeys = { none: 'noneBody', soon: 'soonBody', partly: 'partlyBody', unknown: 'unknownBody' } as const;
-
-/** A problem is listed only after two polls. Until then, the empty state must not suggest that all is well. */
-function noProblems({ link, summary }: ClusterRow): keyof typeof emptyBodyKeys {
-  if (link !== 'live') return 'unknown';
-  if (summary.unresponsive.length > 0 || summary.mark === 'crit') return 'soon';
-  return summary.mark === 'unknown' || summary.readingConsumers !== null ? 'partly' : 'none';
-}
-
 /** Lists the findings, worst first, each with its evidence and one safe next step. */
-export function ProblemsPanel({ cluster }: { readonly cluster: ClusterRow }) {
+export function ProblemList({ cluster: { findings, link } }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
-  const { findings } = cluster;
-  const empty = noProblems(cluster);
-  const isLive = cluster.link === 'live';
-  const reading = isLive ? cluster.summary.readingConsumers : null;
-  const open = findings.filter((finding) => finding.phase === 'open');
-  const sorted = findings.toSorted((a, b) => a.severity.localeCompare(b.severity) || a.firstSeen - b.firstSeen);
+  const isQuiet = ({ phase }: Finding) => Number(phase === 'quiet');
+  const sorted = findings.toSorted(
+    (a, b) => isQuiet(a) - isQuiet(b) || a.severity.localeCompare(b.severity) || a.firstSeen - b.firstSeen,
+  );
   return (
-    <Panel
-      title={t('overview:problems.title')}
-      meta={isLive ? t('overview:problems.open', { open: open.length }) : undefined}
-      right={
-        reading && (
-          <Chip tone="unknown" className="normal-case">
-            {t('model:reading.consumers', { read: reading.read, of: reading.of })}
-          </Chip>
-        )
-      }
-      padding="none"
-    >
-      {sorted.length === 0 && (
-        <EmptyState title={t(`overview:problems.${empty}`)}>
-          {t(`overview:problems.${emptyBodyKeys[empty]}`)}
-        </EmptyState>
-      )}
-      <ul className="@2xl:max-h-[17rem] @2xl:overflow-y-auto">
+    <section aria-label={t('overview:problems.title')} className="@container rounded-panel border border-line bg-panel">
+      <ul className="@2xl:max-h-[max(14.5rem,26vh)] @2xl:overflow-y-auto">
         {sorted.map((finding) => (
-          <Row key={finding.id} finding={finding} isLive={isLive} />
+          <Row key={finding.id} finding={finding} isLive={link === 'live'} />
         ))}
       </ul>
-    </Panel>
+    </section>
   );
 }
 
@@ -73,22 +44,23 @@ function Row({ finding, isLive }: { readonly finding: Finding; readonly isLive: 
       data-phase={finding.phase}
       data-state={tone}
       data-as-of={finding.lastSeen}
-      className="grid min-h-8 grid-cols-[1rem_minmax(0,1fr)_auto] items-center gap-x-2 border-b border-line px-3 py-1 last:border-b-0 @2xl:grid-cols-[1rem_minmax(0,6fr)_minmax(0,5fr)_minmax(3.5rem,auto)]"
+      className="relative flex items-center gap-3 border-b border-line px-3 py-1.5 last:border-b-0 hover:bg-raised"
     >
-      <Mark tone={tone} label={finding.severity} />
-      <span className="min-w-0">
-        <a href={findingHref(cluster, finding)} className="type-strong hover:underline">
+      <Mark tone={tone} label={finding.severity} size={14} />
+      <span className="min-w-0 flex-1 wrap-anywhere">
+        <a href={findingHref(cluster, finding)} className="type-strong after:absolute after:inset-0">
           {title}
         </a>
-        {evidence !== '' && <span className="text-text-3"> · {evidence}</span>}
+        {evidence !== '' && <span className="text-text-2"> · {evidence}</span>}
+        {finding.phase === 'open' && <span className="block text-text-2">{advice}</span>}
       </span>
-      <span className="col-start-2 row-start-2 min-w-0 text-text-2 @2xl:col-start-3 @2xl:row-start-1">{advice}</span>
       <span
-        className="type-small text-right whitespace-nowrap text-text-3"
+        className="type-small relative text-right text-text-2"
         title={t('overview:problems.firstSeen', { time: formatMoment(finding.firstSeen) })}
       >
         <FindingAge finding={finding} isLive={isLive} />
       </span>
+      <ChevronRight size={14} aria-hidden className="shrink-0 text-text-3" />
     </li>
   );
 }

@@ -1,0 +1,161 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at } from '../../../testing/builders';
+import { consumerKeyOf, keyOf, readerOn, TrendRecorder } from '../../../testing/trends';
+import { alwaysKept, maxKept } from './history';
+import { rowTrendOf } from './read';
+
+const three = aCluster().withServers('n1', 'n2', 'n3');
+
+/** 10 messages a second in APP, on n1; 4 in SHOP, on n3 alone. */
+const busy = (seconds: number) =>
+  three
+    .withStream('A', ['n1', 'n2', 'n3'], { lastSeq: 1000 + 10 * seconds })
+    .withStream('B', ['n3'], { account: 'SHOP', lastSeq: 50 + 4 * seconds });
+
+const rateOf = (recorder: TrendRecorder) => recorder.trend('cluster').lines.rate;
+
+describe('rates', () => {
+  it('are unknown until two polls, then add up by account and by leader', () => {
+    const recorder = new TrendRecorder().run(15, busy);
+    expect(rateOf(recorder)).toEqual({ values: [null, 14, 14], latest: 14 });
+    expect(recorder.trend('cluster').shares).toMatchObject([
+      { name: 'APP', latest: 10 },
+      { name: 'SHOP', latest: 4 },
+    ]);
+    expect(['n1', 'n2', 'n3'].map((name) => recorder.trend('server', name).lines.rate?.latest)).toEqual([10, 0, 4]);
+  });
+
+  it('fall to 0 with the first poll that finds no new message', () => {
+    const recorder = new TrendRecorder().run(25, (seconds) => busy(Math.min(seconds, 10)));
+    expect(rateOf(recorder)?.values).toEqual([null, 14, 14, 0, 0]);
+  });
+
+  it('have no spike when a stream is created again or appears with messages', () => {
+    const recorder = new TrendRecorder().run(10, busy).run(10, (seconds) =>
+      busy(seconds)
+        .changeStream('A', { lastSeq: 10 * seconds - 99, created: 1 })
+        .withStream('RESTORED', ['n2'], { lastSeq: 1e9 }),
+    );
+    expect(rateOf(recorder)?.values).toEqual([null, 14, 4, 14]);
+    expect(recorder.trend('stream', keyOf('A')).lines.rate?.values).toEqual([null, 10, null, 10]);
+  });
+
+  it('are exact beyond 2^53', () => {
+    const huge = (seconds: number) => three.withStream('A', ['n1'], { lastSeq: 2n ** 60n + BigInt(seconds) });
+    expect(rateOf(new TrendRecorder().run(10, huge))?.latest).toBe(1);
+  });
+
+  it('become unknown when streams are no longer polled, as in a hidden tab', () => {
+    const recorder = new TrendRecorder().run(10, busy);
+    for (let ms = 10_000; ms < 40_000; ms += 5000) {
+      const model = recorder.replay.then(ms + 1100, three.rounds(ms - 2000, 2), three.statsz(ms));
+      recorder.history.observe(model, { streams: 5000, consumers: 5000 });
+    }
+    recorder.seconds = 40;
+    expect(rateOf(recorder.run(10, busy))?.values).toEqual([null, 14, 14, 14, null, null, null, null, null, 14]);
+  });
+});
+
+describe('a failure', () => {
+  it('of a server shows in the streams’ counts; its own history and its only replicas are unknown, not 0', () => {
+    const recorder = new TrendRecorder().run(10, busy).run(20, (seconds) => busy(seconds).kill('n3'));
+    const { rate, unavailable, underReplicated } = recorder.trend('cluster').lines;
+    expect([rate?.latest, unavailable?.latest, underReplicated?.latest]).toEqual([10, 1, 1]);
+    expect(recorder.trend('server', 'n3').lines.cpu).toMatchObject({ latest: null });
+    expect(recorder.trend('stream', keyOf('B', 'SHOP')).lines.rate?.values.slice(-2)).toEqual([null, null]);
+  });
+
+  it('of the connection leaves a gap in everything', () => {
+    const recorder = new TrendRecorder().run(10, busy);
+    recorder.replay.then(9000, [{ kind: 'link', at: at(9000), link: 'reconnecting' }]);
+    const lines = Object.values(recorder.run(10, () => null).trend('cluster').lines);
+    expect(lines.flatMap(({ values, latest }) => [...values.slice(2), latest])).toEqual(new Array(21).fill(null));
+  });
+});
+
+describe('the backlog', () => {
+  const read = (seconds: number, names: readonly string[]) =>
+    three.withStream('A', ['n1'], {
+      config: true,
+      consumerCount: names.length,
+      consumers: names.map((name, index) => readerOn('n1', name, 2 * seconds, 100 * (index + 1))),
+    });
+
+  it('of a stream names its three largest consumers, and the rest as others', () => {
+    const recorder = new TrendRecorder().run(10, (seconds) => read(seconds, ['a', 'b', 'c', 'd', 'e']));
+    const shares = recorder.trend('stream', keyOf('A')).shares.map(({ name, latest }) => [name, latest]);
+    expect(shares).toEqual([
+      ['e', 500],
+      ['d', 400],
+      ['c', 300],
+      [null, 300],
+    ]);
+    expect(recorder.trend('cluster').lines.unprocessed?.latest).toBe(1500);
+    expect(recorder.trend('consumer', consumerKeyOf('A', 'a')).lines.rate?.latest).toBe(2);
+  });
+
+  it('does not vanish from the total with its consumer’s server', () => {
+    const recorder = new TrendRecorder().run(10, (seconds) => read(seconds, ['a']));
+    recorder.run(20, (seconds) => read(seconds, ['a']).kill('n1').withMetaLeader('n2'));
+    expect(recorder.trend('consumer', consumerKeyOf('A', 'a')).lines.unprocessed?.latest).toBeNull();
+    expect(recorder.trend('cluster').lines.unprocessed?.latest).toBe(100);
+  });
+
+  it('is unknown while consumers are counted but not read', () => {
+    const recorder = new TrendRecorder().run(10, () => three.withStream('A', ['n1'], { consumerCount: 2 }));
+    expect(recorder.trend('cluster').lines.unprocessed?.latest).toBeNull();
+  });
+});
+
+describe('what is kept', () => {
+  it('is every range at its own step, starting with the first sample', () => {
+    const recorder = new TrendRecorder().run(300, busy);
+    expect(recorder.trend('cluster', '', 'day')).toMatchObject({ step: 5000, from: at(0), since: at(1100) });
+    recorder.run(4200, busy);
+    const [minutes, hour, day] = (['minutes', 'hour', 'day'] as const).map((range) =>
+      recorder.trend('cluster', '', range),
+    );
+    expect([minutes?.step, hour?.step, day?.step]).toEqual([5000, 15_000, 300_000]);
+    expect([minutes, hour, day].map((trend) => trend?.lines.rate?.values.length)).toEqual([121, 241, 16]);
+    expect(new Set([minutes, hour, day].flatMap((trend) => trend?.lines.rate?.values))).toEqual(new Set([14]));
+  });
+
+  it('is more than ten minutes for the busiest streams, even if they come last', () => {
+    const count = maxKept.stream + 30;
+    const names = Array.from({ length: count }, (_, index) => `S${index}`);
+    const all = names.reduce((cluster, name) => cluster.withStream(name, ['n1']), aCluster().withServers('n1'));
+    const recorder = new TrendRecorder().run(900, (seconds) =>
+      all.changeStreams(({ name }) => ({ lastSeq: 1 + seconds * Number(name.slice(1)) })),
+    );
+    const kept = names.filter((name) => !recorder.trend('stream', keyOf(name), 'hour').isRecentOnly);
+    expect(kept).toHaveLength(maxKept.stream);
+    expect(kept).toEqual(expect.arrayContaining(names.slice(-alwaysKept)));
+    const known = (name: string) =>
+      recorder.trend('stream', keyOf(name), 'hour').lines.rate?.values.filter((value) => value !== null);
+    expect(known(`S${count - 1}`)?.length).toBeGreaterThan(57);
+    expect(known('S1')?.length).toBeLessThan(44);
+    expect(rowTrendOf(recorder.history, 'stream', keyOf('S1'), 'minutes')).toMatchObject({ rate: 1, growth: 0 });
+  });
+});
+
+describe('the storage forecast', () => {
+  const filling = (storage: (seconds: number) => number) => (seconds: number) =>
+    three.changeServer('n1', { storage: 1e6 + 1000 * seconds }).changeServer('n2', { storage: storage(seconds) });
+
+  it('needs five minutes, and names the first server to be full', () => {
+    const cluster = filling((seconds) => 1e6 * seconds);
+    const recorder = new TrendRecorder().run(240, cluster);
+    expect(recorder.trend('cluster').forecast).toBeNull();
+    const { forecast } = recorder.run(65, cluster).trend('cluster');
+    expect(forecast).toEqual({ kind: 'full', server: 'n2', observed: 300_000, in: expect.closeTo(9_700_000, -3) });
+    expect(recorder.trend('server', 'n3').forecast).toEqual({ kind: 'steady', observed: 300_000 });
+  });
+
+  it('takes a single jump for no trend', () => {
+    const recorder = new TrendRecorder().run(
+      400,
+      filling((seconds) => (seconds > 300 ? 9e9 : 0)),
+    );
+    expect(recorder.trend('server', 'n2').forecast?.kind).toBe('steady');
+  });
+});

@@ -1,0 +1,160 @@
+import { useMemo } from 'react';
+import * as v from 'valibot';
+import { streamPlace } from '../../domain/base/ids';
+import { consumerStates, type ConsumerRow, type ConsumerState } from '../../domain/cluster/trends/consumer-row';
+import { paths } from '../../state/paths';
+import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useCluster } from '../../state/use-rows';
+import { useConsumerList } from '../../state/use-trends';
+import { Button } from '../../ui/button';
+import { Chip } from '../../ui/chip';
+import { sortOf, sortText } from '../../ui/data-table/column';
+import { DataTable } from '../../ui/data-table/data-table';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
+import { EmptyState } from '../../ui/empty-state';
+import { Select } from '../../ui/field';
+import { FilterField } from '../../ui/filter-field';
+import { Page } from '../../ui/page';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import { PartialChip } from '../../widgets/partial-chip';
+import { consumerColumns, consumerRowData, consumerTone } from '../../widgets/trends/consumer-columns';
+
+const search = v.object({
+  filter: searchText(''),
+  sort: searchText('-unprocessed'),
+  account: searchText(''),
+  state: searchChoice(['', ...consumerStates]),
+});
+
+const filterText = ({ name, streamName, accountName }: ConsumerRow) => `${name} ${streamName} ${accountName}`;
+
+/** Lists the consumers of all accounts, furthest behind first. */
+export function ConsumersPage() {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const cluster = useCluster();
+  const consumers = useConsumerList();
+  const [{ filter, sort, account, state }, set] = usePageSearch(search);
+  const columns = useMemo(() => consumerColumns(t), [t]);
+  const rows = useMemo(
+    () => consumers.rows.filter((row) => [row.account, ''].includes(account) && [row.state, ''].includes(state)),
+    [consumers.rows, account, state],
+  );
+  const order = useMemo(() => sortOf(sort), [sort]);
+  const reading = cluster?.link === 'live' ? cluster.summary.readingConsumers : null;
+  const isReading = reading !== null || cluster?.summary.reading !== null;
+  return (
+    <Page
+      fill
+      title={t('trends:consumers.title')}
+      lead={
+        <span className="inline-flex flex-wrap items-center gap-x-2">
+          {consumers.loaded ? <Counts rows={consumers.rows} /> : t('model:loading')}
+          {reading !== null && (
+            <Chip tone="unknown" className="normal-case">
+              {t('model:reading.consumers', { read: reading.read, of: reading.of })}
+            </Chip>
+          )}
+          <PartialChip cluster={cluster} of={['placement']} />
+        </span>
+      }
+      actions={
+        <>
+          <FilterField label={t('trends:consumers.filter')} value={filter} onValue={(text) => set({ filter: text })} />
+          <Select
+            label={t('streams:account')}
+            labelHidden
+            value={account}
+            options={[
+              { value: '', label: t('streams:anyAccount') },
+              ...(cluster?.accounts ?? []).map(({ id, name }) => ({ value: String(id), label: literal(name) })),
+            ]}
+            onValue={(value) => set({ account: value })}
+          />
+          <Select
+            label={t('streams:state')}
+            labelHidden
+            value={state}
+            options={[
+              { value: '' as const, label: t('trends:consumers.anyState') },
+              ...consumerStates.toReversed().map((value) => ({ value, label: t(`trends:consumers.state.${value}`) })),
+            ]}
+            onValue={(value) => set({ state: value })}
+          />
+        </>
+      }
+    >
+      <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+        {consumers.loaded ? (
+          <DataTable
+            fill
+            name="consumers"
+            label={t('trends:consumers.title')}
+            rows={rows}
+            columns={columns}
+            rowKey={(row) => row.key}
+            rowHref={(row) => paths.consumer(key, streamPlace(row.stream), row.name)}
+            rowTone={consumerTone}
+            rowData={consumerRowData}
+            sort={order}
+            onSort={(next) => set({ sort: sortText(next) })}
+            filter={filter}
+            filterText={filterText}
+            isPartial={isReading}
+            empty={
+              consumers.rows.length > 0 ? (
+                <EmptyState
+                  title={t('trends:consumers.noneFiltered')}
+                  action={
+                    <Button onClick={() => set({ filter: '', account: '', state: '' })}>{t('streams:clear')}</Button>
+                  }
+                />
+              ) : isReading ? (
+                <EmptyState title={t('model:loading')} />
+              ) : (
+                <EmptyState title={t('trends:consumers.none')}>{t('trends:consumers.noneBody')}</EmptyState>
+              )
+            }
+          />
+        ) : (
+          <TableSkeleton label={t('model:loading')} lines={12} />
+        )}
+      </div>
+    </Page>
+  );
+}
+
+const inks: Readonly<Partial<Record<ConsumerState, string>>> = {
+  unavailable: 'text-crit-ink',
+  stalled: 'text-warn-ink',
+  unbound: 'text-warn-ink',
+  underReplicated: 'text-warn-ink',
+};
+
+/** `41 consumers · 1 stalled`. Each state links to its consumers. */
+function Counts({ rows }: { readonly rows: readonly ConsumerRow[] }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const counts = useMemo(() => {
+    const byState = new Map<ConsumerState, number>();
+    for (const { state } of rows) byState.set(state, (byState.get(state) ?? 0) + 1);
+    return byState;
+  }, [rows]);
+  return (
+    <span data-testid="consumer-count" data-count={rows.length}>
+      {t('trends:consumers.count', { count: rows.length })}
+      {consumerStates
+        .filter((state) => state !== 'healthy')
+        .filter((state) => counts.has(state))
+        .map((state) => (
+          <span key={state}>
+            {' · '}
+            <a href={paths.consumers(cluster, { state })} className={`underline ${inks[state] ?? ''}`}>
+              {t(`trends:consumers.inState.${state}`, { consumers: counts.get(state) ?? 0 })}
+            </a>
+          </span>
+        ))}
+    </span>
+  );
+}

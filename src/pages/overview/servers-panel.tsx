@@ -1,0 +1,64 @@
+import { useMemo } from 'react';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import type { TrendRange } from '../../domain/cluster/trends/trend';
+import type { ClusterRow } from '../../engine/protocol';
+import { paths } from '../../state/paths';
+import type { TopicListing } from '../../state/row-store';
+import { useClusterKey } from '../../state/use-page-search';
+import { useRowTrends } from '../../state/use-trends';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
+import { EmptyState } from '../../ui/empty-state';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { PartialChip } from '../../widgets/partial-chip';
+import { serverTrendColumns } from '../../widgets/server-columns/trend';
+import { ServerTable, useServerColumns } from '../../widgets/server-table';
+
+interface ServersPanelProps {
+  readonly cluster: ClusterRow;
+  readonly servers: TopicListing<ServerModel>;
+  readonly range: TrendRange;
+}
+
+/** The columns that show unless the user chooses otherwise. */
+const shown = ['server', 'cluster', 'tags', 'leads', 'copies', 'storage', 'cpu'];
+
+/** Each server's share of the work. */
+export function ServersPanel({ cluster, servers, range }: ServersPanelProps) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const all = useServerColumns(servers.rows, 'health');
+  const trends = useRowTrends('server', range);
+  const columns = useMemo(
+    () =>
+      [
+        ...all.map((column) =>
+          shown.includes(column.id)
+            ? { ...column, ...(column.id === 'tags' && { isHidden: false, priority: 3 as const }) }
+            : { ...column, isHidden: true },
+        ),
+        ...serverTrendColumns(t, trends, range),
+        // The tiles have the totals.
+      ].map(({ total: _, ...column }) => column),
+    [t, all, trends, range],
+  );
+  return (
+    <Panel
+      title={<a href={paths.servers(key)}>{t('servers:title')}</a>}
+      right={<PartialChip cluster={cluster} of={['statsz', 'placement']} />}
+      padding="none"
+    >
+      {servers.loaded ? (
+        <ServerTable
+          name="overview-servers"
+          columns={columns}
+          servers={servers.rows}
+          hrefOf={(server) => paths.server(key, server.name)}
+          empty={<EmptyState title={t('servers:none')} />}
+        />
+      ) : (
+        <TableSkeleton label={t('model:loading')} lines={5} />
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,131 @@
+import type { ReactNode } from 'react';
+import { add, type Count } from '../../domain/base/count';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { unavailableStreams } from '../../domain/cluster/model/summary';
+import type { Trend, TrendLine } from '../../domain/cluster/trends/trend';
+import type { ClusterRow } from '../../engine/protocol';
+import { paths } from '../../state/paths';
+import { useClusterKey } from '../../state/use-page-search';
+import { highest } from '../../ui/time-chart/geometry';
+import { Sparkline } from '../../ui/time-chart/sparkline';
+import { useTranslation } from '../../ui/translate';
+import {
+  formatBytes,
+  formatBytesParts,
+  formatCount,
+  formatCountParts,
+  formatRateParts,
+  joinValueAndUnit,
+  unknownText,
+} from '../../widgets/format';
+import { forecastBasis, forecastText } from '../../widgets/trends/forecast-text';
+
+interface TilesProps {
+  readonly cluster: ClusterRow;
+  readonly servers: readonly ServerModel[];
+  readonly trend: Trend | null;
+}
+
+/** The four figures of a cluster without problems, each with its history. */
+export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const { cpu, messages, rate, storage } = trend?.lines ?? {};
+  const isLive = link === 'live';
+  const outOf = (part: number | null, whole: number) => `${formatCount(isLive ? part : null)}/${formatCount(whole)}`;
+  const responding = servers.filter(({ presence }) => presence.kind === 'answering').length;
+  const available = summary.streams - unavailableStreams(summary) - summary.unknown - summary.electing;
+  const now = formatRateParts(rate?.latest ?? null);
+  const peak = Math.max(highest(rate?.values ?? []), rate?.latest ?? 0);
+  const disk = diskOf(servers);
+  const used = formatBytesParts(storage?.latest ?? disk.used);
+  const forecast = trend?.forecast ?? null;
+  return (
+    <div className="grid grid-cols-2 overflow-hidden rounded-panel border border-line bg-panel @3xl:grid-cols-4">
+      <Tile
+        id="servers"
+        href={paths.servers(key)}
+        label={t('servers:title')}
+        note={cpu?.latest == null ? null : t('overview:tile.cpu', { percent: Math.round(cpu.latest) })}
+        value={outOf(responding, summary.servers)}
+        unit={t('overview:tile.responding')}
+        line={cpu}
+      />
+      <Tile
+        id="streams"
+        href={paths.streams(key)}
+        label={t('streams:title')}
+        note={
+          messages?.latest == null
+            ? null
+            : t('overview:tile.stored', { messages: joinValueAndUnit(formatCountParts(messages.latest)) })
+        }
+        value={summary.reading === null ? outOf(available, summary.streams) : unknownText}
+        unit={t('overview:tile.available')}
+        line={messages}
+      />
+      <Tile
+        id="rate"
+        href={paths.streams(key, { sort: '-messageRate' })}
+        label={t('streams:messages')}
+        note={peak > 0 && t('overview:tile.peak', { rate: joinValueAndUnit(formatRateParts(peak, '')) })}
+        value={now.value}
+        unit={now.unit}
+        line={rate}
+      />
+      <Tile
+        id="storage"
+        href={paths.streams(key, { sort: '-bytes' })}
+        label={t('trends:lane.storage')}
+        note={forecast && <span title={forecastBasis(t, forecast)}>{forecastText(t, forecast)}</span>}
+        value={used.value}
+        unit={
+          disk.limit === null ? used.unit : t('overview:tile.of', { unit: used.unit, limit: formatBytes(disk.limit) })
+        }
+        line={storage}
+      />
+    </div>
+  );
+}
+
+/** The file storage of all servers. `null`: unknown, or without a limit. */
+function diskOf(servers: readonly ServerModel[]): { readonly used: Count | null; readonly limit: Count | null } {
+  const reports = servers.flatMap(({ totals }) => totals ?? []);
+  const limits = reports.flatMap(({ maxStorage }) => (maxStorage === 'unlimited' ? [] : [maxStorage]));
+  if (reports.length === 0) return { used: null, limit: null };
+  return {
+    used: reports.map(({ storage }) => storage).reduce(add),
+    limit: limits.length === reports.length ? limits.reduce(add) : null,
+  };
+}
+
+interface TileProps {
+  readonly id: string;
+  readonly href: string;
+  readonly label: string;
+  /** Small, at the upper right. */
+  readonly note: ReactNode;
+  readonly value: string;
+  readonly unit: string;
+  readonly line: TrendLine | undefined;
+}
+
+function Tile({ id, href, label, note, value, unit, line }: TileProps) {
+  return (
+    <a
+      href={href}
+      data-testid="tile"
+      data-tile={id}
+      className="-mt-px -ml-px flex min-w-0 flex-col border-t border-l border-line hover:bg-raised focus-visible:focus-ring-inset"
+    >
+      <span className="flex flex-wrap items-baseline justify-between gap-x-2 px-3 pt-2.5">
+        <span className="type-label text-text-3">{label}</span>
+        <span className="type-small text-text-2">{note}</span>
+      </span>
+      <span className="px-3 pb-1 text-text-2">
+        <span className="type-figure mr-0.5 text-text">{value}</span> {unit}
+      </span>
+      <Sparkline values={line?.values ?? []} className="mt-auto h-[clamp(1.75rem,3.6vh,4rem)]" />
+    </a>
+  );
+}

@@ -1,0 +1,65 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import * as v from 'valibot';
+import type { LocalMs } from '../../domain/base/time';
+import { maxTrendBytes, type TrendHistory } from '../../domain/cluster/trends/history';
+import { trendKinds, trendMetrics, trendRanges } from '../../domain/cluster/trends/trend';
+import { mebibyte, saved } from './history-format';
+
+const { count } = saved;
+const time = v.pipe(saved.time, v.transform(Number));
+const floatBytes = Float32Array.BYTES_PER_ELEMENT;
+
+const savedTable = v.object({
+  kind: v.picklist(trendKinds),
+  range: v.picklist(trendRanges),
+  /** A table with other metrics than today's is left out. */
+  metrics: v.string(),
+  ids: v.array(v.nullable(v.string())),
+  frames: v.array(
+    v.object({ at: time, step: v.pipe(count, v.minValue(1)), sampledAt: time, samples: count, size: count }),
+  ),
+  /** The frames' values as 32-bit floats, one after the other, deflated and in base64. */
+  values: v.string(),
+});
+
+type SavedTable = v.InferOutput<typeof savedTable>;
+
+export const trendsPart = { name: 'trends', maxBytes: 24 * mebibyte, head: v.null(), item: savedTable };
+
+/** The largest tables come last, where the file may be cut. */
+export function* savedTrends({ tables }: TrendHistory): Generator<SavedTable> {
+  for (const kind of trendKinds)
+    for (const range of trendRanges.toReversed()) {
+      const { ids, frames } = tables[kind][range].saved;
+      const bytes = Buffer.concat(frames.map(({ values }) => new Uint8Array(values.buffer)));
+      yield {
+        kind,
+        range,
+        metrics: trendMetrics[kind].join(),
+        ids: [...ids],
+        frames: frames.map(({ values, ...frame }) => ({ ...frame, size: values.length })),
+        values: deflateRawSync(bytes, { level: 1 }).toString('base64'),
+      };
+    }
+}
+
+/** A table whose values are damaged starts empty. */
+export function restoreTrends({ tables }: TrendHistory, items: readonly SavedTable[], now: LocalMs): void {
+  for (const { kind, range, metrics, ids, frames, values } of items) {
+    const floats = metrics === trendMetrics[kind].join() ? inflated(values) : null;
+    if (floats?.length !== frames.reduce((sum, { size }) => sum + size, 0)) continue;
+    let end = 0;
+    const filled = frames.map(({ size, ...frame }) => ({ ...frame, values: floats.subarray(end, (end += size)) }));
+    tables[kind][range].restore({ ids, frames: filled }, now);
+  }
+}
+
+function inflated(text: string): Float32Array | null {
+  try {
+    const bytes = inflateRawSync(Buffer.from(text, 'base64'), { maxOutputLength: 4 * maxTrendBytes });
+    // Copied, because a buffer from the pool need not be aligned.
+    return new Float32Array(new Uint8Array(bytes).buffer, 0, Math.floor(bytes.length / floatBytes));
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,77 @@
+import type { ReactNode } from 'react';
+import type { Tone } from '../tone';
+
+/** Points at equal distances. `null`: unknown. */
+export type Points = readonly (number | null)[];
+
+/** Times in ms since 1970. The first point stands for the time from `first` to `first + step`. */
+export interface TimeAxis {
+  readonly from: number;
+  readonly to: number;
+  readonly first: number;
+  readonly step: number;
+}
+
+/** Blue is for quantities, in the order of their layers. Amber and red are for states. */
+export type Shade = 0 | 1 | 2 | 3 | 'warn' | 'crit' | 'muted';
+
+export const shadeClass: Readonly<Record<Shade, string>> = {
+  0: 'text-ramp-4',
+  1: 'text-ramp-3',
+  2: 'text-ramp-5',
+  3: 'text-text-3',
+  warn: 'text-warn',
+  crit: 'text-crit',
+  muted: 'text-text-3',
+};
+
+export interface Layer {
+  readonly id: string;
+  readonly label: string;
+  readonly shade: Shade;
+  readonly values: Points;
+  readonly latest: number | null;
+}
+
+/** One chart of several that share a time axis. */
+export interface Lane {
+  readonly id: string;
+  readonly title: string;
+  /** Stacked; the first is on top. */
+  readonly layers: readonly Layer[];
+  /** The lane is hatched where this is unknown. */
+  readonly total: Points;
+  /** The scale's step from one unit to the next. */
+  readonly base: 1000 | 1024;
+  readonly format: (value: number | null) => string;
+  readonly formatScale: (value: number) => string;
+  /** The main lane is twice as tall. */
+  readonly isMain?: boolean;
+}
+
+/** Something that happened. It is drawn across all lanes. */
+export interface Marker {
+  readonly id: string;
+  readonly at: number;
+  readonly label: string;
+  readonly icon: ReactNode;
+  readonly href: string;
+  readonly tone: Extract<Tone, 'warn' | 'crit'> | null;
+  /** Where markers are too close, the lowest rank speaks for the others. */
+  readonly rank: number;
+}
+
+/** A stretch of time, in ms since 1970. */
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** From 0 at the axis' start to 1 at its end. */
+export function shareOf({ from, to }: TimeAxis, at: number): number {
+  return Math.min(Math.max((at - from) / (to - from), 0), 1);
+}
+
+export function percent(share: number): string {
+  return `${(share * 100).toFixed(2)}%`;
+}

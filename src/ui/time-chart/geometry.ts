@@ -1,0 +1,93 @@
+import { shareOf, type Period, type Points, type TimeAxis } from './chart';
+
+/** Paths are drawn in a square of this size, which is then stretched to fit. */
+export const drawingSize = 1000;
+
+/** The ranges of indexes, with an exclusive end, in which `isInside` holds. */
+function runsOf(count: number, isInside: (index: number) => boolean): readonly (readonly [number, number])[] {
+  const runs: [number, number][] = [];
+  for (let index = 0; index < count; index += 1) {
+    if (!isInside(index)) continue;
+    const last = runs.at(-1);
+    if (last?.[1] === index) last[1] += 1;
+    else runs.push([index, index + 1]);
+  }
+  return runs;
+}
+
+/**
+ * The line along `upper` and the area down to `lower`, with `top` at the upper edge. Both are interrupted where a value
+ * is unknown, and cover the whole step of each known one.
+ */
+export function areaPaths(axis: TimeAxis, upper: Points, lower: Points, top: number) {
+  const x = (index: number) => (shareOf(axis, axis.first + index * axis.step) * drawingSize).toFixed(1);
+  const y = (value: number | null | undefined) => ((1 - (value ?? 0) / top) * drawingSize).toFixed(1);
+  const edge = (values: Points, [start, end]: readonly [number, number]) => [
+    `${x(start)} ${y(values[start])}`,
+    ...Array.from({ length: end - start }, (_, index) => `${x(start + index + 0.5)} ${y(values[start + index])}`),
+    `${x(end)} ${y(values[end - 1])}`,
+  ];
+  const runs = runsOf(upper.length, (index) => upper[index] !== null);
+  return {
+    line: runs.map((run) => `M${edge(upper, run).join('L')}`).join(''),
+    area: runs.map((run) => `M${[...edge(upper, run), ...edge(lower, run).reverse()].join('L')}Z`).join(''),
+  };
+}
+
+/** The times on the axis for which there is no value, also before the first point and after the last. */
+export function unknownPeriods(axis: TimeAxis, values: Points): readonly Period[] {
+  const timeOf = (index: number) => axis.first + index * axis.step;
+  const known = runsOf(values.length, (index) => values[index] !== null);
+  const ends = [axis.from, ...known.map(([, end]) => timeOf(end))];
+  const starts = [...known.map(([start]) => timeOf(start)), axis.to];
+  return ends
+    .map((from, index) => ({ from: Math.max(from, axis.from), to: Math.min(starts[index] ?? axis.to, axis.to) }))
+    .filter(({ from, to }) => from < to);
+}
+
+/** Each layer's lower and upper edge. The first layer is on top. */
+export function stacked(layers: readonly Points[]): readonly { readonly lower: Points; readonly upper: Points }[] {
+  let floor: readonly number[] = [];
+  return layers
+    .toReversed()
+    .map((values) => {
+      const lower = floor;
+      floor = values.map((value, index) => (lower[index] ?? 0) + (value ?? 0));
+      return { lower, upper: floor.map((sum, index) => (values[index] === null ? null : sum)) };
+    })
+    .reverse();
+}
+
+export function highest(values: Points): number {
+  return values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+}
+
+/** The value at the upper edge, and up to `lines` round values below it. None is a fraction. */
+export function scaleOf(peak: number, base: number, lines: number): { top: number; ticks: readonly number[] } {
+  const top = Math.max(peak, 1) * 1.2;
+  const unit = base ** Math.floor(Math.log(top) / Math.log(base));
+  const least = top / (lines + 1) / unit;
+  const magnitude = 10 ** Math.floor(Math.log10(least));
+  const round = [1, 2, 2.5, 5, 10].find(
+    (factor) => factor * magnitude > least && (factor !== 2.5 || least * unit > 10),
+  );
+  const step = Math.max(1, (round ?? 10) * magnitude * unit);
+  const ticks = Array.from({ length: lines }, (_, index) => (index + 1) * step);
+  return { top, ticks: ticks.filter((tick, index) => tick <= top * (index === 0 ? 1 : 0.93)) };
+}
+
+const second = 1000;
+const minute = 60 * second;
+const tickSteps = [
+  ...[10, 15, 30].map((seconds) => seconds * second),
+  ...[1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720].map((minutes) => minutes * minute),
+];
+
+/** At most `room` round local times. `hasSeconds`: they are less than a minute apart. */
+export function timeTicks({ from, to }: Period, room: number): { times: readonly number[]; hasSeconds: boolean } {
+  const step = tickSteps.find((length) => (to - from) / length <= room) ?? 720 * minute;
+  const offset = new Date(from).getTimezoneOffset() * minute;
+  const first = Math.ceil((from - offset) / step) * step + offset;
+  const count = Math.max(0, Math.floor((to - first) / step) + 1);
+  return { times: Array.from({ length: count }, (_, index) => first + index * step), hasSeconds: step < minute };
+}

@@ -1,0 +1,24 @@
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { isResponding } from '../../domain/cluster/model/presence';
+import type { RowTrend, TrendRange } from '../../domain/cluster/trends/trend';
+import type { Translate } from '../../ui/translate';
+import { rateColumn, sparkColumn } from '../trends/trend-columns';
+import type { ServerColumn } from './number-column';
+
+/** Messages stored per second in the streams that each server leads, so that they add up to the cluster's rate. */
+export function serverTrendColumns(
+  t: Translate,
+  trends: ReadonlyMap<string, RowTrend>,
+  range: TrendRange,
+): readonly ServerColumn[] {
+  const trendOf = ({ name }: ServerModel) => trends.get(name);
+  // The trend follows a few seconds after a server has stopped responding.
+  const current = (server: ServerModel) => (isResponding(server.presence) ? trendOf(server) : undefined);
+  return [
+    {
+      ...rateColumn(t('trends:column.storedRate'), current),
+      value: { stored_per_second: (server) => current(server)?.rate ?? null },
+    },
+    sparkColumn(t, trendOf, { range, shadeOf: ({ presence }) => (isResponding(presence) ? 0 : 'muted') }),
+  ];
+}

@@ -1,0 +1,233 @@
+import { clsx } from 'clsx';
+import { approximate, compare, type Count } from '../../domain/base/count';
+import { consumerStates, type ConsumerRow, type Drain } from '../../domain/cluster/trends/consumer-row';
+import { Bar } from '../../ui/bar';
+import type { Column, RowData, RowTone } from '../../ui/data-table/column';
+import { Mark } from '../../ui/mark';
+import type { Shade } from '../../ui/time-chart/chart';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { Age } from '../age';
+import { exportedTime } from '../exported';
+import { formatCount, formatTallyParts, unknownText } from '../format';
+import { Name } from '../name';
+import { provenanceLabel } from '../provenance';
+import { Quantity } from '../quantity';
+import { formatEstimate } from './forecast-text';
+import { rateColumn, sparkColumn } from './trend-columns';
+
+type ConsumerColumn = Column<ConsumerRow>;
+
+/** Nothing is delivered, and that is a problem. */
+const isStuck = ({ state }: ConsumerRow) => state === 'stalled' || state === 'unbound';
+
+export function consumerTone(row: ConsumerRow): RowTone {
+  return isStuck(row) ? 'warn' : row.unprocessed === null ? 'silent' : 'normal';
+}
+
+export function consumerRowData(row: ConsumerRow): RowData {
+  return {
+    'data-testid': 'consumer-row',
+    'data-consumer': row.name,
+    'data-stream': row.streamName,
+    'data-state': row.mark,
+    'data-leader': row.leader ?? '',
+    'data-pending': row.unprocessed === null ? '' : String(row.unprocessed),
+    'data-drain': row.drain.kind,
+    'data-as-of': row.asOf,
+  };
+}
+
+/** By code unit: a collator would take too long for tens of thousands of rows. */
+const compareText = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
+
+const trendOf = ({ trend }: ConsumerRow) => trend;
+
+function shadeOf(row: ConsumerRow): Shade {
+  return isStuck(row) ? 'warn' : row.unprocessed === null ? 'muted' : 0;
+}
+
+/** The columns of `nats consumer report`, with where each consumer is heading. */
+export function consumerColumns(t: Translate): readonly ConsumerColumn[] {
+  const count = (id: string, header: string, read: (row: ConsumerRow) => Count | null): ConsumerColumn => ({
+    id,
+    header,
+    width: '6.75rem',
+    align: 'end',
+    priority: 3,
+    first: 'descending',
+    compare: (a, b) => compare(read(a) ?? -1, read(b) ?? -1),
+    value: read,
+    cell: (row) => <Reported row={row} count={read(row)} />,
+  });
+  return [
+    nameColumn(t),
+    streamColumn(t),
+    { ...count('unprocessed', t('streams:consumer.pending'), (row) => row.unprocessed), priority: 1, width: '7.75rem' },
+    {
+      ...sparkColumn(t, trendOf, { shadeOf }),
+      width: 'minmax(7rem, 1.4fr)',
+      compare: (a, b) => (a.trend.growth ?? 0) - (b.trend.growth ?? 0),
+      value: { unprocessed_change_per_second: ({ trend }) => trend.growth },
+    },
+    drainColumn(t),
+    { ...rateColumn(t('trends:column.deliveredRate'), trendOf), width: '7rem', priority: 4, isOptional: true },
+    {
+      ...count('outstanding_acks', t('streams:consumer.ackPending'), ({ outstanding }) => outstanding),
+      width: 'minmax(10.5rem, 1.5fr)',
+      align: 'start',
+      priority: 2,
+      value: { outstanding_acks: (row) => row.outstanding, max_ack_pending: (row) => row.maxOutstanding },
+      cell: (row) => <Outstanding row={row} />,
+    },
+    { ...count('redelivered', t('streams:consumer.redelivered'), (row) => row.redelivered), isOptional: true },
+    lastDeliveryColumn(t),
+    {
+      ...count('waiting_pulls', t('streams:consumer.waiting'), (row) => row.waiting),
+      width: '7.75rem',
+      isOptional: true,
+    },
+    { ...count('delivered', t('trends:consumers.delivered'), (row) => row.delivered), isHidden: true },
+    { ...count('ack_floor', t('streams:consumer.ackFloor'), (row) => row.ackFloor), isHidden: true },
+    {
+      ...textColumn('mode', t('streams:consumer.kind'), ({ mode }) => mode),
+      width: '7.5rem',
+      value: { mode: ({ mode }) => mode, durable: ({ mode, isDurable }) => (mode === null ? null : isDurable) },
+      cell: ({ mode, isDurable }) =>
+        mode === null ? unknownText : t(`streams:consumer.${isDurable ? 'durable' : 'ephemeral'}.${mode}`),
+    },
+    textColumn('leader', t('trends:consumers.leader'), ({ leader }) => leader),
+  ];
+}
+
+function nameColumn(t: Translate): ConsumerColumn {
+  return {
+    id: 'consumer',
+    header: t('streams:consumer.name'),
+    width: 'minmax(8rem, 2fr)',
+    compare: (a, b) => compareText(a.name, b.name),
+    value: { consumer: (row) => row.name, state: (row) => row.state, as_of: (row) => exportedTime(row.asOf) },
+    cell: ({ mark, state, name }) => (
+      <span className="flex min-w-0 items-center gap-2">
+        <Mark tone={mark} label={t(`trends:consumers.state.${state}`)} />
+        <Name text={name} className="type-strong min-w-0 truncate" />
+      </span>
+    ),
+  };
+}
+
+function streamColumn(t: Translate): ConsumerColumn {
+  return {
+    id: 'stream',
+    header: t('streams:stream'),
+    width: 'minmax(9rem, 2.6fr)',
+    priority: 2,
+    compare: (a, b) => compareText(a.accountName, b.accountName) || compareText(a.streamName, b.streamName),
+    value: { account: (row) => row.accountName, stream: (row) => row.streamName },
+    cell: (row) => (
+      <span className="truncate text-text-3">
+        <Name text={row.accountName} /> / <Name text={row.streamName} className="text-text" />
+      </span>
+    ),
+  };
+}
+
+function textColumn(id: string, header: string, read: (row: ConsumerRow) => string | null): ConsumerColumn {
+  return {
+    id,
+    header,
+    width: '6rem',
+    isHidden: true,
+    compare: (a, b) => compareText(read(a) ?? '', read(b) ?? ''),
+    value: read,
+    cell: (row) => <Name text={read(row) ?? unknownText} className="truncate text-text-2" />,
+  };
+}
+
+/** Soonest first. */
+const drainOrder: readonly Drain['kind'][] = ['unknown', 'empty', 'keepingUp', 'draining', 'steady', 'idle', 'growing'];
+
+const drainSeconds = ({ drain }: ConsumerRow) => (drain.kind === 'draining' ? Math.round(drain.in / 1000) : null);
+
+function drainColumn(t: Translate): ConsumerColumn {
+  const trouble = ({ state }: ConsumerRow) =>
+    state === 'underReplicated' || state === 'unknown' ? 0 : consumerStates.length - 1 - consumerStates.indexOf(state);
+  return {
+    id: 'drain',
+    header: t('trends:column.drain'),
+    width: '7rem',
+    align: 'end',
+    priority: 2,
+    first: 'descending',
+    compare: (a, b) =>
+      trouble(a) - trouble(b) ||
+      drainOrder.indexOf(a.drain.kind) - drainOrder.indexOf(b.drain.kind) ||
+      (drainSeconds(a) ?? 0) - (drainSeconds(b) ?? 0),
+    value: { drain: ({ drain }) => drain.kind, drained_in_seconds: drainSeconds },
+    cell: (row) => {
+      const { state, drain } = row;
+      if (trouble(row) > 0) {
+        const ink = state === 'unavailable' ? 'text-crit-ink' : isStuck(row) ? 'text-warn-ink' : 'text-text-2';
+        return <span className={clsx('type-strong', ink)}>{t(`trends:consumers.state.${state}`)}</span>;
+      }
+      if (drain.kind === 'draining') return formatEstimate(t, drain.in);
+      if (drain.kind === 'unknown') return <span className="text-text-3">{unknownText}</span>;
+      const word = t(`trends:drain.${drain.kind}`);
+      return <span className={drain.kind === 'empty' || drain.kind === 'keepingUp' ? 'text-text-3' : ''}>{word}</span>;
+    },
+  };
+}
+
+function lastDeliveryColumn(t: Translate): ConsumerColumn {
+  return {
+    id: 'last_delivery',
+    header: t('trends:consumers.lastDelivery'),
+    width: '7.75rem',
+    align: 'end',
+    priority: 3,
+    compare: (a, b) => (a.lastDelivery ?? 0) - (b.lastDelivery ?? 0),
+    value: ({ lastDelivery }) => exportedTime(lastDelivery),
+    cell: (row) =>
+      row.lastDelivery === null ? (
+        <span className="text-text-3" title={t('trends:consumers.noDelivery')}>
+          {unknownText}
+        </span>
+      ) : (
+        <span className={isStuck(row) ? 'type-strong text-warn-ink' : 'text-text-2'}>
+          <Age at={row.lastDelivery} ago />
+        </span>
+      ),
+  };
+}
+
+/** Zeros recede. */
+function Reported({ row, count }: { readonly row: ConsumerRow; readonly count: Count | null }) {
+  const { t } = useTranslation();
+  const provenance = provenanceLabel(t, { by: row.leader ?? '', at: row.leader === null ? null : row.asOf });
+  return (
+    <span className={count && row.leader !== null ? undefined : 'text-text-3'}>
+      <Quantity reading={formatTallyParts(count)} provenance={provenance} />
+    </span>
+  );
+}
+
+function Outstanding({ row }: { readonly row: ConsumerRow }) {
+  const { t } = useTranslation();
+  const { outstanding, maxOutstanding, state } = row;
+  const limit = maxOutstanding === null || maxOutstanding === 'unlimited' || !maxOutstanding ? null : maxOutstanding;
+  const ofLimit = limit === null ? '' : t('trends:consumers.ofLimit', { limit: formatCount(limit) });
+  return (
+    <span className="flex items-center gap-3">
+      <span aria-hidden className="hidden w-12 shrink-0 @2xl:block">
+        {limit !== null && (
+          <Bar label="" used={approximate(outstanding)} limit={approximate(limit)} isUsedUp={state === 'stalled'} />
+        )}
+      </span>
+      <span className="truncate text-text-3">
+        <span className="text-text">
+          <Reported row={row} count={outstanding} />
+        </span>{' '}
+        {ofLimit}
+      </span>
+    </span>
+  );
+}

@@ -1,0 +1,83 @@
+import { Crown, Power, RotateCw, SquarePen } from 'lucide-react';
+import type { ActivityRow } from '../../domain/actions/audit/activity';
+import { isOutage, type Incident } from '../../domain/cluster/incidents/incident';
+import type { FindingSubject } from '../../domain/cluster/model/finding';
+import type { TrendKind } from '../../domain/cluster/trends/trend';
+import { withLabel } from '../../ui/locale';
+import { Mark } from '../../ui/mark';
+import type { Marker, Period } from '../../ui/time-chart/chart';
+import type { Translate } from '../../ui/translate';
+import { incidentTitle } from '../incidents/incident-text';
+import { literal, shorten } from '../literal';
+
+export interface MarkerSources {
+  readonly kind: TrendKind;
+  /** A server's name, or the names from the account down, as in the activity: `ORDERS/ORDERS/billing`. */
+  readonly path: string;
+  readonly activity: readonly ActivityRow[];
+  readonly incidents: readonly Incident[];
+  /** `null`: the activity. */
+  readonly hrefOf: (place: FindingSubject | null) => string;
+}
+
+type Look = Pick<Marker, 'label' | 'icon' | 'tone' | 'rank'>;
+
+const icon = { size: 12, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Outages, restarts, elections and actions. What happens to a server is marked everywhere, since it explains the rest. */
+export function markersOf(t: Translate, { kind, path, activity, incidents, hrefOf }: MarkerSources): readonly Marker[] {
+  const concerns = ({ subject, place, kind: event }: ActivityRow) => {
+    if (kind === 'server') return subject === path;
+    if (event === 'consumerElection') return subject === path;
+    if (kind === 'cluster' || place?.kind === 'server') return true;
+    return `${subject}/`.startsWith(`${path}/`) || path.startsWith(`${subject}/`);
+  };
+  const events = activity.filter(concerns).flatMap((row) => {
+    const look = lookOf(t, row, kind === 'stream' || kind === 'consumer');
+    return look === null ? [] : [{ ...look, id: row.id, at: row.at, href: hrefOf(row.place) }];
+  });
+  const outages = incidents.filter(isOutage).map((incident) => ({
+    id: `incident ${String(incident.id)}`,
+    at: incident.begin.at,
+    label: incidentTitle(t, incident),
+    icon: <Mark tone="crit" />,
+    tone: 'crit' as const,
+    rank: 1,
+    href: hrefOf(null),
+  }));
+  return [...events, ...(kind === 'cluster' ? outages : [])];
+}
+
+function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
+  const name = shorten(literal(row.subject.slice(row.subject.lastIndexOf('/') + 1)), 24);
+  const leader = shorten(literal(row.to ?? '?'), 24);
+  const crown = { icon: <Crown {...icon} />, tone: null };
+  if (row.kind === 'silence')
+    return { label: t('trends:marker.silence', { name }), icon: <Mark tone="warn" />, tone: 'warn', rank: 0 };
+  if (row.kind === 'shutdown')
+    return { label: t('trends:marker.shutdown', { name }), icon: <Power {...icon} />, tone: null, rank: 0 };
+  if (row.kind === 'restart')
+    return { label: t('trends:marker.restart', { name }), icon: <RotateCw {...icon} />, tone: null, rank: 2 };
+  if (row.kind === 'action' && (row.outcome === 'verified' || row.outcome === 'notVerified')) {
+    const event = t(`actions:done.${row.action}`);
+    const label = name === '' ? event : withLabel(name, event);
+    return { label, icon: <SquarePen {...icon} />, tone: null, rank: 3 };
+  }
+  // The cluster's and the accounts' charts would be full of these.
+  if (isOwn && (row.kind === 'streamChanged' || row.kind === 'streamPurged' || row.kind === 'consumerChanged')) {
+    const label = t(`activity:kind.${row.kind}`);
+    return row.isRoutine ? null : { label, icon: <SquarePen {...icon} />, tone: null, rank: 3 };
+  }
+  if (row.kind === 'metaElection') return { label: t('trends:marker.metaElection', { leader }), ...crown, rank: 4 };
+  if (row.kind === 'streamElection' || row.kind === 'consumerElection')
+    return { label: t('trends:marker.election', { name, leader }), ...crown, rank: 5 };
+  return null;
+}
+
+/** The times of incidents. One that goes on lasts beyond any axis. */
+export function bandsOf(incidents: readonly Incident[]): readonly Period[] {
+  return incidents.map(({ begin, end, unseenSince }) => ({
+    from: begin.at,
+    to: end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince ?? Infinity),
+  }));
+}

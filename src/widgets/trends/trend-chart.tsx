@@ -1,0 +1,102 @@
+import { memo, useMemo } from 'react';
+import { localMs } from '../../domain/base/time';
+import { trendSpans, type Trend, type TrendRange } from '../../domain/cluster/trends/trend';
+import { joinFacts, withLabel } from '../../ui/locale';
+import { Panel } from '../../ui/panel';
+import { TimeChart } from '../../ui/time-chart/time-chart';
+import { useTranslation } from '../../ui/translate';
+import { useNow } from '../../ui/use-now';
+import { formatWhen } from '../days';
+import { forecastBasis, forecastText } from './forecast-text';
+import { lanesOf } from './lanes';
+import { bandsOf, markersOf, type MarkerSources } from './markers';
+import { RangeSwitch, type RangeSwitchProps } from './range-switch';
+
+export interface TrendChartProps extends MarkerSources {
+  /** `null`: nothing has been recorded yet. */
+  readonly trend: Trend | null;
+  readonly range: TrendRange;
+}
+
+/** Without a sample for this long, the axis moves on by itself and leaves a gap (ms). */
+const overdue = 3 * trendSpans.minutes.step;
+
+/** The axis starts with the first sample, but is never shorter than this (ms). */
+const minLength = 60_000;
+
+const nothing: Trend = {
+  since: localMs(0),
+  asOf: localMs(0),
+  from: localMs(0),
+  step: trendSpans.minutes.step,
+  isRecentOnly: false,
+  lines: {},
+  shares: [],
+  forecast: null,
+};
+
+/** The charts of one subject on one time axis. */
+export function TrendChart(props: TrendChartProps) {
+  const now = useNow();
+  const asOf = props.trend?.asOf ?? 0;
+  const { step } = trendSpans.minutes;
+  return <Chart {...props} to={Math.floor((now - asOf > overdue ? now : asOf) / step + 1) * step} />;
+}
+
+const Chart = memo(function Chart(props: TrendChartProps & { readonly to: number }) {
+  const { t } = useTranslation();
+  const { trend, range, to, kind, path, activity, incidents, hrefOf } = props;
+  const axis = useMemo(() => {
+    const start = Math.max(trend?.from ?? to, to - trendSpans[range].length);
+    const { from: first, step } = trend ?? nothing;
+    return { from: Math.min(start, to - minLength), to, first, step };
+  }, [trend, range, to]);
+  const lanes = useMemo(() => lanesOf(t, kind, trend ?? nothing), [t, kind, trend]);
+  const markers = useMemo(
+    () => markersOf(t, { kind, path, activity, incidents, hrefOf }),
+    [t, kind, path, activity, incidents, hrefOf],
+  );
+  const bands = useMemo(() => bandsOf(incidents), [incidents]);
+  return <TimeChart label={t('trends:axis')} axis={axis} lanes={lanes} markers={markers} bands={bands} />;
+});
+
+/** Says how far back the history goes. */
+export function RecordingNote({ trend, range }: Pick<TrendChartProps, 'trend' | 'range'>) {
+  const { t } = useTranslation();
+  return (
+    <span data-testid="recording-since" data-since={trend?.since} className="type-small text-text-3">
+      {trend === null
+        ? t('trends:waiting')
+        : joinFacts([
+            t('trends:since', { time: formatWhen(trend.since, trend.asOf) }),
+            trend.isRecentOnly && range !== 'minutes' ? t('trends:recentOnly') : '',
+          ])}
+    </span>
+  );
+}
+
+/** The charts on the page of a server, an account, a stream or a consumer. */
+export function TrendPanel({ onRange, ...chart }: TrendChartProps & RangeSwitchProps) {
+  const { t } = useTranslation();
+  const { trend, range } = chart;
+  const forecast = trend?.forecast ?? null;
+  return (
+    <Panel
+      title={t('trends:title')}
+      padding="none"
+      right={
+        <>
+          {forecast?.kind === 'full' && (
+            <span className="type-small text-text-2" title={forecastBasis(t, forecast)}>
+              {withLabel(t('trends:lane.storage'), forecastText(t, forecast))}
+            </span>
+          )}
+          <RecordingNote trend={trend} range={range} />
+          <RangeSwitch range={range} onRange={onRange} />
+        </>
+      }
+    >
+      <TrendChart {...chart} />
+    </Panel>
+  );
+}
