@@ -4,6 +4,7 @@ import { request } from '../scripts/cluster/request.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { createStream } from './support/account';
 import { goTo, openHealthy } from './support/console';
+import { exportJson } from './support/export';
 import { after, recordMarks, type MarkEntry } from './support/marks';
 import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
@@ -309,6 +310,8 @@ test(
     await expectNoAxeProblem(page);
     await page.getByRole('group', { name: 'Lag history view' }).getByRole('button', { name: 'Table' }).click();
     await expect(page.getByRole('table', { name: 'Message lag over time' })).toContainText('unknown');
+    const history = await exportJson(page, page.getByRole('region', { name: 'Message lag over time' }).first());
+    expect(history.rows).toContainEqual(expect.objectContaining({ peak_messages_behind: null, has_gap: true }));
   },
 );
 

@@ -60,9 +60,9 @@ const phaseNames: Readonly<Record<EvacuationRow['phase']['kind'], string>> = {
   failed: 'failed',
   moves: 'moving',
   fills: 'catching_up',
-  stays: 'staying',
-  waits: 'waiting',
-  gone: 'done',
+  stays: 'blocked',
+  waits: 'queued',
+  gone: 'moved',
 };
 
 function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
