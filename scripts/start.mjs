@@ -5,6 +5,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
+import { demoAccounts } from './cluster/accounts.mjs';
 import { startCluster } from './cluster/cluster.mjs';
 import { choosePort, isFree } from './cluster/ports.mjs';
 import { readState, stateFile } from './cluster/state.mjs';
@@ -77,6 +78,8 @@ async function startDemo() {
     startCluster({
       binary: binary.path,
       topology,
+      // No limit on bytes, which the servers would reserve on a disk that may not have them.
+      accounts: demoAccounts(binary.version, {}, '{ max_streams: 25, max_consumers: 50 }'),
       dir: data,
       ...recordedNames(data),
       allowedOrigins: [pages.url, pages.url.replace('127.0.0.1', 'localhost')],

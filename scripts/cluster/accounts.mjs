@@ -69,9 +69,10 @@ export function usesImports(version) {
  * The demo's accounts: `$SYS`, which administers `ORDERS` and `APP` through imports, and `MON` for observers.
  * @param {string} version of the servers, such as `2.15.1`
  * @param {Partial<Record<LoginName, string>>} [passwords] omitted ones are generated
+ * @param {string} [ordersLimits] the `jetstream` block of `ORDERS`, such as `{ max_streams: 25 }`; unlimited by default
  * @returns {Accounts}
  */
-export function demoAccounts(version, passwords = {}) {
+export function demoAccounts(version, passwords = {}, ordersLimits = 'enabled') {
   /** @param {LoginName} name */
   const password = (name) => passwords[name] ?? randomBytes(18).toString('base64url');
   /** @type {Logins} */
@@ -84,19 +85,21 @@ export function demoAccounts(version, passwords = {}) {
   const imports = usesImports(version);
   // A leaf node shares `$SYS` with its hub. If it imported its own JetStream accounts too, every request to the hub's
   // accounts would get a second response.
-  return { text: accountsText(logins, imports, imports), leafText: accountsText(logins, imports, false), logins };
+  const text = (/** @type {boolean} */ isAdministered) => accountsText(logins, imports, isAdministered, ordersLimits);
+  return { text: text(imports), leafText: text(false), logins };
 }
 
 /**
  * @param {Logins} logins
  * @param {boolean} hasObserver
  * @param {boolean} isAdministered whether `$SYS` imports the JetStream accounts
+ * @param {string} ordersLimits
  */
-function accountsText(logins, hasObserver, isAdministered) {
+function accountsText(logins, hasObserver, isAdministered, ordersLimits) {
   const blocks = [
     systemAccount(logins.admin, hasObserver, isAdministered),
     jetStreamAccount('APP', logins.app, isAdministered),
-    jetStreamAccount('ORDERS', logins.orders, isAdministered),
+    jetStreamAccount('ORDERS', logins.orders, isAdministered, ordersLimits),
     ...(hasObserver ? [monitorAccount(logins.observer)] : []),
   ];
   return `accounts {\n${blocks.join('\n')}\n}\nsystem_account: "$SYS"\n`;
@@ -132,9 +135,10 @@ const streamToMon = (subject) => `{ stream: "${subject}", accounts: [MON] }`;
  * @param {string} name
  * @param {Login} login
  * @param {boolean} isAdministered
+ * @param {string} [limits]
  */
-function jetStreamAccount(name, login, isAdministered) {
-  const parts = ['jetstream: enabled', `users: [ ${user(login)} ]`];
+function jetStreamAccount(name, login, isAdministered, limits = 'enabled') {
+  const parts = [`jetstream: ${limits}`, `users: [ ${user(login)} ]`];
   if (isAdministered) {
     parts.push(
       list('exports', [

@@ -17,9 +17,12 @@ const tickMs = 250;
  *   nothing is in flight
  */
 export async function startTraffic(cluster) {
-  const connections = { orders: await connectAs(cluster, 'orders'), app: await connectAs(cluster, 'app') };
+  const connections = {
+    orders: await connectAs(cluster, 'orders', undefined, 'order-service'),
+    app: await connectAs(cluster, 'app', undefined, 'web-backend'),
+  };
   const leafs = cluster.servers.filter(({ kind, state }) => kind === 'leaf' && state === 'running');
-  const atLeafs = await Promise.all(leafs.map((leaf) => connectAs(cluster, 'app', [leaf])));
+  const atLeafs = await Promise.all(leafs.map((leaf) => connectAs(cluster, 'app', [leaf], `edge-agent@${leaf.name}`)));
   const watchers = demoWatchers.map((watcher) => new Watcher(connections[watcher.account], watcher));
   const deliveries = ['deliver.pushes', 'deliver.monitor'].map((subject) =>
     connections.app.subscribe(subject, {

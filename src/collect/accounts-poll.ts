@@ -1,7 +1,7 @@
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { AccountList } from '../domain/cluster/accounts/account-usage';
-import { assembleAccountUsage } from '../domain/cluster/accounts/assemble';
+import type { AccountList } from '../domain/cluster/model/account-usage';
+import { assembleAccountUsage } from '../domain/cluster/assembly/account-usage';
 import { isResponding } from '../domain/cluster/model/presence';
 import type { PollFailure } from '../domain/cluster/model/server-poll';
 import type { AccountClaims, PerAccountReply, TierInfo } from '../domain/replies/accounts';

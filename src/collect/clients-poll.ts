@@ -1,6 +1,6 @@
 import type { AccountId, ServerId, ServerName } from '../domain/base/ids';
 import { localMs, type LocalMs } from '../domain/base/time';
-import { isSubjectFilter, type Client, type ClientList, type ClientQuery } from '../domain/cluster/clients/client-list';
+import { isSubjectFilter, type Client, type ClientList, type ClientQuery } from '../domain/cluster/model/client-list';
 import type { PollFailure } from '../domain/cluster/model/server-poll';
 import type { ConnzReply } from '../domain/replies/servers';
 import { err, ok, type Result } from '../lib/result';

@@ -2,6 +2,7 @@ import type { Clock } from '../domain/base/clock';
 import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { Coalescer } from './coalescer';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 
 /** Minimum time between requests (ms). */
 const interval: DurationMs = 2000;
@@ -49,4 +50,9 @@ export class UnreadConfigurations {
   stop(): void {
     this.#wanted.stop();
   }
+}
+
+/** Streams that have been reported but were created after the last configuration read. */
+export function* unreadStreams({ streams }: ClusterModel): Generator<UnreadStream> {
+  for (const stream of streams.values()) if (stream.config === null && stream.source === 'reported') yield stream;
 }

@@ -1,6 +1,6 @@
 import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
-import type { UnreadStream } from '../collect/unread-configurations';
+import { unreadStreams } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
@@ -18,6 +18,7 @@ import { Audit } from './audit';
 import type { ClientActivity } from './client-activity';
 import type { ClusterStorage } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
+import { detailOf } from './discovery-detail';
 import { exclusiveRunner } from './exclusive';
 import { Lazy } from './lazy';
 import { ModelHost } from './model-host';
@@ -336,22 +337,4 @@ export class EngineSession {
     );
     this.#host.flush();
   }
-}
-
-function detailOf(problem: ConnectProblem['code'], { missing, unread }: Collector): string | null {
-  const { latest } = unread;
-  if (problem === 'unreadable' && latest !== null) {
-    return shorten(`${latest.what} of ${latest.server ?? '?'}: ${latest.reason}`);
-  }
-  return missing.length === 0 ? null : missing.join(', ');
-}
-
-/** The text contains names from the cluster, which may be long. */
-function shorten(text: string): string {
-  return text.length > 200 ? `${text.slice(0, 200)}…` : text;
-}
-
-/** Streams that have been reported but were created after the last configuration read. */
-function* unreadStreams({ streams }: ClusterModel): Generator<UnreadStream> {
-  for (const stream of streams.values()) if (stream.config === null && stream.source === 'reported') yield stream;
 }

@@ -7,8 +7,8 @@ import type { Command, Outcome, Plan } from '../domain/actions/commands/command'
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { AccountList } from '../domain/cluster/accounts/account-usage';
-import type { ClientList, ClientQuery } from '../domain/cluster/clients/client-list';
+import type { AccountList } from '../domain/cluster/model/account-usage';
+import type { ClientList, ClientQuery } from '../domain/cluster/model/client-list';
 import type { Incident } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';

@@ -1,6 +1,6 @@
 import { AccountsPoll, type AccountsPollDeps } from '../collect/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../collect/clients-poll';
-import type { ClientQuery } from '../domain/cluster/clients/client-list';
+import type { ClientQuery } from '../domain/cluster/model/client-list';
 
 /** Who uses the cluster: its clients and accounts. Loaded when one of them is first shown. */
 export function createUsageView(deps: ClientsPollDeps & AccountsPollDeps) {

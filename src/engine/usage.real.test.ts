@@ -9,7 +9,7 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { accountId } from '../domain/base/ids';
-import { allOpenConnections, isSlow, type ClientQuery } from '../domain/cluster/clients/client-list';
+import { allOpenConnections, isSlow, type ClientQuery } from '../domain/cluster/model/client-list';
 import { startTestPage, type TestPage } from '../testing/engine/test-page';
 import { readAccounts, readClients } from '../testing/engine/usage';
 
@@ -18,7 +18,7 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
   let admin: TestPage;
   const pages: TestPage[] = [];
   const sockets: Socket[] = [];
-  const limits = 'jetstream: { max_file: 1MB, max_mem: 2MB, max_streams: 4, max_consumers: 3 }';
+  const limits = '{ max_file: 1MB, max_mem: 2MB, max_streams: 4, max_consumers: 3 }';
   /** Three replicas of the stream's one message. */
   const storedBytes = 3 * 51;
 
@@ -55,9 +55,8 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
 
   beforeAll(async () => {
     const { path, version } = await ensureNatsServer({ line });
-    const accounts = demoAccounts(version);
-    const text = accounts.text.replace(/(ORDERS \{\s+)jetstream: enabled/, `$1${limits}`);
-    cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], accounts: { ...accounts, text } });
+    const accounts = demoAccounts(version, {}, limits);
+    cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], accounts });
     await cluster.waitUntilHealthy();
     const config = { name: 'S', subjects: ['stored'], num_replicas: 3, max_bytes: 100_000 };
     await waitFor(async () => !('error' in (await api('$JS.API.STREAM.CREATE.S', config))), { what: 'the stream' });

@@ -1,5 +1,5 @@
 import { RefreshCw, Unplug } from 'lucide-react';
-import { isLeafNode, type Client } from '../domain/cluster/clients/client-list';
+import { isLeafNode, type Client } from '../domain/cluster/model/client-list';
 import { IconButton } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { useOpenCommand } from './command-host';

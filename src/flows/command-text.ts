@@ -3,7 +3,7 @@ import { subjectOf } from '../domain/actions/commands/subject';
 import { streamPlace, type ServerName } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
-import { isLeafNode } from '../domain/cluster/clients/client-list';
+import { isLeafNode } from '../domain/cluster/model/client-list';
 import { formatList } from '../ui/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';

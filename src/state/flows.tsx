@@ -1,7 +1,7 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
-import type { Client } from '../domain/cluster/clients/client-list';
+import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/base/bucket-names';
 import type { AccountReachability } from '../domain/session/access/account-route';

@@ -1,7 +1,7 @@
 import { skipToken, useQuery, type QueryKey } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { AccountList } from '../domain/cluster/accounts/account-usage';
-import type { ClientList, ClientQuery } from '../domain/cluster/clients/client-list';
+import type { AccountList } from '../domain/cluster/model/account-usage';
+import type { ClientList, ClientQuery } from '../domain/cluster/model/client-list';
 import type { Polled, PollFailure } from '../domain/cluster/model/server-poll';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';

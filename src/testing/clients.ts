@@ -1,6 +1,6 @@
 import { accountId, serverName } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
-import type { Client } from '../domain/cluster/clients/client-list';
+import type { Client } from '../domain/cluster/model/client-list';
 
 let cids = 0;
 

@@ -5,8 +5,6 @@ export interface BarProps {
   readonly reserved?: number | null;
   /** `null` if no limit is known; the bar is then left empty. */
   readonly limit: number | null;
-  /** Highlights that the limit is nearly exhausted. */
-  readonly isUsedUp?: boolean;
   /** How close the amount is to its limit. */
   readonly tone?: 'warn' | 'crit' | null;
 }
@@ -14,14 +12,7 @@ export interface BarProps {
 const fills = { warn: 'bg-warn', crit: 'bg-crit' };
 
 /** Shows used and reserved amounts against a limit. */
-export function Bar({
-  label,
-  used,
-  reserved = null,
-  limit,
-  isUsedUp = false,
-  tone = isUsedUp ? 'warn' : null,
-}: BarProps) {
+export function Bar({ label, used, reserved = null, limit, tone = null }: BarProps) {
   return (
     <div
       role="img"

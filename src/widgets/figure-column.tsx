@@ -15,17 +15,17 @@ export function Figure({ value, unit = 'count' }: { readonly value: Count | null
 }
 
 /** `null` if any part is unknown. */
-export function sumOf<Row>(rows: readonly Row[], of: (row: Row) => Count | null): Count | null {
+function sumOf<Row>(rows: readonly Row[], of: (row: Row) => Count | null): Count | null {
   return rows.map(of).reduce<Count | null>((sum, one) => (sum === null || one === null ? null : add(sum, one)), 0);
 }
 
-/** The parts of a column that follow from its figure: cell, exported value, order and total. */
-export function figureColumn<Row>(of: (row: Row) => Count | null, unit: Unit = 'count') {
+/** The parts of a column that follow from its figure: cell, exported `field`, order and total. */
+export function figureColumn<Row>(field: string, of: (row: Row) => Count | null, unit: Unit = 'count') {
   return {
     align: 'end',
     first: 'descending',
     cell: (row) => <Figure value={of(row)} unit={unit} />,
-    value: of,
+    value: { [field]: of },
     compare: (a, b) => compare(of(a) ?? -1, of(b) ?? -1),
     total: (rows) => <Figure value={sumOf(rows, of)} unit={unit} />,
   } satisfies Partial<Column<Row>>;

@@ -18,8 +18,10 @@ const decoded = (ver: string, fields: object) => {
   return reply.ok ? reply.value.connections[0] : null;
 };
 
-it('a connection that was refused belongs to no account', () => {
-  expect(decoded('2.15.3', { reason: 'Authentication Failure' })).toMatchObject({ account: null });
+it('a connection that was refused, or closed before it signed in, belongs to no account', () => {
+  expect(decoded('2.15.3', { reason: 'Authentication Failure', lang: 'go' })).toMatchObject({ account: null });
+  expect(decoded('2.15.3', { reason: 'Read Error' })).toMatchObject({ account: null });
+  expect(decoded('2.15.3', { reason: 'Read Error', lang: 'go' })).toMatchObject({ account: '$G' });
 });
 
 it.each([

@@ -28,9 +28,10 @@ export const connzReply = systemFamily<ConnzReply>('CONNZ', (data, server) => ({
 function connectionFacts(value: unknown, version: string): ConnectionFacts {
   const connection = fields(value);
   const reason = optional(connection, 'reason', textOrNull, null);
-  const wasRefused = reason === 'Authentication Failure' || reason === 'Authentication Timeout';
+  // A connection that never signed in is reported like one of the default account. Every client library names its language.
+  const isStranger = reason !== null && (/^Authentication (Failure|Timeout)$/.test(reason) || !('lang' in connection));
   // https://github.com/nats-io/nats-server/blob/v2.15.3/server/monitor.go#L472
-  const account = optional(connection, 'account', nameOrNull(accountId), wasRefused ? null : defaultAccount);
+  const account = optional(connection, 'account', nameOrNull(accountId), isStranger ? null : defaultAccount);
   const user = optional(connection, 'authorized_user', textOrNull, null);
   const isUserWithheld = user !== null && !isUserName(user, account, version);
   return {

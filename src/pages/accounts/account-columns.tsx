@@ -1,4 +1,3 @@
-import { clsx } from 'clsx';
 import type { Count, Limit } from '../../domain/base/count';
 import {
   connectionGauge,
@@ -10,7 +9,7 @@ import {
   type AccountUsage,
   type Gauge,
   type Resource,
-} from '../../domain/cluster/accounts/account-usage';
+} from '../../domain/cluster/model/account-usage';
 import type { AccountTraffic } from '../../domain/replies/accounts';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
@@ -24,12 +23,30 @@ import { formatAmount, GaugeBar, inkOf, limitText, type Unit } from './gauge';
 
 type AccountColumn = Column<AccountUsage>;
 
+/** The name of each figure in exports. */
+const fields = {
+  storage: 'storage_bytes',
+  memory: 'memory_bytes',
+  streams: 'streams',
+  consumers: 'consumers',
+  connections: 'connections',
+  leafNodes: 'leaf_nodes',
+  subscriptions: 'subscriptions',
+  slowConsumers: 'slow_consumers',
+  inMessages: 'in_msgs',
+  outMessages: 'out_msgs',
+  inBytes: 'in_bytes',
+  outBytes: 'out_bytes',
+  apiRequests: 'api_requests',
+  apiErrors: 'api_errors',
+};
+
 export function accountColumns(t: Translate): readonly AccountColumn[] {
   const traffic = (id: keyof AccountTraffic, unit?: Unit) => ({
     id,
     header: t(`accounts:column.${id}`),
     width: '5.75rem',
-    ...figureColumn((row: AccountUsage) => row.traffic?.[id] ?? null, unit),
+    ...figureColumn(fields[id], (row: AccountUsage) => row.traffic?.[id] ?? null, unit),
   });
   const jetStream = (id: 'consumers' | 'apiRequests' | 'apiErrors') => ({
     id,
@@ -49,15 +66,20 @@ export function accountColumns(t: Translate): readonly AccountColumn[] {
     { ...resourceColumn(t, 'storage', 'bytes'), width: 'minmax(10rem, 1.2fr)' },
     { ...resourceColumn(t, 'memory', 'bytes'), width: 'minmax(9.5rem, 1fr)', priority: 3 },
     { ...resourceColumn(t, 'streams', 'count'), width: 'minmax(7.5rem, 0.8fr)', priority: 2 },
-    { ...jetStream('consumers'), priority: 3 },
+    {
+      ...jetStream('consumers'),
+      width: 'minmax(9.5rem, 1fr)',
+      priority: 3,
+      cell: (row) => <ConsumersCell account={row} />,
+    },
     { ...connectionColumn(t, 'connections', connectionGauge), priority: 2 },
     { ...connectionColumn(t, 'leafNodes', leafNodeGauge), isHidden: true },
     { ...traffic('subscriptions'), isHidden: true },
-    { ...traffic('slowConsumers'), width: '4rem', priority: 3 },
+    { ...traffic('slowConsumers'), width: '4rem', priority: 3, isOptional: true },
     { ...traffic('inMessages'), priority: 3, isOptional: true },
     { ...traffic('outMessages'), priority: 3, isOptional: true },
-    { ...traffic('inBytes', 'bytes'), priority: 4 },
-    { ...traffic('outBytes', 'bytes'), priority: 4 },
+    { ...traffic('inBytes', 'bytes'), priority: 4, isOptional: true },
+    { ...traffic('outBytes', 'bytes'), priority: 4, isOptional: true },
     { ...jetStream('apiRequests'), isHidden: true },
     { ...jetStream('apiErrors'), priority: 3, isOptional: true },
   ];
@@ -75,10 +97,18 @@ function AccountName({ account }: { readonly account: AccountUsage }) {
   );
 }
 
-/** An account without JetStream uses none of it, which is shown as nothing rather than as a row of zeros. */
 function ofJetStream(id: Resource | 'apiRequests' | 'apiErrors', unit: Unit = 'count') {
-  const column = figureColumn(({ jetStream }: AccountUsage) => (jetStream === null ? 0 : jetStream[id]), unit);
-  return { ...column, cell: (row: AccountUsage) => row.jetStream !== null && column.cell(row) };
+  return figureColumn(fields[id], ({ jetStream }: AccountUsage) => (jetStream === null ? 0 : jetStream[id]), unit);
+}
+
+/** The limit is for each stream, so it is only mentioned when a stream is near it. */
+function ConsumersCell({ account: { jetStream } }: { readonly account: AccountUsage }) {
+  const { t } = useTranslation();
+  const used = jetStream === null ? 0 : jetStream.consumers;
+  const gauge = fullestQuota(jetStream?.quotas ?? [], 'consumers')?.consumers;
+  if (gauge === undefined || fullnessOf(shareOf(gauge)) === null) return <Figure value={used} />;
+  const note = t('accounts:limit.oneStream', { share: formatShare(shareOf(gauge)) });
+  return <GaugeCell used={used} gauge={gauge} unit="count" note={note} />;
 }
 
 function resourceColumn(t: Translate, id: Exclude<Resource, 'consumers'>, unit: Unit): Omit<AccountColumn, 'width'> {
@@ -92,10 +122,10 @@ function resourceColumn(t: Translate, id: Exclude<Resource, 'consumers'>, unit: 
     ...column,
     id,
     header: t(`accounts:column.${id}`),
-    value: { [id]: column.value, [`${id}Limit`]: limitOf },
+    value: { ...column.value, [`max_${fields[id]}`]: limitOf },
     cell: (row) => {
       if (row.jetStream === null)
-        return id === 'storage' && <span className="text-text-3">{t('accounts:noJetStream')}</span>;
+        return id === 'storage' ? <span className="text-text-3">{t('accounts:noJetStream')}</span> : column.cell(row);
       const { quotas, [id]: used } = row.jetStream;
       const isSplit = quotas.length > 1 || quotas.some(({ tier }) => tier !== null);
       if (!isSplit || limitOf(row) === 'unlimited')
@@ -120,11 +150,11 @@ function connectionColumn(
   of: (row: AccountUsage) => Gauge,
 ): AccountColumn {
   return {
-    ...figureColumn((row: AccountUsage) => of(row).used),
+    ...figureColumn(fields[id], (row: AccountUsage) => of(row).used),
     id,
     header: t(`accounts:column.${id}`),
     width: 'minmax(7.25rem, 0.8fr)',
-    value: { [id]: (row) => of(row).used, [`${id}Limit`]: (row) => of(row).limit },
+    value: { [fields[id]]: (row) => of(row).used, [`max_${fields[id]}`]: (row) => of(row).limit },
     // Without operator mode this limit is unknown for every account, which the foot of the list says once.
     cell: (row) =>
       of(row).limit === null ? (
@@ -149,7 +179,7 @@ function GaugeCell({ used, gauge, unit, note }: GaugeCellProps) {
   return (
     <span className="flex flex-col gap-px [&>[role=img]]:h-[3px]" title={`${formatAmount(used, unit)} ${after}`}>
       <span className="truncate">
-        <span className={clsx(inkOf(gauge))}>
+        <span className={inkOf(gauge)}>
           <Figure value={used} unit={unit} />
         </span>{' '}
         <span className="type-small text-text-3">{after}</span>

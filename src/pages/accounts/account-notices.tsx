@@ -1,4 +1,4 @@
-import type { AccountList } from '../../domain/cluster/accounts/account-usage';
+import type { AccountList } from '../../domain/cluster/model/account-usage';
 import type { Polled } from '../../domain/cluster/model/server-poll';
 import { EmptyState } from '../../ui/empty-state';
 import { Notice } from '../../ui/notice';

@@ -4,8 +4,8 @@ import {
   fullnessOf,
   type AccountUsage,
   type JetStreamUsage,
-} from '../../domain/cluster/accounts/account-usage';
-import { allOpenConnections } from '../../domain/cluster/clients/client-list';
+} from '../../domain/cluster/model/account-usage';
+import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';

@@ -5,7 +5,7 @@ import {
   fullnessOf,
   type AccountList,
   type AccountUsage,
-} from '../../domain/cluster/accounts/account-usage';
+} from '../../domain/cluster/model/account-usage';
 import { compareNames } from '../../lib/compare-names';
 import { accountHrefs, paths } from '../../state/paths';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';

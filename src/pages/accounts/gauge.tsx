@@ -1,5 +1,5 @@
 import type { Count } from '../../domain/base/count';
-import { fullnessOf, shareOf, type Gauge } from '../../domain/cluster/accounts/account-usage';
+import { fullnessOf, shareOf, type Gauge } from '../../domain/cluster/model/account-usage';
 import { Bar } from '../../ui/bar';
 import { toneText } from '../../ui/tone';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -11,12 +11,11 @@ export function formatAmount(amount: Count | null, unit: Unit): string {
   return unit === 'bytes' ? formatBytes(amount) : formatCount(amount);
 }
 
-/** What follows the used amount: `of 10 GiB`, `no limit`, `limit unknown`. */
+/** What follows the used amount: `of 10 GiB`, `(no limit)`, `(limit unknown)`. */
 export function limitText(t: Translate, { limit }: Gauge, unit: Unit): string {
-  if (limit === null) return t('accounts:limit.unknown');
-  return limit === 'unlimited'
-    ? t('accounts:limit.none')
-    : t('accounts:limit.of', { limit: formatAmount(limit, unit) });
+  if (limit === null || limit === 'unlimited')
+    return t(limit === null ? 'accounts:limit.unknown' : 'accounts:limit.none');
+  return t('accounts:limit.of', { limit: formatAmount(limit, unit) });
 }
 
 /** The class that colours a figure that is near its limit. */

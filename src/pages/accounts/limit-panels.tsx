@@ -7,7 +7,7 @@ import {
   type Gauge,
   type JetStreamUsage,
   type Quota,
-} from '../../domain/cluster/accounts/account-usage';
+} from '../../domain/cluster/model/account-usage';
 import { KeyValues } from '../../ui/key-values';
 import { formatClock, joinFacts, joinSentences } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
@@ -54,7 +54,7 @@ export function QuotaPanel({ quota, infoAt, accessHref, className }: QuotaPanelP
           },
           { label: t('accounts:column.streams'), value: <Usage gauge={streams} /> },
           {
-            label: t('accounts:consumersPerStream'),
+            label: t('accounts:column.consumers'),
             value: <Usage gauge={consumers} note={t('accounts:busiestStream')} />,
           },
         ]}

@@ -135,7 +135,7 @@ function SizeLimit({ stream }: { readonly stream: StreamModel }) {
           label={t('bucket-list:used', { share: formatShare(shareUsed(stream)), limit })}
           used={approximate(state.bytes)}
           limit={approximate(maxBytes)}
-          isUsedUp={isNearlyFull(state.bytes, maxBytes)}
+          tone={isNearlyFull(state.bytes, maxBytes) ? 'warn' : null}
         />
       )}
     </span>

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import { accountId, serverName } from '../../domain/base/ids';
-import { isLeafNode, isSlow, type Client, type ClientList } from '../../domain/cluster/clients/client-list';
+import { isLeafNode, isSlow, type Client, type ClientList } from '../../domain/cluster/model/client-list';
 import { compareNames } from '../../lib/compare-names';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';

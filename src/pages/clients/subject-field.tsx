@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { isSubjectFilter } from '../../domain/cluster/clients/client-list';
+import { isSubjectFilter } from '../../domain/cluster/model/client-list';
 import { TextField } from '../../ui/field';
 import { useTranslation } from '../../ui/translate';
 

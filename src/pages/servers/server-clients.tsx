@@ -1,5 +1,5 @@
 import type { ServerName } from '../../domain/base/ids';
-import { allOpenConnections } from '../../domain/cluster/clients/client-list';
+import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';

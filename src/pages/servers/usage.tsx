@@ -24,7 +24,7 @@ export function Usage({ used, reserved, limit }: UsageProps) {
           used={approximate(used)}
           reserved={reserved === 'unlimited' ? null : approximate(reserved)}
           limit={approximate(limit)}
-          isUsedUp={isNearlyFull(used, limit)}
+          tone={isNearlyFull(used, limit) ? 'warn' : null}
         />
       )}
     </span>

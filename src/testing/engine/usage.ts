@@ -1,5 +1,5 @@
-import type { AccountList } from '../../domain/cluster/accounts/account-usage';
-import type { ClientList, ClientQuery } from '../../domain/cluster/clients/client-list';
+import type { AccountList } from '../../domain/cluster/model/account-usage';
+import type { ClientList, ClientQuery } from '../../domain/cluster/model/client-list';
 import type { Result } from '../../lib/result';
 import type { TestPage } from './test-page';
 

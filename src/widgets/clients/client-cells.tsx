@@ -1,15 +1,15 @@
 import { clsx } from 'clsx';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { isLeafNode, type Client } from '../../domain/cluster/clients/client-list';
+import { isLeafNode, type Client } from '../../domain/cluster/model/client-list';
 import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
-import { isApplication, type ClientRow } from './client-rows';
+import { isApplication, type ClientRow, type ClientView } from './client-rows';
 
 /** The name, preceded by the state of the application's row and followed by what sets the connection apart. */
-export function ClientName({ row }: { readonly row: ClientRow }) {
+export function ClientName({ row, view }: { readonly row: ClientRow; readonly view: ClientView }) {
   const { t } = useTranslation();
   const { name, place, clients, slow } = row;
   const [client] = clients;
@@ -18,9 +18,11 @@ export function ClientName({ row }: { readonly row: ClientRow }) {
     ? `×${formatCount(clients.length)}`
     : client.isOwn
       ? t('clients:own')
-      : isLeafNode(client) && t('clients:leafNode');
+      : isLeafNode(client) && view !== 'leafNodes' && t('clients:leafNode');
+  // The names of applications line up, whether or not something precedes them.
+  const indent = place === 'child' ? 'pl-8' : view === 'applications' && place === 'single' && slow === 0 && 'pl-5';
   return (
-    <span className={clsx('flex items-center gap-1.5', place === 'child' && 'pl-5')}>
+    <span className={clsx('flex items-center gap-1.5', indent)}>
       {isApplication(row) && (
         <Chevron
           size={14}
@@ -29,7 +31,7 @@ export function ClientName({ row }: { readonly row: ClientRow }) {
           className="shrink-0 text-text-3"
         />
       )}
-      {slow > 0 && <Mark tone="warn" label={t('clients:slow')} />}
+      {slow > 0 && <Mark tone="warn" size={14} label={t('clients:slow')} />}
       {name !== null ? (
         <Name text={name} className={clsx('truncate', place !== 'child' && 'type-strong')} />
       ) : (

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import type { Count } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
-import type { Client } from '../../domain/cluster/clients/client-list';
+import type { Client } from '../../domain/cluster/model/client-list';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
 import type { Translate } from '../../ui/translate';
@@ -31,7 +31,7 @@ export function clientColumns(t: Translate, { view, nameOf, Actions, without }: 
       id: 'name',
       header: t(view === 'applications' ? 'clients:column.application' : 'clients:column.name'),
       width: 'minmax(10rem, 4fr)',
-      cell: (row) => <ClientName row={row} />,
+      cell: (row) => <ClientName row={row} view={view} />,
       value: {
         name: ({ name }) => name,
         connections: ({ clients }) => clients.length,
@@ -48,7 +48,8 @@ export function clientColumns(t: Translate, { view, nameOf, Actions, without }: 
       header: t('clients:column.uptime'),
       width: '5.75rem',
       priority: isClosed ? 3 : 4,
-      ...duration((row) => row.uptime, formatAge),
+      isOptional: true,
+      ...duration('uptime_ms', (row) => row.uptime, formatAge),
     },
   ];
   if (Actions !== undefined && !isClosed) {
@@ -71,7 +72,7 @@ function closingColumns(t: Translate): ClientColumn[] {
     {
       id: 'reason',
       header: t('clients:column.reason'),
-      width: 'minmax(11rem, 3fr)',
+      width: 'minmax(11rem, 6fr)',
       cell: (row) => (
         <Name
           text={reasonOf(row) ?? unknownText}
@@ -115,6 +116,7 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
       header: t('clients:column.user'),
       width: 'minmax(4.5rem, 1fr)',
       priority: 3,
+      isOptional: true,
       ...text(({ user }) => user),
     },
     {
@@ -122,6 +124,7 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
       header: t('clients:column.address'),
       width: 'minmax(6.5rem, 2fr)',
       priority: 3,
+      isOptional: true,
       ...text(addressOf, ({ ip }) => ip),
     },
     {
@@ -134,16 +137,17 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
     {
       id: 'library',
       header: t('clients:column.library'),
-      width: 'minmax(6rem, 2fr)',
-      isHidden: true,
+      width: 'minmax(6.5rem, 2fr)',
+      priority: 4,
+      isOptional: true,
       ...text(libraryOf),
     },
   ];
 }
 
 /** A connection below its application is already counted in it. */
-function figure(of: (row: ClientRow) => Count, unit?: 'bytes') {
-  const column = figureColumn(of, unit);
+function figure(field: string, of: (row: ClientRow) => Count, unit?: 'bytes') {
+  const column = figureColumn(field, of, unit);
   return {
     ...column,
     total: (rows: readonly ClientRow[]) => column.total(rows.filter(({ place }) => place !== 'child')),
@@ -158,24 +162,34 @@ function trafficColumns(t: Translate, isClosed: boolean): ClientColumn[] {
       header: t('clients:column.inMessages'),
       width: '5.75rem',
       priority: 3,
-      ...figure((row) => row.inMessages),
+      ...figure('in_msgs', (row) => row.inMessages),
     },
     {
       id: 'outMessages',
       header: t('clients:column.outMessages'),
       width: '5.75rem',
       priority: 3,
-      ...figure((row) => row.outMessages),
+      ...figure('out_msgs', (row) => row.outMessages),
     },
-    { id: 'inBytes', header: t('clients:column.inBytes'), ...bytes, ...figure((row) => row.inBytes, 'bytes') },
-    { id: 'outBytes', header: t('clients:column.outBytes'), ...bytes, ...figure((row) => row.outBytes, 'bytes') },
+    {
+      id: 'inBytes',
+      header: t('clients:column.inBytes'),
+      ...bytes,
+      ...figure('in_bytes', (row) => row.inBytes, 'bytes'),
+    },
+    {
+      id: 'outBytes',
+      header: t('clients:column.outBytes'),
+      ...bytes,
+      ...figure('out_bytes', (row) => row.outBytes, 'bytes'),
+    },
     {
       id: 'subscriptions',
       header: t('clients:column.subscriptions'),
       width: '3.75rem',
       priority: 3,
       isOptional: true,
-      ...figure((row) => row.subscriptions),
+      ...figure('subscriptions', (row) => row.subscriptions),
     },
   ];
 }
@@ -187,7 +201,7 @@ function stateColumns(t: Translate): ClientColumn[] {
       header: t('clients:column.pending'),
       width: '5.5rem',
       priority: 2,
-      ...figure((row) => row.pendingBytes, 'bytes'),
+      ...figure('pending_bytes', (row) => row.pendingBytes, 'bytes'),
       cell: ({ pendingBytes, slow }) => (
         <span className={slow > 0 ? 'type-strong text-warn-ink' : undefined}>
           <Figure value={pendingBytes} unit="bytes" />
@@ -199,19 +213,20 @@ function stateColumns(t: Translate): ClientColumn[] {
       header: t('clients:column.idle'),
       width: '5.5rem',
       priority: 3,
-      ...duration((row) => row.idle, formatAge),
+      ...duration('idle_ms', (row) => row.idle, formatAge),
     },
     {
       id: 'rtt',
       header: t('clients:column.rtt'),
       width: '4.25rem',
       priority: 4,
-      ...duration((row) => row.rtt, formatDuration),
+      isOptional: true,
+      ...duration('rtt_ms', (row) => row.rtt, formatDuration),
     },
   ];
 }
 
-function duration(of: (row: ClientRow) => DurationMs | null, format: (ms: DurationMs) => string) {
+function duration(field: string, of: (row: ClientRow) => DurationMs | null, format: (ms: DurationMs) => string) {
   return {
     align: 'end',
     first: 'descending',
@@ -219,7 +234,7 @@ function duration(of: (row: ClientRow) => DurationMs | null, format: (ms: Durati
       const ms = of(row);
       return <span className="text-text-2">{ms === null ? unknownText : format(ms)}</span>;
     },
-    value: of,
+    value: { [field]: of },
     compare: (a, b) => (of(a) ?? -1) - (of(b) ?? -1),
   } satisfies Partial<ClientColumn>;
 }

@@ -1,4 +1,4 @@
-import type { ClientList } from '../../domain/cluster/clients/client-list';
+import type { ClientList } from '../../domain/cluster/model/client-list';
 import { joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';

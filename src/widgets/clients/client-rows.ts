@@ -1,6 +1,6 @@
 import { compare } from '../../domain/base/count';
-import { alone, groupByApplication, type ClientGroup } from '../../domain/cluster/clients/applications';
-import type { Client } from '../../domain/cluster/clients/client-list';
+import { alone, groupByApplication, type ClientGroup } from '../../domain/cluster/model/applications';
+import type { Client } from '../../domain/cluster/model/client-list';
 import { compareNames } from '../../lib/compare-names';
 
 export type ClientView = 'applications' | 'connections' | 'leafNodes' | 'closed';

@@ -1,5 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Client, ClientList } from '../../domain/cluster/clients/client-list';
+import type { Client, ClientList } from '../../domain/cluster/model/client-list';
 import type { Polled } from '../../domain/cluster/model/server-poll';
 import { sortOf, sortRows, sortText, type Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';

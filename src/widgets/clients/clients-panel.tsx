@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Client } from '../../domain/cluster/clients/client-list';
+import type { Client } from '../../domain/cluster/model/client-list';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';

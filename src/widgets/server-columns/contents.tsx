@@ -87,7 +87,7 @@ function Storage({ server }: { readonly server: ServerModel }) {
         used={approximate(totals.storage)}
         reserved={totals.reservedStorage === 'unlimited' ? null : approximate(totals.reservedStorage)}
         limit={totals.maxStorage === 'unlimited' ? null : approximate(totals.maxStorage)}
-        isUsedUp={isNearlyFull(totals.storage, totals.maxStorage)}
+        tone={isNearlyFull(totals.storage, totals.maxStorage) ? 'warn' : null}
       />
     </span>
   );

@@ -219,7 +219,12 @@ function Outstanding({ row }: { readonly row: ConsumerRow }) {
     <span className="flex items-center gap-3">
       <span aria-hidden className="hidden w-12 shrink-0 @2xl:block">
         {limit !== null && (
-          <Bar label="" used={approximate(outstanding)} limit={approximate(limit)} isUsedUp={state === 'stalled'} />
+          <Bar
+            label=""
+            used={approximate(outstanding)}
+            limit={approximate(limit)}
+            tone={state === 'stalled' ? 'warn' : null}
+          />
         )}
       </span>
       <span className="truncate text-text-3">

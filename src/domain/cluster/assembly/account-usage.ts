@@ -13,7 +13,7 @@ import type {
 } from '../../replies/accounts';
 import type { ServerInfo } from '../../replies/server';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import type { AccountUsage, JetStreamUsage, Quota } from './account-usage';
+import type { AccountUsage, JetStreamUsage, Quota } from '../model/account-usage';
 
 export interface AccountReports {
   readonly model: Pick<ClusterModel, 'accounts' | 'servers' | 'streams'>;
@@ -58,8 +58,9 @@ export function assembleAccountUsage(reports: AccountReports): readonly AccountU
     .filter(({ id, jetStream: used, traffic: sums }) => id !== defaultAccount || used !== null || isInUse(sums));
 }
 
+/** Servers count a few received messages for it even if no client can connect to it. */
 function isInUse(traffic: AccountTraffic | null): boolean {
-  return traffic !== null && (traffic.connections + traffic.leafNodes > 0 || traffic.inMessages !== 0);
+  return traffic !== null && (traffic.connections + traffic.leafNodes > 0 || traffic.outMessages !== 0);
 }
 
 function byAccount<Entry extends { readonly id: AccountId }>(replies: readonly PerAccountReply<Entry>[]) {

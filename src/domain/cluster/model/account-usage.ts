@@ -2,7 +2,7 @@ import { approximate, type Count, type Limit } from '../../base/count';
 import type { AccountId, DomainName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { AccountTraffic } from '../../replies/accounts';
-import type { PollFailure, ServerPoll } from '../model/server-poll';
+import type { PollFailure, ServerPoll } from './server-poll';
 
 /** An amount and its limit. `null`: unknown. */
 export interface Gauge {

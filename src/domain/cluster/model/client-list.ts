@@ -3,7 +3,7 @@ import type { AccountId, ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { isToken } from '../../base/token';
 import type { ConnectionFacts } from '../../replies/servers';
-import type { ServerPoll } from '../model/server-poll';
+import type { ServerPoll } from './server-poll';
 
 /** Which connections the servers are asked for. `null`: any. */
 export interface ClientQuery {
