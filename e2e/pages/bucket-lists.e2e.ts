@@ -28,7 +28,7 @@ test('buckets are listed in their own terms, and lead to their keys and back', a
   await expectCleanInBothThemes(page);
   expect((await exportJson(page)).rows).toMatchObject([
     { bucket: 'sessions', account: 'APP', values: 100, history: 5, ttl_ms: 90_000, max_bytes: 1_048_576 },
-    { bucket: 'carts', account: 'ORDERS', ttl_ms: -1 },
+    { bucket: 'carts', account: 'ORDERS', ttl_ms: 'unlimited' },
   ]);
 
   nodeOf(world.server.cluster, 'n3').up = false;

@@ -81,7 +81,6 @@ function messagesColumn(t: Translate): StreamColumn {
 
 const formatTtl = (ms: Count) => formatExactDuration(approximate(ms));
 
-/** Exports have -1 for no limit, as the NATS API does. */
 function limitColumn(
   t: Translate,
   id: string,
@@ -101,12 +100,7 @@ function limitColumn(
     width: '5.25rem',
     align: 'end',
     compare: (a, b) => compare(rank(a), rank(b)),
-    value: {
-      [field]: (stream) => {
-        const limit = limitOf(stream);
-        return limit === 'unlimited' ? -1 : limit;
-      },
-    },
+    value: { [field]: limitOf },
     cell: (stream) => {
       const limit = limitOf(stream);
       if (limit === null) return unknownText;
