@@ -30,6 +30,7 @@ const quiet: Summary = {
   leaving: [],
   unnamedPeers: [],
   unknownServers: [],
+  connections: null,
   servers: 5,
   alone: [],
   streams: 34,

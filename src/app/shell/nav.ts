@@ -72,7 +72,7 @@ export const navGroups: readonly (readonly NavItem[])[] = [
       href: (c) => paths.buckets(c, 'objects'),
       count: (c) => formatCount(c.summary.buckets.objects),
     },
-    { screen: 'clients', key: 'i', icon: Plug, href: paths.clients },
+    { screen: 'clients', key: 'i', icon: Plug, href: paths.clients, count: (c) => formatCount(c.summary.connections) },
     { screen: 'accounts', key: 'u', icon: Users, href: paths.accounts },
   ],
   [

@@ -4,6 +4,7 @@ import type { StreamRows } from '../model/failure-groups';
 import { worstMark } from '../model/marks';
 import { isInLameDuck, isNotResponding, isOutOfService } from '../model/presence';
 import { resilience } from '../model/resilience';
+import { sumOverServers } from '../model/server-sum';
 import { standaloneServers } from '../model/standalone-servers';
 import type { Summary } from '../model/summary';
 import type { ServerTally, StreamTally } from '../model/tally';
@@ -24,6 +25,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
       presence.kind === 'unknown' ? [name] : [],
     ),
     servers: parts.servers.size,
+    connections: sumOverServers([...parts.servers.values()], ({ load }) => load?.connections ?? null).value,
     alone: standaloneServers(parts),
     streams,
     buckets: tally.buckets,

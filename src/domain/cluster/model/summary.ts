@@ -1,4 +1,5 @@
 import type { BucketKind } from '../../base/bucket-names';
+import type { Count } from '../../base/count';
 import type { AccountId, PeerId, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { HealthMark } from './cluster-model';
@@ -16,6 +17,8 @@ export interface Summary {
   /** Servers whose presence is unknown. */
   readonly unknownServers: readonly ServerName[];
   readonly servers: number;
+  /** Client connections of the responding servers. `null`: none has reported its load. */
+  readonly connections: Count | null;
   /** Standalone JetStream servers, which are in no meta group. */
   readonly alone: readonly ServerName[];
   readonly streams: number;
