@@ -54,6 +54,9 @@ export interface StreamSpec {
   readonly consumers: readonly ReportedConsumer[] | null;
   /** The consumer count that each replica reports, whether or not the consumers are listed. */
   readonly consumerCount: number;
+  /** Override the defaults of the state and the configuration. */
+  readonly bytes?: number;
+  readonly maxBytes?: number;
 }
 
 export interface ServerSpec {
@@ -344,8 +347,12 @@ export class TestCluster {
       name: streamName(stream.name),
       created: serverMs(stream.created),
       group: this.group(stream, name),
-      config: stream.config ? streamConfig(stream) : null,
-      state: { ...streamState(stream.positions[name] ?? stream.lastSeq), consumers: stream.consumerCount },
+      config: stream.config ? { ...streamConfig(stream), maxBytes: stream.maxBytes ?? 'unlimited' } : null,
+      state: {
+        ...streamState(stream.positions[name] ?? stream.lastSeq),
+        consumers: stream.consumerCount,
+        bytes: stream.bytes ?? 1024,
+      },
       consumers: stream.consumers,
       mirror: null,
       sources: [],

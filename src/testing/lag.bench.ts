@@ -1,21 +1,8 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { report } from '../../e2e/bench/results';
 import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
 import { lagBudget, SeriesStore } from '../domain/cluster/lag/store';
-
-setFlagsFromString('--expose-gc');
-const collectGarbage = runInNewContext('gc') as () => void;
-
-/** Memory used by this process after garbage collection (bytes). */
-function held(): number {
-  // The second pass frees what the first one found.
-  collectGarbage();
-  collectGarbage();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
-}
+import { held } from './held-memory';
 
 const servers = ['n1', 'n2', 'n3'].map(serverName);
 const keys = Array.from({ length: 10_000 }, (_, index) =>

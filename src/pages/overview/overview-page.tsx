@@ -34,7 +34,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
   const hasProblems = cluster.findings.some(({ phase }) => phase === 'open');
-  // A group with a leader is one line in the list of servers.
+  // Any other meta group is one line above the servers.
   const troubledMetas = cluster.metas.filter(({ mark }) => mark === 'crit');
   return (
     <Page
@@ -54,7 +54,12 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}
       <HistoryPanel {...chart} />
-      <ServersPanel cluster={cluster} servers={servers} range={range} />
+      <ServersPanel
+        cluster={cluster}
+        servers={servers}
+        metas={cluster.metas.filter((meta) => !troubledMetas.includes(meta))}
+        range={range}
+      />
     </Page>
   );
 }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
 import type { TrendRange } from '../../domain/cluster/trends/trend';
 import type { ClusterRow } from '../../engine/protocol';
 import { paths } from '../../state/paths';
@@ -8,8 +8,11 @@ import { useClusterKey } from '../../state/use-page-search';
 import { useRowTrends } from '../../state/use-trends';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
+import { joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import { MetaLeader } from '../../widgets/meta/leader';
 import { PartialChip } from '../../widgets/partial-chip';
 import { serverTrendColumns } from '../../widgets/server-columns/trend';
 import { ServerTable, useServerColumns } from '../../widgets/server-table';
@@ -17,6 +20,8 @@ import { ServerTable, useServerColumns } from '../../widgets/server-table';
 interface ServersPanelProps {
   readonly cluster: ClusterRow;
   readonly servers: TopicListing<ServerModel>;
+  /** The meta groups that have no panel of their own. */
+  readonly metas: readonly MetaGroup[];
   readonly range: TrendRange;
 }
 
@@ -24,7 +29,7 @@ interface ServersPanelProps {
 const shown = ['server', 'cluster', 'tags', 'leads', 'copies', 'storage', 'cpu'];
 
 /** Each server's share of the work. */
-export function ServersPanel({ cluster, servers, range }: ServersPanelProps) {
+export function ServersPanel({ cluster, servers, metas, range }: ServersPanelProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const all = useServerColumns(servers.rows, 'health');
@@ -45,7 +50,17 @@ export function ServersPanel({ cluster, servers, range }: ServersPanelProps) {
   return (
     <Panel
       title={<a href={paths.servers(key)}>{t('servers:title')}</a>}
-      right={<PartialChip cluster={cluster} of={['statsz', 'placement']} />}
+      right={
+        <>
+          <PartialChip cluster={cluster} of={['statsz', 'placement']} />
+          {metas.map((meta) => (
+            <a key={meta.domain} href={paths.meta(key)} className="flex items-center gap-2 text-text-2 hover:underline">
+              {joinFacts([t('meta:title'), literal(meta.domain)])}
+              <MetaLeader meta={meta} />
+            </a>
+          ))}
+        </>
+      }
       padding="none"
     >
       {servers.loaded ? (

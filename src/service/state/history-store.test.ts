@@ -116,7 +116,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     const trend = (await restarted(folder, healthy)).rates();
     const rates = trend?.lines.rate?.values ?? [];
     expect(trend?.since).toBe(at(100));
-    expect(rates.slice(0, 20)).toEqual([null, ...new Array(5).fill(10), ...new Array(14).fill(null)]);
+    expect(rates.slice(0, 20)).toEqual([null, ...new Array<number>(5).fill(10), ...new Array<null>(14).fill(null)]);
     expect(rates.at(-1)).toBe(0);
   });
 

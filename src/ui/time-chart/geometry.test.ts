@@ -33,7 +33,7 @@ it('stacks the first layer on top, and on what is known of the others', () => {
 
 describe('the scale', () => {
   it('has round values in the unit of its base', () => {
-    expect(scaleOf(912, 1000, 2).ticks).toEqual([500, 1000]);
+    expect(scaleOf(820, 1000, 2).ticks).toEqual([300, 600]);
     expect(scaleOf(3 * 1024 ** 3, 1024, 1).ticks).toEqual([2 * 1024 ** 3]);
     expect(scaleOf(0, 1000, 2).ticks).toEqual([1]);
   });

@@ -62,18 +62,16 @@ export function highest(values: Points): number {
   return values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
 }
 
-/** The value at the upper edge, and up to `lines` round values below it. None is a fraction. */
+/** The value at the upper edge, and up to `lines` round values that leave room for their labels. None is a fraction. */
 export function scaleOf(peak: number, base: number, lines: number): { top: number; ticks: readonly number[] } {
-  const top = Math.max(peak, 1) * 1.2;
-  const unit = base ** Math.floor(Math.log(top) / Math.log(base));
-  const least = top / (lines + 1) / unit;
+  const highestTick = Math.max(peak, 1);
+  const unit = base ** Math.floor(Math.log(highestTick) / Math.log(base) + 1e-9);
+  const least = highestTick / (lines + 1) / unit;
   const magnitude = 10 ** Math.floor(Math.log10(least));
-  const round = [1, 2, 2.5, 5, 10].find(
-    (factor) => factor * magnitude > least && (factor !== 2.5 || least * unit > 10),
-  );
-  const step = Math.max(1, (round ?? 10) * magnitude * unit);
+  const round = [1, 2, 3, 5].find((factor) => factor * magnitude > least) ?? 10;
+  const step = Math.max(1, Math.round(round * magnitude * unit));
   const ticks = Array.from({ length: lines }, (_, index) => (index + 1) * step);
-  return { top, ticks: ticks.filter((tick, index) => tick <= top * (index === 0 ? 1 : 0.93)) };
+  return { top: highestTick * 1.25, ticks: ticks.filter((tick) => tick <= highestTick) };
 }
 
 const second = 1000;

@@ -17,7 +17,7 @@ export function formatEstimate(t: Translate, ms: DurationMs): string {
 
 /** `full in 11 weeks`. */
 export function forecastText(t: Translate, forecast: StorageForecast): string {
-  if (forecast.kind === 'steady') return t('trends:forecast.steady');
+  if (forecast.kind !== 'full') return t(`trends:forecast.${forecast.kind}`);
   if (forecast.in > 365 * day) return t('trends:forecast.distant');
   return t('trends:forecast.full', { time: formatEstimate(t, forecast.in) });
 }
@@ -25,7 +25,8 @@ export function forecastText(t: Translate, forecast: StorageForecast): string {
 /** What the forecast rests on. */
 export function forecastBasis(t: Translate, forecast: StorageForecast): string {
   const observed = formatDuration(forecast.observed);
-  return forecast.kind === 'steady'
+  if (forecast.kind === 'bounded') return t('trends:forecast.boundedBasis');
+  return forecast.kind !== 'full'
     ? t('trends:forecast.steadyBasis', { observed })
     : t('trends:forecast.basis', { observed, server: literal(forecast.server) });
 }

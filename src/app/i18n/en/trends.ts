@@ -44,6 +44,8 @@ export default {
   },
   forecast: {
     steady: 'not growing',
+    bounded: 'within stream limits',
+    boundedBasis: 'The streams that are growing reach their own limits before any server is full',
     full: 'full in {{time}}',
     distant: 'full in over a year',
     days_one: '{{count}} day',

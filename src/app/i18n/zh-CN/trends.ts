@@ -43,6 +43,8 @@ export default {
   },
   forecast: {
     steady: '未增长',
+    bounded: '受流的上限约束',
+    boundedBasis: '正在增长的流会在任何服务器写满之前先达到自身的上限',
     full: '{{time}}后写满',
     distant: '一年以上才会写满',
     days_other: '{{count}} 天',

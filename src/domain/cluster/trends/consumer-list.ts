@@ -6,8 +6,8 @@ import type { Stamp } from '../facts/stamp';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
 import { drainOf, type ConsumerRow, type ConsumerState } from './consumer-row';
 import type { TrendHistory } from './history';
-import { pointsOf, windowOf } from './points';
-import { growthOf, rowTrendOf } from './read';
+import { growthOf, pointsOf, windowOf } from './points';
+import { rowTrendOf } from './read';
 
 /** Where the backlog is heading is judged from this long at least, and from two polls (ms). */
 const minDrainSpan: DurationMs = 30_000;

@@ -1,8 +1,9 @@
 import { approximate } from '../../base/count';
+import type { ServerName } from '../../base/ids';
 import type { DurationMs } from '../../base/time';
-import type { ServerModel } from '../model/cluster-model';
+import type { ServerModel, StreamModel } from '../model/cluster-model';
 import type { TrendHistory } from './history';
-import { pointsOf, windowOf } from './points';
+import { growthOf, pointsOf, windowOf } from './points';
 import type { StorageForecast, TrendValues } from './trend';
 
 const minute = 60_000;
@@ -11,20 +12,31 @@ const minute = 60_000;
 const lookBack = { most: 360 * minute, least: 5 * minute } as const;
 
 /** When the first of these servers will reach its storage limit. `null`: too little history, or no limits. */
-export function storageForecast(history: TrendHistory, servers: readonly ServerModel[]): StorageForecast | null {
+export function storageForecast(
+  history: TrendHistory,
+  servers: readonly ServerModel[],
+  streams: Iterable<StreamModel>,
+): StorageForecast | null {
   const day = windowOf(history, 'server', 'day');
   const count = Math.min(day.count, Math.ceil(lookBack.most / day.step));
   const window = { from: day.from + (day.count - count) * day.step, step: day.step, count };
+  let growing: ReadonlyMap<ServerName, GrowingStreams> | undefined;
   let forecast: StorageForecast | null = null;
   for (const { name, totals, presence } of servers) {
     if (totals === null || totals.maxStorage === 'unlimited' || presence.kind !== 'answering') continue;
     const growth = lastingGrowth(pointsOf(history, 'server', name, 'storage', window), window.step);
     if (growth === null) continue;
     const { observed, perMs } = growth;
-    const left = Math.max(0, approximate(totals.maxStorage) - approximate(totals.storage)) / perMs;
-    if (perMs <= 0) forecast ??= { kind: 'steady', observed };
-    else if (forecast?.kind !== 'full' || left < forecast.in)
+    if (perMs <= 0) {
+      forecast ??= { kind: 'steady', observed };
+      continue;
+    }
+    growing ??= growingStreams(history, streams);
+    const free = Math.max(0, approximate(totals.maxStorage) - approximate(totals.storage));
+    const left = timeToFill(free, perMs, growing.get(name) ?? noStreams());
+    if (left < (forecast?.kind === 'full' ? forecast.in : Infinity))
       forecast = { kind: 'full', observed, server: name, in: left };
+    else if (forecast?.kind !== 'full') forecast = { kind: 'bounded', observed };
   }
   return forecast;
 }
@@ -39,4 +51,57 @@ function lastingGrowth(values: TrendValues, step: DurationMs): { observed: Durat
     (last.value - middle.value) / (last.at - middle.at),
   );
   return { observed: last.at - first.at, perMs };
+}
+
+/** The streams on a server that grew in the last ten minutes. Growth is in bytes per ms. */
+interface GrowingStreams {
+  /** Of those that will reach a limit of their own, and the bytes that they can still take. */
+  bounded: number;
+  room: number;
+  unbounded: number;
+}
+
+const noStreams = (): GrowingStreams => ({ bounded: 0, room: 0, unbounded: 0 });
+
+/** A server's growth may differ from its streams' by this share, since the two are not measured at the same time. */
+const tolerance = 0.1;
+
+/** Streams stop growing at their own limits. From then on, only the others fill the disk. */
+function timeToFill(free: number, growth: number, { bounded, room, unbounded }: GrowingStreams): DurationMs {
+  if (room >= free) return free / growth;
+  const lasting = Math.max(unbounded, growth - bounded * (1 + tolerance));
+  return Math.max(free / growth, (free - room) / lasting);
+}
+
+function growingStreams(history: TrendHistory, streams: Iterable<StreamModel>) {
+  const recent = windowOf(history, 'stream', 'minutes');
+  const servers = new Map<ServerName, GrowingStreams>();
+  for (const stream of streams) {
+    if (stream.config?.storage === 'memory') continue;
+    const growth = (growthOf(pointsOf(history, 'stream', stream.key, 'storage', recent), recent.step) ?? 0) / 1000;
+    if (growth <= 0) continue;
+    const room = roomOf(stream, growth);
+    for (const { server } of stream.replicas) {
+      if (server === null) continue;
+      const sums = servers.get(server) ?? noStreams();
+      servers.set(server, sums);
+      if (Number.isFinite(room)) sums.room += room;
+      sums[Number.isFinite(room) ? 'bounded' : 'unbounded'] += growth;
+    }
+  }
+  return servers;
+}
+
+/** The bytes that a stream can take until the first of its limits stops its growth. */
+function roomOf({ config, state }: StreamModel, growth: number): number {
+  if (config === null || state === null) return Infinity;
+  const { maxBytes, maxMessages, maxAge } = config;
+  const bytes = approximate(state.bytes);
+  const messageSize = bytes / Math.max(1, approximate(state.messages));
+  const largest = Math.min(
+    maxBytes === 'unlimited' ? Infinity : approximate(maxBytes),
+    maxMessages === 'unlimited' ? Infinity : approximate(maxMessages) * messageSize,
+    maxAge === 'unlimited' ? Infinity : bytes + growth * maxAge,
+  );
+  return Math.max(0, largest - bytes);
 }

@@ -147,8 +147,22 @@ describe('the storage forecast', () => {
     const recorder = new TrendRecorder().run(240, cluster);
     expect(recorder.trend('cluster').forecast).toBeNull();
     const { forecast } = recorder.run(65, cluster).trend('cluster');
-    expect(forecast).toEqual({ kind: 'full', server: 'n2', observed: 300_000, in: expect.closeTo(9_700_000, -3) });
+    expect(forecast).toEqual({ kind: 'full', server: 'n2', observed: 300_000, in: 9_700_000 });
     expect(recorder.trend('server', 'n3').forecast).toEqual({ kind: 'steady', observed: 300_000 });
+  });
+
+  it.each([
+    ['ends at its own limit', 2e9, 0, { kind: 'bounded' }],
+    ['has a limit beyond the disk', 2e10, 0, { kind: 'full', in: 9_700_000 }],
+    ['ends at its own limit beside one without', 2e9, 1e3, { kind: 'full', in: 7_999_700_000 }],
+  ])('allows for a stream that %s', (_, maxBytes, otherGrowth, expected) => {
+    const recorder = new TrendRecorder().run(305, (seconds) =>
+      three
+        .changeServer('n2', { storage: (1e6 + otherGrowth) * seconds })
+        .withStream('A', ['n2'], { config: true, maxBytes, bytes: 1e6 * seconds })
+        .withStream('B', ['n2'], { config: true, bytes: otherGrowth * seconds }),
+    );
+    expect(recorder.trend('cluster').forecast).toMatchObject(expected);
   });
 
   it('takes a single jump for no trend', () => {

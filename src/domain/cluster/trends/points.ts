@@ -38,5 +38,12 @@ export function pointsOf(
   return points;
 }
 
+/** Per second, from the first known point to the last. */
+export function growthOf(values: TrendValues, step: DurationMs): number | null {
+  const [first, last] = [values.findIndex((value) => value !== null), values.findLastIndex((value) => value !== null)];
+  if (last <= first || last < values.length - 2) return null;
+  return (((values[last] ?? 0) - (values[first] ?? 0)) * 1000) / ((last - first) * step);
+}
+
 const recentOnly: readonly TrendRange[] = ['minutes'];
 const coarsestFirst = trendRanges.toReversed();

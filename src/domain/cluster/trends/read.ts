@@ -1,8 +1,8 @@
-import { localMs, type DurationMs } from '../../base/time';
+import { localMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
 import { storageForecast } from './forecast';
 import type { TrendHistory } from './history';
-import { pointsOf, windowOf, type TrendWindow } from './points';
+import { growthOf, pointsOf, windowOf, type TrendWindow } from './points';
 import { encodeSpark } from './spark';
 import {
   trendMetrics,
@@ -36,7 +36,8 @@ export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, 
     isRecentOnly: !history.tables[kind].day.has(id) && history.tables[kind].minutes.has(id),
     lines: Object.fromEntries(lines),
     shares: total === undefined ? [] : sharesOf(partsOf(history, model, { kind, id }, window), total),
-    forecast: kind === 'cluster' || kind === 'server' ? storageForecast(history, servers) : null,
+    forecast:
+      kind === 'cluster' || kind === 'server' ? storageForecast(history, servers, model.streams.values()) : null,
   };
 }
 
@@ -53,13 +54,6 @@ export function rowTrendOf(history: TrendHistory, kind: TrendKind, id: string, r
     growth: growthOf(growing, recent.step),
     spark: encodeSpark(drawn),
   };
-}
-
-/** Per second, from the first known point to the last. */
-export function growthOf(values: TrendValues, step: DurationMs): number | null {
-  const [first, last] = [values.findIndex((value) => value !== null), values.findLastIndex((value) => value !== null)];
-  if (last <= first || last < values.length - 2) return null;
-  return (((values[last] ?? 0) - (values[first] ?? 0)) * 1000) / ((last - first) * step);
 }
 
 function lineOf(history: TrendHistory, kind: TrendKind, id: string, metric: TrendMetric, window: TrendWindow) {

@@ -14,10 +14,10 @@ function read(
   table: TrendTable,
   id: string,
   count: number,
-  { metric = 'rate' as TrendMetric, from = 0, each = step } = {},
+  { metric = 'rate', each = step }: { metric?: TrendMetric; each?: number } = {},
 ) {
   const points = new Array<number | null>(count).fill(null);
-  table.read(id, metric, from, each, points);
+  table.read(id, metric, 0, each, points);
   return points;
 }
 

@@ -27,6 +27,7 @@ const peaks: ReadonlySet<TrendMetric> = new Set(['unavailable', 'underReplicated
  */
 export class TrendTable {
   readonly #metrics: readonly TrendMetric[];
+  readonly #isPeak: readonly boolean[];
   readonly #length: DurationMs;
   readonly #places = new Map<string, number>();
   readonly #ids: (string | null)[] = [];
@@ -39,6 +40,7 @@ export class TrendTable {
 
   constructor(metrics: readonly TrendMetric[], length: DurationMs) {
     this.#metrics = metrics;
+    this.#isPeak = metrics.map((metric) => peaks.has(metric));
     this.#length = length;
   }
 
@@ -89,11 +91,12 @@ export class TrendTable {
     if (frame === undefined) return;
     const first = this.#placeOf(id) * this.#metrics.length;
     if (first >= frame.values.length) frame.values = this.#grown(frame.values);
-    for (const [index, metric] of this.#metrics.entries()) {
-      const [known, value] = [frame.values[first + index] ?? NaN, values[index] ?? NaN];
+    for (let index = 0; index < values.length; index += 1) {
+      const known = frame.values[first + index] ?? NaN;
+      const value = values[index] ?? NaN;
       if (Number.isNaN(value)) continue;
       if (Number.isNaN(known)) frame.values[first + index] = value;
-      else if (peaks.has(metric)) frame.values[first + index] = Math.max(known, value);
+      else if (this.#isPeak[index]) frame.values[first + index] = Math.max(known, value);
       else frame.values[first + index] = known + (value - known) / frame.samples;
     }
   }
@@ -112,7 +115,7 @@ export class TrendTable {
   read(id: string, metric: TrendMetric, from: number, step: DurationMs, points: (number | null)[]): void {
     const [place, offset] = [this.#places.get(id), this.#metrics.indexOf(metric)];
     if (place === undefined || offset < 0) return;
-    const isPeak = peaks.has(metric);
+    const isPeak = this.#isPeak[offset];
     let [filling, merged] = [-1, 0];
     for (const frame of this.#frames) {
       const value = frame.values[place * this.#metrics.length + offset] ?? NaN;

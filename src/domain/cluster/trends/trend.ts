@@ -71,7 +71,8 @@ export interface Trend {
 }
 
 export type StorageForecast =
-  | { readonly kind: 'steady'; readonly observed: DurationMs }
+  /** `bounded`: it grows, but the streams that grow reach their own limits first. */
+  | { readonly kind: 'steady' | 'bounded'; readonly observed: DurationMs }
   /** `server` is the first to reach its storage limit if growth goes on as in the `observed` time. */
   | { readonly kind: 'full'; readonly observed: DurationMs; readonly server: ServerName; readonly in: DurationMs };
 

@@ -1,0 +1,71 @@
+import { expect, test, type Page } from '@playwright/test';
+import { generateCluster } from '../../src/testing/scripted-server/cluster';
+import { goTo, openDemo } from '../support/console';
+import { startScriptedWorld } from '../support/scripted';
+import { measured } from './measured';
+import { fullPicture } from './screen';
+
+const [servers, streams, consumers] = [9, 10_000, 20_000];
+const limit = 50;
+
+/** Long enough for a poll of the consumers and two of the streams. A measurement window, not a wait for a condition. */
+const watch = () => new Promise((resolve) => setTimeout(resolve, 65_000));
+
+async function sortBy(page: Page, ...headers: readonly string[]) {
+  for (const name of headers) {
+    const header = page.getByRole('columnheader', { name, exact: true });
+    await header.getByRole('button').click();
+    await expect(header).toHaveAttribute('aria-sort', /scending/);
+  }
+}
+
+async function scroll(page: Page) {
+  await page.getByRole('grid').hover();
+  for (let turn = 0; turn < 20; turn += 1) {
+    await page.mouse.wheel(0, 300);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+}
+
+test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ browser, page }) => {
+  const cluster = generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 2 });
+  const world = await startScriptedWorld(cluster);
+  // Every fourth stream is written to, so that its row and those of its consumers change with each poll.
+  const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
+  const writing = setInterval(() => busy.forEach((stream, index) => (stream.lastSeq += 1 + (index % 20))), 1_000);
+  const measure = (what: string, run: () => Promise<unknown>) =>
+    measured(browser, page, `20,000 consumers: ${what}`, async () => void (await run()), limit);
+  const rows = (count: number) =>
+    expect(page.getByRole('grid')).toHaveAttribute('aria-rowcount', String(count + 1), { timeout: 90_000 });
+  try {
+    await openDemo(page, world);
+    await fullPicture(page, { servers, streams });
+    await measure('overview', async () => {
+      await watch();
+      await page.getByRole('slider').hover();
+      await expect(page.getByTestId('chart-time')).toBeVisible();
+    });
+    await expect(page.locator('[data-tile="rate"]')).toContainText(/\d k\/s/);
+
+    await measure('opening their list', () => goTo(page, 'consumers').then(() => rows(consumers)));
+    await measure('their list', watch);
+    await measure('scrolling their list', () => scroll(page));
+    await measure('sorting their list', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
+    await measure('filtering their list', async () => {
+      await page.getByLabel('Filter consumers').pressSequentially('stream-0004');
+      await rows(20);
+    });
+
+    await measure('opening the stream list', async () => {
+      await goTo(page, 'streams');
+      await rows(streams);
+      await expect(page.getByTestId('rate').first()).toHaveAttribute('data-value', /\d/);
+    });
+    await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
+    await measure('the stream list', watch);
+    await measure('scrolling the stream list', () => scroll(page));
+  } finally {
+    clearInterval(writing);
+    await world.dispose();
+  }
+});
