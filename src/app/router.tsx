@@ -68,7 +68,7 @@ export function makeRouter(root: () => ReactNode) {
     at('/c/$cluster/placement', () => <PlacementPage />),
     at('/c/$cluster/clients', () => <ClientsPage />),
     at('/c/$cluster/accounts', () => <AccountsPage />),
-    at('/c/$cluster/model/$account', Account),
+    at('/c/$cluster/accounts/$account', Account),
     at('/c/$cluster/access', () => <AccessPage />),
     at('/c/$cluster/activity', () => <ActivityPage />),
     at('/c/$cluster/topology', () => <TopologyPage />),
