@@ -3,6 +3,7 @@ import { localMs, type LocalMs } from '../domain/base/time';
 import { isSubjectFilter, type Client, type ClientList, type ClientQuery } from '../domain/cluster/model/client-list';
 import type { PollFailure } from '../domain/cluster/model/server-poll';
 import type { ConnzReply } from '../domain/replies/servers';
+import { compareNames } from '../lib/compare-names';
 import { err, ok, type Result } from '../lib/result';
 import { connzReply } from '../wire/connz';
 import { connzBody, maxConnzPage, type ConnzPage } from '../wire/connz-request';
@@ -51,10 +52,15 @@ export async function pollClients(deps: ClientsPollDeps, query: ClientQuery): Pr
   return ok({
     at: deps.clock.now(),
     unresponsive: results.flatMap(({ name, share }) => (share.ok ? [] : [name])),
-    clients: shares.flatMap(({ replies, at }) => clientsOf(deps, replies, at)),
+    clients: shares.flatMap(({ replies, at }) => clientsOf(deps, replies, at)).sort(byName),
     isCut: shares.some(({ isCut }) => isCut),
     total: shares.reduce<number | null>((sum, { total }) => (sum === null || total === null ? null : sum + total), 0),
   });
+}
+
+/** Sorted here, because thousands of names take the page too long. Equal names keep the order of server and `cid`. */
+function byName(a: Client, b: Client): number {
+  return Number(a.name === null) - Number(b.name === null) || compareNames(a.name ?? '', b.name ?? '');
 }
 
 async function readShare(ask: AskPage, query: ClientQuery, limit: number): Promise<Result<Share, PollFailure>> {

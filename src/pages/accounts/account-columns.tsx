@@ -64,11 +64,11 @@ export function accountColumns(t: Translate): readonly AccountColumn[] {
       compare: (a, b) => compareNames(a.name, b.name),
     },
     { ...resourceColumn(t, 'storage', 'bytes'), width: 'minmax(10rem, 1.2fr)' },
-    { ...resourceColumn(t, 'memory', 'bytes'), width: 'minmax(9.5rem, 1fr)', priority: 3 },
+    { ...resourceColumn(t, 'memory', 'bytes'), width: 'minmax(9rem, 1fr)', priority: 3 },
     { ...resourceColumn(t, 'streams', 'count'), width: 'minmax(7.5rem, 0.8fr)', priority: 2 },
     {
       ...jetStream('consumers'),
-      width: 'minmax(9.5rem, 1fr)',
+      width: 'minmax(8.5rem, 1fr)',
       priority: 3,
       cell: (row) => <ConsumersCell account={row} />,
     },
@@ -76,8 +76,8 @@ export function accountColumns(t: Translate): readonly AccountColumn[] {
     { ...connectionColumn(t, 'leafNodes', leafNodeGauge), isHidden: true },
     { ...traffic('subscriptions'), isHidden: true },
     { ...traffic('slowConsumers'), width: '4rem', priority: 3, isOptional: true },
-    { ...traffic('inMessages'), priority: 3, isOptional: true },
-    { ...traffic('outMessages'), priority: 3, isOptional: true },
+    { ...traffic('inMessages'), priority: 4, isOptional: true },
+    { ...traffic('outMessages'), priority: 4, isOptional: true },
     { ...traffic('inBytes', 'bytes'), priority: 4, isOptional: true },
     { ...traffic('outBytes', 'bytes'), priority: 4, isOptional: true },
     { ...jetStream('apiRequests'), isHidden: true },
@@ -132,9 +132,10 @@ function resourceColumn(t: Translate, id: Exclude<Resource, 'consumers'>, unit: 
         return <GaugeCell used={used} gauge={{ used, limit: limitOf(row) }} unit={unit} />;
       const fullest = fullestQuota(quotas, id);
       const gauge = fullest?.[id] ?? { used, limit: null };
+      const isUnknown = quotas.some((quota) => quota[id].limit === null);
       const note =
         fullest === null
-          ? t('accounts:limit.several')
+          ? t(isUnknown ? 'accounts:limit.unknown' : 'accounts:limit.several')
           : t('accounts:limit.fullest', {
               share: formatShare(shareOf(gauge)),
               quota: literal(fullest.tier ?? (fullest.domain || t('accounts:noDomain'))),

@@ -19,6 +19,8 @@ export function ClientName({ row, view }: { readonly row: ClientRow; readonly vi
     : client.isOwn
       ? t('clients:own')
       : isLeafNode(client) && view !== 'leafNodes' && t('clients:leafNode');
+  // A leaf node reports its own end of the connection without a name.
+  const nameless = isApplication(row) ? 'unnamed' : isLeafNode(client) ? 'toHub' : 'unnamedConnection';
   // The names of applications line up, whether or not something precedes them.
   const indent = place === 'child' ? 'pl-8' : view === 'applications' && place === 'single' && slow === 0 && 'pl-5';
   return (
@@ -35,9 +37,7 @@ export function ClientName({ row, view }: { readonly row: ClientRow; readonly vi
       {name !== null ? (
         <Name text={name} className={clsx('truncate', place !== 'child' && 'type-strong')} />
       ) : (
-        <span className="truncate text-text-2">
-          {isApplication(row) ? t('clients:unnamed') : t('clients:unnamedConnection', { cid: String(client.cid) })}
-        </span>
+        <span className="truncate text-text-2">{t(`clients:${nameless}`, { cid: String(client.cid) })}</span>
       )}
       {note !== false && <span className="type-small shrink-0 text-text-3">{note}</span>}
     </span>

@@ -114,7 +114,7 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
     {
       id: 'user',
       header: t('clients:column.user'),
-      width: 'minmax(4.5rem, 1fr)',
+      width: 'minmax(4.5rem, 2fr)',
       priority: 3,
       isOptional: true,
       ...text(({ user }) => user),

@@ -1,7 +1,6 @@
-import { compare } from '../../domain/base/count';
+import { compare, type Count } from '../../domain/base/count';
 import { alone, groupByApplication, type ClientGroup } from '../../domain/cluster/model/applications';
 import type { Client } from '../../domain/cluster/model/client-list';
-import { compareNames } from '../../lib/compare-names';
 
 export type ClientView = 'applications' | 'connections' | 'leafNodes' | 'closed';
 
@@ -11,15 +10,13 @@ export interface ClientRow extends ClientGroup {
   readonly place: 'single' | 'collapsed' | 'expanded' | 'child';
 }
 
-/** Slow ones first, the slowest on top; the others by name, so that they keep their places from poll to poll. */
+/** Slow ones first, the slowest on top; the others stay in the list's order, which is the same in every poll. */
 function slowFirst(a: ClientGroup, b: ClientGroup): number {
-  const backlog = ({ slow, pendingBytes }: ClientGroup) => (slow > 0 ? pendingBytes : -1);
-  return (
-    compare(backlog(b), backlog(a)) ||
-    Number(a.name === null) - Number(b.name === null) ||
-    compareNames(a.name ?? '', b.name ?? '') ||
-    (a.key < b.key ? -1 : 1)
-  );
+  return compare(backlog(b), backlog(a));
+}
+
+function backlog({ slow, pendingBytes }: ClientGroup): Count {
+  return slow > 0 ? pendingBytes : -1;
 }
 
 function latestFirst(a: ClientGroup, b: ClientGroup): number {

@@ -52,6 +52,7 @@ export default {
   slow: 'Slow consumer',
   unnamed: 'unnamed',
   unnamedConnection: 'unnamed #{{cid}}',
+  toHub: 'to the hub #{{cid}}',
   expanded: 'Hide connections',
   collapsed: 'Show connections',
   none: {

@@ -46,6 +46,7 @@ export default {
   slow: '慢消费者',
   unnamed: '未命名',
   unnamedConnection: '未命名 #{{cid}}',
+  toHub: '至中心集群 #{{cid}}',
   expanded: '隐藏连接',
   collapsed: '显示连接',
   none: {

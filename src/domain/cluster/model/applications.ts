@@ -53,26 +53,43 @@ export function groupByApplication(clients: readonly Client[]): readonly ClientG
 
 /** A connection as a group of its own. */
 export function alone(client: Client): ClientGroup {
-  return combine(`${client.server} ${String(client.cid)}`, client.name, [client]);
-}
-
-function combine(key: string, name: string | null, clients: ClientGroup['clients']): ClientGroup {
-  const sum = (of: (client: Client) => Count) => clients.reduce<Count>((total, one) => add(total, of(one)), 0);
-  const extreme = (pick: (a: number, b: number) => number, of: (client: Client) => number | null) =>
-    clients.map(of).reduce((a, b) => (a === null || b === null ? (a ?? b) : pick(a, b)));
+  const { name, inMessages, outMessages, inBytes, outBytes, pendingBytes, subscriptions, idle, uptime, rtt } = client;
+  const key = `${client.server} ${String(client.cid)}`;
+  const slow = Number(isSlow(client));
   return {
     key,
     name,
-    clients,
-    slow: clients.filter(isSlow).length,
-    inMessages: sum((one) => one.inMessages),
-    outMessages: sum((one) => one.outMessages),
-    inBytes: sum((one) => one.inBytes),
-    outBytes: sum((one) => one.outBytes),
-    pendingBytes: sum((one) => one.pendingBytes),
-    subscriptions: clients.reduce((total, one) => total + one.subscriptions, 0),
-    idle: extreme(Math.min, (one) => one.idle),
-    uptime: clients.reduce((least, one) => Math.min(least, one.uptime), Infinity),
-    rtt: extreme(Math.max, (one) => one.rtt),
+    clients: [client],
+    slow,
+    inMessages,
+    outMessages,
+    inBytes,
+    outBytes,
+    pendingBytes,
+    subscriptions,
+    idle,
+    uptime,
+    rtt,
   };
+}
+
+function combine(key: string, name: string | null, clients: ClientGroup['clients']): ClientGroup {
+  const sums = { ...alone(clients[0]), key, name, clients };
+  for (const client of clients.slice(1)) {
+    sums.slow += Number(isSlow(client));
+    sums.inMessages = add(sums.inMessages, client.inMessages);
+    sums.outMessages = add(sums.outMessages, client.outMessages);
+    sums.inBytes = add(sums.inBytes, client.inBytes);
+    sums.outBytes = add(sums.outBytes, client.outBytes);
+    sums.pendingBytes = add(sums.pendingBytes, client.pendingBytes);
+    sums.subscriptions += client.subscriptions;
+    sums.idle = known(Math.min, sums.idle, client.idle);
+    sums.uptime = Math.min(sums.uptime, client.uptime);
+    sums.rtt = known(Math.max, sums.rtt, client.rtt);
+  }
+  return sums;
+}
+
+function known(pick: (a: number, b: number) => number, a: number | null, b: number | null): number | null {
+  return a === null || b === null ? (a ?? b) : pick(a, b);
 }

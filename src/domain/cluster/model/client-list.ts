@@ -28,6 +28,7 @@ export interface Client extends ConnectionFacts {
 }
 
 export interface ClientList extends ServerPoll {
+  /** By name, unnamed ones last. */
   readonly clients: readonly Client[];
   /** The responding servers have more matching connections than were read. */
   readonly isCut: boolean;
