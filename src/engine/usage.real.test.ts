@@ -109,7 +109,8 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
     await waitFor(async () => (await api('$JS.API.INFO'))['storage'] === storedBytes, { what: 'all replicas' });
     const read = async () => {
       const account = (await complete(() => readAccounts(admin))).accounts.find(({ id }) => id === 'ORDERS');
-      const { consumers, infoAt } = account?.jetStream ?? {};
+      const { consumers, quotas } = account?.jetStream ?? {};
+      const infoAt = quotas?.[0]?.infoAt;
       return consumers === 1 && (infoAt !== null) === hasApi && account?.traffic?.connections === 1 ? account : null;
     };
     const orders = await waitFor(read, { what: 'the account' });

@@ -79,7 +79,6 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
           <QuotaPanel
             key={`${quota.domain} ${quota.tier ?? ''}`}
             quota={quota}
-            infoAt={jetStream.infoAt}
             accessHref={accessHref}
             className={old}
           />

@@ -5,7 +5,6 @@ import {
   shareOf,
   type AccountUsage,
   type Gauge,
-  type JetStreamUsage,
   type Quota,
 } from '../../domain/cluster/model/account-usage';
 import { KeyValues } from '../../ui/key-values';
@@ -19,16 +18,15 @@ import { GaugeBar, inkOf, limitText, type Unit } from './gauge';
 
 interface QuotaPanelProps {
   readonly quota: Quota;
-  readonly infoAt: JetStreamUsage['infoAt'];
   /** Where access to the account's API is set up. */
   readonly accessHref: string;
   readonly className: string | undefined;
 }
 
 /** One set of JetStream limits. */
-export function QuotaPanel({ quota, infoAt, accessHref, className }: QuotaPanelProps) {
+export function QuotaPanel({ quota, accessHref, className }: QuotaPanelProps) {
   const { t } = useTranslation();
-  const { domain, tier, storage, memory, streams, consumers, factor } = quota;
+  const { domain, tier, storage, memory, streams, consumers, factor, infoAt } = quota;
   const reserved = (bytes: Count | null) =>
     bytes === null || bytes === 0 ? undefined : t('accounts:reserved', { bytes: formatBytes(bytes) });
   const missing = streams.limit === null ? 'limits' : tier === null ? 'reserved' : 'tiers';

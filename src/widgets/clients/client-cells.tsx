@@ -1,7 +1,6 @@
 import { clsx } from 'clsx';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { isLeafNode, type Client } from '../../domain/cluster/model/client-list';
-import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
@@ -44,12 +43,14 @@ export function ClientName({ row, view }: { readonly row: ClientRow; readonly vi
   );
 }
 
-/** The distinct values among a row's connections, in order. */
+/** The distinct values among a row's connections. */
 export function distinct({ clients }: ClientRow, of: (client: Client) => string | null): readonly string[] {
-  return [...new Set(clients.flatMap((client) => of(client) ?? []))].sort(compareNames);
+  return [...new Set(clients.map(of))].filter((value) => value !== null);
 }
 
-/** The first of several values, and how many more there are. `full`: all of them, for the title. */
+const maxInTitle = 20;
+
+/** The first of several values, and how many more there are. `full`: the same unabridged, for the title. */
 export function FirstOf({
   values,
   full = values,
@@ -61,7 +62,7 @@ export function FirstOf({
   if (first === undefined) return <span className="text-text-3">{unknownText}</span>;
   return (
     <span className="flex items-baseline gap-1 text-text-2">
-      <Name text={first} full={full.join(', ')} className="truncate" />
+      <Name text={first} full={full.slice(0, maxInTitle).join(', ')} className="truncate" />
       {values.length > 1 && <span className="type-small shrink-0 text-text-3">+{formatCount(values.length - 1)}</span>}
     </span>
   );

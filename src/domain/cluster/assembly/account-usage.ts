@@ -112,7 +112,6 @@ function jetStreamUsage(
   streams: readonly StreamModel[] | null,
 ): JetStreamUsage {
   const consumers = consumerCounts(streams);
-  const times = domains.flatMap(({ id, server }) => reports.info(id, server.domain)?.at ?? []);
   return {
     storage: sum(domains, (one) => one.storage),
     memory: sum(domains, (one) => one.memory),
@@ -122,12 +121,15 @@ function jetStreamUsage(
     apiErrors: sum(domains, (one) => one.apiErrors),
     quotas: domains.flatMap((report) => {
       const { id, server } = report;
-      const tiers = reports.info(id, server.domain)?.tiers ?? reports.claims(id)?.tiers ?? [];
+      const info = reports.info(id, server.domain);
+      const tiers = info?.tiers ?? reports.claims(id)?.tiers ?? [];
       const own = streams?.filter(({ domain }) => domain === server.domain) ?? null;
       const inOrder = tiers.toSorted((a, b) => ((a.tier ?? '') < (b.tier ?? '') ? -1 : 1));
-      return (inOrder.length === 0 ? [null] : inOrder).map((tier) => quotaOf(report, tier, own));
+      return (inOrder.length === 0 ? [null] : inOrder).map((tier) => ({
+        ...quotaOf(report, tier, own),
+        infoAt: info?.at ?? null,
+      }));
     }),
-    infoAt: times.toSorted((a, b) => a - b)[0] ?? null,
   };
 }
 
@@ -145,7 +147,7 @@ function quotaOf(
   report: Reported<AccountJetStream>,
   limits: TierLimits | TierInfo | null,
   ofDomain: readonly StreamModel[] | null,
-): Quota {
+): Omit<Quota, 'infoAt'> {
   const tier = limits?.tier ?? null;
   const info = limits !== null && 'storage' in limits ? limits : null;
   const replicas = Number(/^R([1-9])$/.exec(tier ?? '')?.[1] ?? 1);

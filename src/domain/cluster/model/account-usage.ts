@@ -25,6 +25,8 @@ export interface Quota {
   readonly streams: Gauge;
   /** The limit applies to each stream, so this counts the consumers of the stream that has the most. */
   readonly consumers: Gauge;
+  /** When the account's API last reported these limits and reservations. `null`: it did not. */
+  readonly infoAt: LocalMs | null;
 }
 
 export type Resource = 'storage' | 'memory' | 'streams' | 'consumers';
@@ -34,8 +36,6 @@ export interface JetStreamUsage extends Readonly<Record<Resource, Count | null>>
   readonly apiRequests: Count;
   readonly apiErrors: Count;
   readonly quotas: readonly Quota[];
-  /** When the account's API last reported limits and reservations. `null`: it did not. */
-  readonly infoAt: LocalMs | null;
 }
 
 export interface AccountUsage {

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { accountId, domainName, serverName } from '../../base/ids';
+import { localMs } from '../../base/time';
+import type { ServerInfo } from '../../replies/server';
+import { assembleAccountUsage } from './account-usage';
+
+const id = accountId('APP');
+const limits = { maxStorage: 100, maxMemory: 0 };
+
+const report = (name: string, domain: string, storage: number, apiRequests: number) => ({
+  server: { name: serverName(name), domain: domainName(domain), version: '2.15.3' } as ServerInfo,
+  accounts: [{ id, name: 'APP', storage, memory: 0, apiRequests, apiErrors: 0, ...limits }],
+});
+
+it('domains are added up, servers are not, and each domain has only the limits that its own API reported', () => {
+  const usage = { storage: 0, memory: 0, reservedStorage: 0, reservedMemory: 0, streams: 2 };
+  const tiers = [{ tier: null, ...limits, ...usage, maxStreams: 5, maxConsumers: 5 }];
+  const [account] = assembleAccountUsage({
+    model: { accounts: new Map(), servers: new Map(), streams: new Map() },
+    jetStream: [report('n1', '', 30, 9), report('restarted', '', 0, 0), report('leaf', 'edge', 4, 1)],
+    traffic: [],
+    info: (_account, domain) => (domain === '' ? { at: localMs(7), tiers } : null),
+    claims: () => null,
+  });
+  expect(account?.jetStream).toMatchObject({
+    ...{ storage: 34, apiRequests: 10, streams: null, consumers: null },
+    quotas: [
+      { domain: '', storage: { used: 30, limit: 100 }, streams: { used: 2, limit: 5 }, infoAt: 7 },
+      { domain: 'edge', storage: { used: 4, limit: 100 }, streams: { used: null, limit: null }, infoAt: null },
+    ],
+  });
+});
