@@ -1,6 +1,6 @@
 // @ts-check
-/** `npm run screenshots`: regenerates `docs/screenshots/` from simulated clusters of three sizes. */
-import { demoBuild, ensureBuild } from './setup/build.mjs';
+/** `npm run screenshots`: regenerates `docs/screenshots/` from real and simulated clusters. Arguments select files. */
+import { demoBuild, ensureBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -9,10 +9,10 @@ import { runPackage } from './setup/run.mjs';
 requireNode();
 await ensureDependencies();
 const chromium = await ensureChromium();
-await ensureBuild(demoBuild);
+for (const build of [demoBuild, serviceBuild]) await ensureBuild(build);
 const { code } = await runPackage(
   '@playwright/test/cli.js',
-  ['test', '--config', 'e2e/screenshots/playwright.config.ts'],
+  ['test', '--config', 'e2e/screenshots/playwright.config.ts', ...process.argv.slice(2)],
   { env: chromium === undefined ? {} : { CHROMIUM_PATH: chromium }, onLine: (line) => console.log(line) },
 );
 process.exitCode = code;

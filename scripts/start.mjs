@@ -97,7 +97,7 @@ async function startDemo() {
     () => fillDemo(cluster),
     ({ streams, consumers }) => `${streams}, with ${consumers} consumers`,
   );
-  let running = await traffic?.(cluster);
+  let running = await traffic?.(cluster, { varies: true });
   undo.unshift(() => running?.stop());
   const service = new DemoService(serviceData, await servicePort(pages.port));
   undo.unshift(() => service.stop());
@@ -111,7 +111,7 @@ async function startDemo() {
     cluster = await open();
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
     await fillDemo(cluster);
-    running = await traffic?.(cluster);
+    running = await traffic?.(cluster, { varies: true });
     return `all servers were recreated; sign in again on the demo's page\n${await service.start(cluster)}`;
   };
   perform = async ({ action, server }) => {

@@ -3,7 +3,7 @@ import { report } from './results';
 import { mainThreadTasks } from './trace';
 
 /** Reports the main thread's tasks while a function runs. */
-export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<void>, max = 100) {
+export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<unknown>, max = 100) {
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
   await run();
   report(`task time, ${what}`, 'ms', mainThreadTasks(await browser.stopTracing()), { max });

@@ -34,7 +34,7 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ brow
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
   const writing = setInterval(() => busy.forEach((stream, index) => (stream.lastSeq += 1 + (index % 20))), 1_000);
   const measure = (what: string, run: () => Promise<unknown>) =>
-    measured(browser, page, `20,000 consumers: ${what}`, async () => void (await run()), limit);
+    measured(browser, page, `20,000 consumers: ${what}`, run, limit);
   const rows = (count: number) =>
     expect(page.getByRole('grid')).toHaveAttribute('aria-rowcount', String(count + 1), { timeout: 90_000 });
   try {

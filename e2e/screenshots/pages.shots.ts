@@ -1,14 +1,16 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { languages } from '../../src/ui/locale';
 import { goTo, openHealthy } from '../support/console';
 import { mainPages } from '../support/main-pages';
 import { startWorld } from '../support/world';
+import { saveInBothThemes } from './save';
 
 /**
  * Screenshots of the main pages on the demo's real cluster, in each language, theme and width. All of them go to
  * `.cache/screenshots`, for review; the documentation keeps those that match `documented`.
  */
-const documented = /^overview-|^(stream|consumer|wizard)-(en-1440-dark|zh-CN-1440-light|zh-CN-390-dark|en-390-light)$/;
+const documented =
+  /^overview-zh-CN-1440-light$|^(stream|consumer|wizard)-(en-1440-dark|zh-CN-1440-light|zh-CN-390-dark|en-390-light)$/;
 
 const viewports = [
   { width: 1440, height: 900 },
@@ -30,7 +32,7 @@ test('the main pages', async ({ page }) => {
         for (const [name, [path, shown]] of Object.entries(mainPages)) {
           await goTo(page, path);
           await expect(page.locator(shown).first()).toBeAttached();
-          await saveInBothThemes(page, `${name}-${language}-${viewport.width}`);
+          await saveInBothThemes(page, `${name}-${language}-${viewport.width}`, documented);
         }
       }
     }
@@ -38,14 +40,3 @@ test('the main pages', async ({ page }) => {
     await world.dispose();
   }
 });
-
-async function saveInBothThemes(page: Page, name: string) {
-  for (const theme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme: theme });
-    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-    await page.evaluate(() => document.fonts.ready);
-    const file = `${name}-${theme}`;
-    await page.screenshot({ path: `.cache/screenshots/${file}.png` });
-    if (documented.test(file)) await page.screenshot({ path: `docs/screenshots/${file}.png` });
-  }
-}

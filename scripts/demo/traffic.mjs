@@ -8,15 +8,34 @@ import { Watcher } from './watcher.mjs';
 /** @typedef {import('nats.ws').NatsConnection} NatsConnection */
 
 const tickMs = 250;
+const turn = 2 * Math.PI;
+
+/** @typedef {readonly [period: number, share: number]} Swell a period in seconds, and by how much it changes a rate */
+
+/** @type {Readonly<Record<'orders' | 'app', readonly Swell[]>>} */
+const swells = {
+  orders: [
+    [530, 0.24],
+    [170, -0.14],
+    [47, 0.07],
+    [19, 0.05],
+  ],
+  app: [
+    [410, -0.25],
+    [110, 0.14],
+    [29, 0.08],
+  ],
+};
 
 /**
  * Publishes and consumes until stopped, surviving server failures. Errors are not reported, because the demo's servers
  * are killed on purpose; whatever fails is retried on the next tick.
  * @param {import('../cluster/cluster.mjs').Cluster} cluster
+ * @param {{ varies?: boolean }} [options] `varies`: publishers speed up and slow down around their mean rate
  * @returns {Promise<{ pause: () => Promise<void>, resume: () => void, stop: () => Promise<void> }>} `pause` resolves when
  *   nothing is in flight
  */
-export async function startTraffic(cluster) {
+export async function startTraffic(cluster, { varies = false } = {}) {
   const connections = {
     orders: await connectAs(cluster, 'orders', undefined, 'order-service'),
     app: await connectAs(cluster, 'app', undefined, 'web-backend'),
@@ -38,7 +57,8 @@ export async function startTraffic(cluster) {
   const timer = setInterval(() => {
     if (paused) return;
     ticks += 1;
-    for (const { account, subject, rate } of demoTraffic) publishAll(connections[account], subject, due(rate, ticks));
+    for (const { account, subject, rate } of demoTraffic)
+      publishAll(connections[account], subject, due(rate, ticks, varies ? swells[account] : undefined));
     for (const leaf of atLeafs)
       for (const { subject, rate } of leafTraffic) publishAll(leaf, subject, due(rate, ticks));
     for (const { account, stream, consumer, rate } of demoReaders) {
@@ -77,10 +97,16 @@ export async function startTraffic(cluster) {
 /**
  * @param {number} rate messages per second; may be less than one per tick
  * @param {number} tick
+ * @param {readonly Swell[]} [waves]
  */
-function due(rate, tick) {
-  const perTick = (rate * tickMs) / 1000;
-  return Math.floor(perTick * tick) - Math.floor(perTick * (tick - 1));
+function due(rate, tick, waves = []) {
+  /** @param {number} ticks */
+  const sentAfter = (ticks) => {
+    const seconds = (ticks * tickMs) / 1000;
+    const ahead = waves.map(([period, share]) => (share * Math.sin((turn * seconds) / period) * period) / turn);
+    return Math.floor(rate * ahead.reduce((sum, part) => sum + part, seconds));
+  };
+  return sentAfter(tick) - sentAfter(tick - 1);
 }
 
 const filler = 'x'.repeat(100);

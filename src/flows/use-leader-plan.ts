@@ -1,14 +1,13 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { planLeaderBalance, planLeadersOff, stepOf, type LeaderPlan } from '../domain/actions/balance/leaders';
 import type { SequenceStep } from '../domain/actions/balance/run-steps';
 import { preferredSince } from '../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
 import { compareVersions, lowestVersion } from '../domain/base/version';
-import type { ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import { rateAt, readRates, type RateSamples } from '../domain/cluster/placement/rates';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import { useIsAccountReachable } from '../state/use-access';
 import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
+import { useStreamRates } from '../state/use-trends';
 
 /** The current leader plan and its steps. */
 export interface LeaderSteps {
@@ -26,29 +25,15 @@ export interface LeaderSteps {
   readonly steers: boolean;
 }
 
-class LeaderRateReader {
-  #streams: readonly StreamModel[] | null = null;
-  #readings: RateSamples = new Map();
-
-  read(streams: readonly StreamModel[]): RateSamples {
-    if (streams !== this.#streams) this.#readings = readRates(this.#readings, streams);
-    this.#streams = streams;
-    return this.#readings;
-  }
-}
-
-/** Plans moving all leaders off `away`, or balancing them if it is `null`. Measures rates while mounted. */
+/** Plans moving all leaders off `away`, or balancing them if it is `null`. */
 export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const { rows: servers } = useServers();
   const { rows: streams, loaded } = useStreams();
   const { rows: consumers } = useAllConsumers();
   const cluster = useCluster();
   const isReached = useIsAccountReachable();
-  const [reader] = useState(() => new LeaderRateReader());
-  const readings = useMemo(() => reader.read(streams), [reader, streams]);
+  const rateOf = useStreamRates(true);
   return useMemo(() => {
-    const now = cluster?.now ?? localMs(0);
-    const rateOf = (stream: StreamModel['key']) => rateAt(readings, stream, now);
     const input = { servers, streams, consumers, rateOf, isReached };
     const steers = supportsPreferredLeader(servers);
     const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
@@ -64,7 +49,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
     const read = new Set(consumers.map(({ stream }) => stream));
     const unread = streams.filter((stream) => (stream.consumers?.count ?? 0) > 0 && !read.has(stream.key)).length;
     return { loaded, plan, steps, metaLeads: metas.length > 0, unread, steers };
-  }, [away, cluster, consumers, isReached, loaded, readings, servers, streams]);
+  }, [away, cluster, consumers, isReached, loaded, rateOf, servers, streams]);
 }
 
 function supportsPreferredLeader(servers: readonly ServerModel[]): boolean {

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import type { StreamKey } from '../domain/base/ids';
 import { toStaleConsumerRow, type ConsumerRow } from '../domain/cluster/trends/consumer-row';
 import {
@@ -26,6 +26,12 @@ export function useRowTrends(kind: TrendKind | null, range: TrendRange = 'minute
   const listing = useSelected('rowTrends', kind && { trend: { kind, id: '', range } }, whole);
   const { rows } = useStaleIfEngineLost(listing, toStaleRowTrends);
   return useMemo(() => new Map(rows.map((row) => [row.id, row])), [rows]);
+}
+
+/** Each stream's messages per second. The function keeps its identity while no rate changes, or none is wanted. */
+export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number | null {
+  const trends = useRowTrends(isWanted ? 'stream' : null);
+  return useCallback((stream) => trends.get(stream)?.rate ?? null, [trends]);
 }
 
 /** The consumers of all streams, or of one, with their trends. */

@@ -5,20 +5,20 @@ import { readSeries } from '../domain/cluster/lag/read';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 
 /** The points of a series. Each value holds until the next point. */
-export interface Points {
+export interface LagPoints {
   readonly times: ArrayLike<number>;
   readonly values: ArrayLike<number>;
 }
 
 /** The value at a given time; `null` before the first point. */
-export function valueAt({ times, values }: Points, at: number): number | null {
+export function valueAt({ times, values }: LagPoints, at: number): number | null {
   let value: number | null = null;
   for (let index = 0; index < times.length && (times[index] ?? 0) <= at; index += 1) value = values[index] ?? null;
   return value;
 }
 
-/** Points as pairs of time (ms after `from`) and value. */
-export function pairsOf({ times, values }: Points, from = 0): readonly (readonly [number, number])[] {
+/** LagPoints as pairs of time (ms after `from`) and value. */
+export function pairsOf({ times, values }: LagPoints, from = 0): readonly (readonly [number, number])[] {
   return Array.from(times, (time, index) => [time - from, values[index] ?? Number.NaN] as const);
 }
 

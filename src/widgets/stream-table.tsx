@@ -49,12 +49,12 @@ export function StreamTable({
 }: StreamTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => streamColumns(t, trends), [t, trends]);
-  const rows = useMemo(() => streams.toSorted(compareStreams), [streams]);
   return (
     <DataTable
       name="streams"
       label={t('streams:title')}
-      rows={rows}
+      rows={streams}
+      order={compareStreams}
       columns={columns}
       rowKey={(stream) => stream.key}
       rowHref={hrefOf}

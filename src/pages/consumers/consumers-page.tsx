@@ -18,7 +18,12 @@ import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
-import { consumerColumns, consumerRowData, consumerTone } from '../../widgets/trends/consumer-columns';
+import {
+  compareConsumers,
+  consumerColumns,
+  consumerRowData,
+  consumerTone,
+} from '../../widgets/trends/consumer-columns';
 
 const search = v.object({
   filter: searchText(''),
@@ -38,10 +43,12 @@ export function ConsumersPage() {
   const [{ filter, sort, account, state }, set] = usePageSearch(search);
   const columns = useMemo(() => consumerColumns(t), [t]);
   const rows = useMemo(
-    () => consumers.rows.filter((row) => [row.account, ''].includes(account) && [row.state, ''].includes(state)),
+    () =>
+      consumers.rows.filter(
+        (row) => (account === '' || row.account === account) && (state === '' || row.state === state),
+      ),
     [consumers.rows, account, state],
   );
-  const order = useMemo(() => sortOf(sort), [sort]);
   const reading = cluster?.link === 'live' ? cluster.summary.readingConsumers : null;
   const isReading = reading !== null || cluster?.summary.reading !== null;
   return (
@@ -97,7 +104,8 @@ export function ConsumersPage() {
             rowHref={(row) => paths.consumer(key, streamPlace(row.stream), row.name)}
             rowTone={consumerTone}
             rowData={consumerRowData}
-            sort={order}
+            order={compareConsumers}
+            sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
             filter={filter}
             filterText={filterText}

@@ -1,6 +1,5 @@
 import { useDeferredValue, useMemo, useState } from 'react';
-import { localMs, type LocalMs } from '../../domain/base/time';
-import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import {
   holdersOf,
   placementColumns,
@@ -10,9 +9,9 @@ import {
 } from '../../domain/cluster/placement/columns';
 import { placementContext, type PlacementContext } from '../../domain/cluster/placement/constraints';
 import type { RateOf } from '../../domain/cluster/placement/heat';
-import { rateAt, readRates, type RateSamples } from '../../domain/cluster/placement/rates';
 import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/placement/row';
-import { useCluster, useServers, useStreams } from '../../state/use-rows';
+import { useServers, useStreams } from '../../state/use-rows';
+import { useStreamRates } from '../../state/use-trends';
 import { useThrottled } from '../../ui/use-throttled';
 
 /** The matrix's rows (all streams), its columns, and lookups shared by many cells. */
@@ -37,7 +36,6 @@ const throttleMs = 1_000;
 export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement {
   const { rows: servers } = useServers();
   const { rows: streams, loaded } = useStreams();
-  const now = useCluster()?.now ?? localMs(0);
   const asked = useMemo(() => ({ servers, streams, loaded }), [servers, streams, loaded]);
   const deferred = useDeferredValue(
     useThrottled(asked, loaded && streams.length > largeClusterStreams ? throttleMs : 0),
@@ -47,35 +45,9 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
   const holders = useMemo(() => holdersOf(rows), [rows]);
   const columns = useMemo(() => placementColumns(deferred.servers, holders, order), [deferred, holders, order]);
   const context = useMemo(() => placementContext(deferred.servers), [deferred]);
-  const rateOf = useRates(deferred.streams, now, needsRates);
+  const rateOf = useStreamRates(needsRates);
   return useMemo(
     () => ({ loaded: deferred.loaded, servers: deferred.servers, rows, columns, context, rateOf }),
     [deferred, rows, columns, context, rateOf],
   );
-}
-
-/** Remembers each stream's previous position. */
-class PlacementRateReader {
-  #streams: readonly StreamModel[] | null = null;
-  #readings: RateSamples = new Map();
-
-  read(streams: readonly StreamModel[]): RateSamples {
-    if (streams !== this.#streams) this.#readings = readRates(this.#readings, streams);
-    this.#streams = streams;
-    return this.#readings;
-  }
-}
-
-const noStreams: readonly StreamModel[] = [];
-const noReadings: RateSamples = new Map();
-const never = localMs(0);
-
-/** The returned function is stable while rates are not needed, so its dependants do not re-render. */
-function useRates(streams: readonly StreamModel[], now: LocalMs, asked: boolean): RateOf {
-  const [reader] = useState(() => new PlacementRateReader());
-  // Always sample small clusters, so that the first value does not take two polls. Sample large ones only on demand.
-  const read = asked || streams.length <= largeClusterStreams ? streams : noStreams;
-  const readings = useMemo(() => reader.read(read), [reader, read]);
-  const [seen, at] = asked ? [readings, now] : [noReadings, never];
-  return useMemo(() => (stream) => rateAt(seen, stream, at), [seen, at]);
 }

@@ -58,10 +58,13 @@ export function sortRows<Row>(
   columns: readonly Column<Row>[],
   sort: Sort | null,
 ): readonly Row[] {
-  const compare = sort === null ? undefined : columns.find((column) => column.id === sort.column)?.compare;
-  if (compare === undefined || sort === null) return rows;
-  const sign = sort.direction === 'ascending' ? 1 : -1;
-  return rows.toSorted((a, b) => sign * compare(a, b));
+  const compare = comparatorOf(columns, sort);
+  return compare === undefined ? rows : rows.toSorted(compare);
+}
+
+export function comparatorOf<Row>(columns: readonly Column<Row>[], sort: Sort | null): Column<Row>['compare'] {
+  const compare = columns.find((column) => column.id === sort?.column)?.compare;
+  return compare === undefined || sort?.direction === 'ascending' ? compare : (a, b) => compare(b, a);
 }
 
 /** Returns the rows whose text contains every word of the filter, in any order and case. */

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { stubWindowSize } from '../../testing/window-size';
@@ -50,19 +50,27 @@ function table(rows: readonly Row[], sort: Sort | null = null, onSort: (sort: So
   );
 }
 
+/** A long table is sorted and rendered in later tasks. */
+const until = (check: () => void) => waitFor(check, { timeout: 30_000 });
+const shows = (rows: number) =>
+  until(() => expect(screen.getByRole('grid').getAttribute('aria-rowcount')).toBe(String(rows + 1)));
+
 describe('the table', () => {
-  it('renders only the visible rows out of 10,000 and exposes the total count', () => {
+  it('renders only the visible rows out of 10,000 and exposes the total count', async () => {
     render(table(numerous));
+    expect(screen.queryByText('none')).toBeNull();
+    await shows(10_000);
     const rows = screen.getAllByRole('row').length;
     expect(rows).toBeGreaterThan(20);
     expect(rows).toBeLessThan(60);
-    expect(screen.getByRole('grid', { name: 'Streams' }).getAttribute('aria-rowcount')).toBe('10001');
   });
 
-  it('re-renders only the row that changed', () => {
+  it('re-renders only the row that changed', async () => {
     const { rerender } = render(table(numerous));
+    await shows(10_000);
     drawn.mockClear();
     rerender(table(numerous.map((row) => (row.name === 's00003' ? { ...row, size: -1 } : row))));
+    await until(() => screen.getByText('-1'));
     expect(drawn.mock.calls).toEqual([['s00003']]);
   });
 
@@ -75,18 +83,22 @@ describe('the table', () => {
     expect(onSort).toHaveBeenCalledWith({ column: 'name', direction: 'descending' });
   });
 
-  it('scrolls to the top when the sort changes, but not when rows are added', () => {
+  it('scrolls to the top when the sort changes, but not when rows are added', async () => {
     const { rerender } = render(table(numerous));
+    await shows(10_000);
     const grid = screen.getByRole('grid');
     grid.scrollTop = 4_000;
     rerender(table([...numerous, { name: 's10000', size: 0 }]));
+    await shows(10_001);
     expect(grid.scrollTop).toBe(4_000);
     rerender(table(numerous, { column: 'name', direction: 'descending' }));
+    await shows(10_000);
     expect(grid.scrollTop).toBe(0);
   });
 
   it('has one tab stop for all rows, moves with j and k and opens with Enter', async () => {
     render(table(numerous));
+    await shows(10_000);
     const opened = vi.fn((event: Event) => {
       event.preventDefault();
     });

@@ -2,13 +2,14 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { clsx } from 'clsx';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useWidth } from '../use-width';
-import { filterRows, sortRows, type Column, type RowData, type RowTone, type Sort } from './column';
+import type { Column, RowData, RowTone, Sort } from './column';
 import { useColumnChoice } from './column-choice';
 import { HeaderRow } from './header-row';
 import { BodyRow } from './body-row';
 import { arrange } from './layout';
 import { TableTools } from './table-tools';
 import { TotalsRow } from './totals-row';
+import { useShownRows } from './use-shown-rows';
 import { useTableKeys } from './use-table-keys';
 
 export interface DataTableProps<Row> {
@@ -25,6 +26,8 @@ export interface DataTableProps<Row> {
   readonly rowTone?: (row: Row) => RowTone;
   /** A row's `data-` attributes, which expose its state to tests and tools. */
   readonly rowData?: (row: Row) => RowData;
+  /** The order without a sort, and of rows that sort alike. Default: as given. Must keep its identity. */
+  readonly order?: (a: Row, b: Row) => number;
   readonly sort?: Sort | null;
   readonly onSort?: (sort: Sort) => void;
   readonly filter?: string;
@@ -42,6 +45,8 @@ export interface DataTableProps<Row> {
   readonly className?: string;
 }
 
+const noRows: readonly never[] = [];
+
 /**
  * A table of any length, with virtual rows, sorting, keyboard navigation (j, k, arrows, Home, End, Enter), two-line
  * rows on a phone, totals, a choice of columns and export.
@@ -50,7 +55,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const {
     label,
     rows,
-    columns,
+    order,
     rowKey,
     rowHref,
     rowTone,
@@ -67,11 +72,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const [isMeasured, setMeasured] = useState(false);
   useLayoutEffect(() => setMeasured(true), []);
   const choice = useColumnChoice(name);
+  const { column: sortedBy, direction } = sort ?? {};
+  const selection = useMemo(() => {
+    const stable = sortedBy === undefined || direction === undefined ? null : { column: sortedBy, direction };
+    return { rows, columns: props.columns, sort: stable, order, filter, filterText };
+  }, [rows, props.columns, sortedBy, direction, order, filter, filterText]);
+  const current = useShownRows(selection);
+  const { shown = noRows, columns = props.columns } = current ?? {};
   const layout = useMemo(() => arrange(columns, width, choice), [columns, width, choice]);
-  const shown = useMemo(
-    () => sortRows(filterText === undefined ? rows : filterRows(rows, filterText, filter), columns, sort),
-    [rows, columns, sort, filter, filterText],
-  );
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);
   const found = activeKey === null ? -1 : shown.findIndex((row) => rowKey(row) === activeKey);
@@ -95,9 +103,9 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   // Scroll to the top when the filter or sort changes.
   useLayoutEffect(() => {
     if (scroller.current) scroller.current.scrollTop = 0;
-  }, [filter, sort?.column, sort?.direction]);
+  }, [current?.filter, current?.sort?.column, current?.sort?.direction]);
   const items = isMeasured ? virtual.getVirtualItems() : [];
-  const atEnd = shown.length > 0 && (items.at(-1)?.index ?? -1) >= shown.length - 1;
+  const atEnd = current?.rows === rows && shown.length > 0 && (items.at(-1)?.index ?? -1) >= shown.length - 1;
   const { onEnd } = props;
   useEffect(() => {
     if (atEnd) onEnd?.();
@@ -112,13 +120,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         rows={shown}
         columns={columns}
         defaults={layout.defaults}
-        isPartial={isPartial}
+        isPartial={isPartial || current?.rows.length !== rows.length}
         isStale={isStale}
       />
       <div
         ref={scroller}
         role="grid"
         aria-label={label}
+        aria-busy={current === null}
         aria-rowcount={shown.length + (hasTotals ? 2 : 1)}
         aria-colcount={layout.line1.length + layout.line2.length}
         onKeyDown={onKeys}
@@ -148,7 +157,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           })}
         </div>
         {hasTotals && <TotalsRow rows={shown} layout={layout} />}
-        {shown.length === 0 && props.empty}
+        {current?.shown.length === 0 && props.empty}
       </div>
     </>
   );

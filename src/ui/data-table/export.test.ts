@@ -64,16 +64,16 @@ describe('an exported table', () => {
   });
 
   it('holds 20,000 rows in order, and lets other tasks run meanwhile', async () => {
-    const many = Array.from({ length: 20_000 }, (_, amount) => ({ name: 's', amount }));
+    const numerous = Array.from({ length: 20_000 }, (_, amount) => ({ name: 's', amount }));
     const events: string[] = [];
     setTimeout(() => events.push('other task'));
     const file = await exportTable(
-      { name: 'streams', rows: many, columns, cluster: null, isPartial: false, isStale: false },
+      { name: 'streams', rows: numerous, columns, cluster: null, isPartial: false, isStale: false },
       'json',
       now,
     );
     expect(events).toEqual(['other task']);
     const parsed = JSON.parse(await file.content.text()) as { rows: { ack_floor: number }[] };
-    expect(parsed.rows.map((row) => row.ack_floor)).toEqual(many.map(({ amount }) => amount));
+    expect(parsed.rows.map((row) => row.ack_floor)).toEqual(numerous.map(({ amount }) => amount));
   });
 });

@@ -59,7 +59,7 @@ export function stacked(layers: readonly Points[]): readonly { readonly lower: P
 }
 
 export function highest(values: Points): number {
-  return values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+  return values.reduce<number>((peak, value) => Math.max(peak, value ?? 0), 0);
 }
 
 /** The value at the upper edge, and up to `lines` round values that leave room for their labels. None is a fraction. */

@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { approximate, compare, type Count } from '../../domain/base/count';
 import { consumerStates, type ConsumerRow, type Drain } from '../../domain/cluster/trends/consumer-row';
+import { compareNames } from '../../lib/compare-names';
 import { Bar } from '../../ui/bar';
 import type { Column, RowData, RowTone } from '../../ui/data-table/column';
 import { Mark } from '../../ui/mark';
@@ -37,8 +38,15 @@ export function consumerRowData(row: ConsumerRow): RowData {
   };
 }
 
-/** By code unit: a collator would take too long for tens of thousands of rows. */
-const compareText = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
+/** By account, stream and name. */
+export function compareConsumers(a: ConsumerRow, b: ConsumerRow): number {
+  const byStream = a.stream === b.stream ? 0 : compareStreamsOf(a, b);
+  return byStream || compareNames(a.name, b.name);
+}
+
+function compareStreamsOf(a: ConsumerRow, b: ConsumerRow): number {
+  return compareNames(a.accountName, b.accountName) || compareNames(a.streamName, b.streamName);
+}
 
 const trendOf = ({ trend }: ConsumerRow) => trend;
 
@@ -104,7 +112,7 @@ function nameColumn(t: Translate): ConsumerColumn {
     id: 'consumer',
     header: t('streams:consumer.name'),
     width: 'minmax(8rem, 2fr)',
-    compare: (a, b) => compareText(a.name, b.name),
+    compare: (a, b) => compareNames(a.name, b.name),
     value: { consumer: (row) => row.name, state: (row) => row.state, as_of: (row) => exportedTime(row.asOf) },
     cell: ({ mark, state, name }) => (
       <span className="flex min-w-0 items-center gap-2">
@@ -121,7 +129,7 @@ function streamColumn(t: Translate): ConsumerColumn {
     header: t('streams:stream'),
     width: 'minmax(9rem, 2.6fr)',
     priority: 2,
-    compare: (a, b) => compareText(a.accountName, b.accountName) || compareText(a.streamName, b.streamName),
+    compare: compareStreamsOf,
     value: { account: (row) => row.accountName, stream: (row) => row.streamName },
     cell: (row) => (
       <span className="truncate text-text-3">
@@ -137,7 +145,7 @@ function textColumn(id: string, header: string, read: (row: ConsumerRow) => stri
     header,
     width: '6rem',
     isHidden: true,
-    compare: (a, b) => compareText(read(a) ?? '', read(b) ?? ''),
+    compare: (a, b) => compareNames(read(a) ?? '', read(b) ?? ''),
     value: read,
     cell: (row) => <Name text={read(row) ?? unknownText} className="truncate text-text-2" />,
   };

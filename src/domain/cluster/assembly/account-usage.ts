@@ -167,7 +167,7 @@ function quotaOf(
     reservedMemory: info?.reservedMemory ?? null,
     streams: { used: streams?.length ?? info?.streams ?? null, limit: limits?.maxStreams ?? null },
     consumers: {
-      used: consumerCounts(streams)?.reduce((most, one) => Math.max(most, one), 0) ?? null,
+      used: consumerCounts(streams)?.reduce((largest, one) => Math.max(largest, one), 0) ?? null,
       limit: limits?.maxConsumers ?? null,
     },
   };

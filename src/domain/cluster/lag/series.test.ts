@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pairsOf, valueAt, type Points } from '../../../testing/lag';
+import { pairsOf, valueAt, type LagPoints } from '../../../testing/lag';
 import { fc, test } from '../../../testing/property';
 import { gap, lagSpans } from './downsample';
 import { LagSeriesBuffer } from './series';
@@ -152,8 +152,8 @@ const steps = fc.array(
 );
 
 interface Kept {
-  readonly oracle: Points;
-  readonly kept: Points;
+  readonly oracle: LagPoints;
+  readonly kept: LagPoints;
   readonly series: LagSeriesBuffer;
   readonly now: number;
 }

@@ -2,9 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { modelFixture } from '../../../testing/model-fixtures';
 import { placed } from '../../../testing/placement';
 import { fc, test } from '../../../testing/property';
-import { localMs } from '../../base/time';
 import { heatLevel, heatLevels, heatOf, heats, maxHeat } from './heat';
-import { rateAt, readRates } from './rates';
 
 const { rows } = placed(modelFixture('oneSilent'));
 const row = (name: string) => rows.find(({ stream }) => stream.name === (name as never))!;
@@ -38,40 +36,5 @@ describe('heat', () => {
     expect(heatLevel(low, maximum)).toBeLessThanOrEqual(heatLevel(high, maximum));
     expect(heatLevel(high, maximum)).toBeLessThanOrEqual(heatLevels);
     expect(heatLevel(low, maximum) === 0).toBe(low === 0);
-  });
-});
-
-describe('the rate of a stream', () => {
-  const { stream } = row('ORDERS_0');
-  const key = stream.key;
-  const seen = (lastSeq: number, ms: number) => ({
-    ...stream,
-    asOf: localMs(ms),
-    state: { ...stream.state!, lastSeq },
-  });
-
-  it('is known from the second reading on', () => {
-    const first = readRates(new Map(), [seen(100, 10_000)]);
-    expect(rateAt(first, key, localMs(10_000))).toBe(null);
-    const second = readRates(first, [seen(600, 15_000)]);
-    expect(rateAt(second, key, localMs(15_500))).toBe(100);
-  });
-
-  it('drops to zero when polls show no new messages for twice its interval', () => {
-    const known = readRates(readRates(new Map(), [seen(100, 10_000)]), [seen(600, 15_000)]);
-    expect(rateAt(known, key, localMs(24_000))).toBe(100);
-    expect(rateAt(known, key, localMs(26_000))).toBe(0);
-  });
-
-  it('is unchanged while the row is, and resets when the stream does', () => {
-    const known = readRates(readRates(new Map(), [seen(100, 10_000)]), [seen(600, 15_000)]);
-    expect(readRates(known, [seen(600, 15_000)]).get(key)).toBe(known.get(key));
-    expect(rateAt(readRates(known, [seen(3, 20_000)]), key, localMs(20_000))).toBe(null);
-  });
-
-  it('is unknown for a stream that is not currently reported', () => {
-    const known = readRates(new Map(), [seen(100, 10_000)]);
-    expect(readRates(known, [{ ...seen(600, 15_000), source: 'remembered' as const }]).has(key)).toBe(false);
-    expect(rateAt(new Map(), key, localMs(0))).toBe(null);
   });
 });

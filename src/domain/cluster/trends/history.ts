@@ -9,7 +9,7 @@ import { trendKinds, trendMetrics, trendRanges, trendSpans, type TrendKind, type
 export const maxTrendBytes = 24 * 1024 * 1024;
 
 /** What a subject takes besides its frames: its places in maps, its meter and its last sample (measured). */
-const subjectBytes = 340;
+const subjectBytes = 400;
 
 const rowSteps: readonly DurationMs[] = [5000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000];
 

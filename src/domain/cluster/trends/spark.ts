@@ -15,7 +15,7 @@ export const maxSparkPoints = 60;
 /** Neighbouring points are merged to their mean if there are too many. */
 export function encodeSpark(values: TrendValues): string {
   const points = thinned(values);
-  const top = points.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+  const top = points.reduce<number>((peak, value) => Math.max(peak, value ?? 0), 0);
   const levelOf = (value: number) => (value <= 0 ? 0 : Math.max(1, Math.round((value / top) * levels)));
   return String.fromCharCode(...points.map((value) => (value === null ? unknown : lowest + levelOf(value))));
 }
