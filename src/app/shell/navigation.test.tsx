@@ -14,12 +14,16 @@ vi.stubGlobal('scrollTo', () => undefined);
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
-async function show(link: string, mark: HealthMark, phases: readonly string[]) {
+async function show(link: string, mark: HealthMark, phases: readonly string[], readingConsumers: object | null = null) {
   const engine = new EngineClient(() => ({ post: () => undefined, close: () => undefined }), 'b');
   onTestFinished(() => engine.close());
   engine.state.setState({ health: 'answering', status: { link } as never });
   const groups = navGroups.map((group) => group.filter((item) => ['overview', 'streams'].includes(item.screen)));
-  const row = { metas: [], findings: phases.map((phase) => ({ phase })), summary: { mark, streams: 30 } };
+  const row = {
+    metas: [],
+    findings: phases.map((phase) => ({ phase })),
+    summary: { mark, readingConsumers, streams: 30 },
+  };
   engine.rows('cluster').listing.setState({ rows: [row as never], loaded: true });
   const routeTree = createRootRoute({
     component: () => <NavList label="Main" cluster="C1" groups={groups.slice(0, 2)} rowClass="" />,
@@ -51,6 +55,10 @@ it('counts nothing while the data is stale', async () => {
   const shown = await show('reconnecting', 'ok', ['open']);
   expect(shown).toMatchObject({ mark: 'unknown', label: 'State unknown' });
   expect(shown.streams).not.toContain('30');
+});
+
+it('is not healthy while consumers are still being read', async () => {
+  expect(await show('live', 'ok', [], { read: 1, of: 2 })).toMatchObject({ mark: 'unknown' });
 });
 
 it('gives every screen a shortcut of its own', () => {

@@ -15,6 +15,8 @@ export function useWorstState(): WorstState {
   const row = useCluster();
   if (isStale || row === null) return { mark: 'unknown', problems: null };
   const problems = row.findings.filter(({ phase }) => phase === 'open').length;
+  const { mark, readingConsumers } = row.summary;
   // Some problems, such as a full disk, are only known from the findings.
-  return { mark: worstMark([row.summary.mark, problems > 0 ? 'warn' : 'ok'], 'unknown'), problems };
+  if (problems > 0) return { mark: worstMark([mark, 'warn'], 'unknown'), problems };
+  return { mark: mark === 'ok' && readingConsumers !== null ? 'unknown' : mark, problems };
 }

@@ -15,7 +15,7 @@ export default {
   openProblems_other: '{{count}} 个未解决的问题',
   worst: {
     ok: '健康',
-    busy: '变化中',
+    busy: '调整中',
     warn: '降级',
     crit: '服务中断',
     unknown: '状态未知',
