@@ -138,15 +138,21 @@ async function compareStreams(page: Page, comparison: Comparison, { streams, con
 
 function consumerRow(info: ConsumerInfo) {
   return {
-    pending: info.num_pending,
-    ackPending: info.num_ack_pending,
+    unprocessed: info.num_pending,
+    outstanding_acks: info.num_ack_pending,
     redelivered: info.num_redelivered,
-    waiting: info.num_waiting,
-    ackFloor: info.ack_floor.stream_seq,
+    waiting_pulls: info.num_waiting,
   };
 }
 
 async function compareConsumers(page: Page, comparison: Comparison, { consumers }: Assets) {
+  const rows = each(consumers, (info) => ({
+    ...consumerRow(info),
+    delivered: info.delivered.stream_seq,
+    ack_floor: info.ack_floor.stream_seq,
+  }));
+  await compareList(page, comparison, 'consumers', 'consumer-row', rows);
+
   for (const [path, info] of consumers) {
     await goTo(page, 'no-such-screen');
     await expect(page.getByTestId('consumer-title')).toHaveCount(0);
@@ -227,7 +233,7 @@ async function compareAccounts(page: Page, comparison: Comparison) {
     const nats = await natsAs(world.cluster, login);
     const { storage, memory, streams, consumers } =
       await nats.request<Record<'storage' | 'memory' | 'streams' | 'consumers', number>>('$JS.API.INFO');
-    rows[login.toUpperCase()] = { storage, memory, streams, consumers };
+    rows[login.toUpperCase()] = { storage_bytes: storage, memory_bytes: memory, streams, consumers };
   }
   await goTo(page, 'accounts');
   await expect(page.getByRole('grid', { name: 'Accounts' })).toBeVisible();
@@ -242,8 +248,8 @@ async function compareClient(page: Page, comparison: Comparison, { server_name: 
   await expect(page.getByRole('grid', { name: 'Connections' })).toBeVisible();
   await comparison.expect('Export of clients', () => exportedRows(page, ['server', 'cid'], [`${server}/${cid}`]), {
     [`${server}/${cid}`]: {
-      in_messages: idle.in_msgs,
-      out_messages: idle.out_msgs,
+      in_msgs: idle.in_msgs,
+      out_msgs: idle.out_msgs,
       in_bytes: idle.in_bytes,
       out_bytes: idle.out_bytes,
       subscriptions: idle.subscriptions,

@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { AckPolicy, nanos, type JetStreamManager, type NatsConnection } from 'nats.ws';
+import { AckPolicy, nanos, type ConsumerConfig, type JetStreamManager, type NatsConnection } from 'nats.ws';
+import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
+import { retryingPublishOptions } from '../../../src/testing/new-stream';
 import type { Cluster, World } from '../../support/world';
 
 const hour = nanos(3_600_000);
@@ -11,7 +13,8 @@ export async function loseMessages(cluster: Cluster): Promise<void> {
   const connection = await connectAs(cluster, 'app');
   const manager = await connection.jetstreamManager();
   const { cluster: group } = await manager.streams.add({ name: 'DAMAGED', subjects: ['damaged'] });
-  for (let n = 0; n < 20; n += 1) await connection.jetstream().publish('damaged', 'x'.repeat(100));
+  for (let n = 0; n < 20; n += 1)
+    await connection.jetstream().publish('damaged', 'x'.repeat(100), retryingPublishOptions);
   await connection.close();
   const { name, configPath } = cluster.servers.find((server) => server.name === group?.leader)!;
   await cluster.stop(name);
@@ -25,7 +28,7 @@ export async function loseMessages(cluster: Cluster): Promise<void> {
   await cluster.waitUntilHealthy(60_000);
   // The server notices when it first reads the block.
   const reader = await connectAs(cluster, 'app');
-  await reader.request('$JS.API.STREAM.MSG.GET.DAMAGED', '{"seq":1}', { timeout: 10_000 });
+  await askUntilAnswered('DAMAGED is read', () => reader.request('$JS.API.STREAM.MSG.GET.DAMAGED', '{"seq":1}'));
   await reader.close();
 }
 
@@ -38,12 +41,11 @@ export async function addIrregularities(cluster: Cluster): Promise<NatsConnectio
   const manager = await connection.jetstreamManager();
   const jetstream = connection.jetstream();
   await manager.streams.add({ name: 'GAPS', subjects: ['gaps.*'], num_replicas: 3, max_msgs_per_subject: 90 });
-  for (let n = 0; n < 200; n += 1) await jetstream.publish(`gaps.${n % 3}`, 'x'.repeat(n));
+  await addConsumer(connection, 'GAPS', { name: 'retrying', durable_name: 'retrying' });
+  for (let n = 0; n < 200; n += 1) await jetstream.publish(`gaps.${n % 3}`, 'x'.repeat(n), retryingPublishOptions);
   await manager.streams.purge('GAPS', { seq: 12 });
   for (const sequence of [40, 41, 77, 130]) await manager.streams.deleteMessage('GAPS', sequence, false);
 
-  const explicit = { ack_policy: AckPolicy.Explicit, ack_wait: hour };
-  await manager.consumers.add('GAPS', { durable_name: 'retrying', ...explicit });
   const retrying = await jetstream.consumers.get('GAPS', 'retrying');
   const fetch = async (count: number) => {
     const messages = [];
@@ -56,7 +58,7 @@ export async function addIrregularities(cluster: Cluster): Promise<NatsConnectio
   for (const message of delivered.slice(12, 17)) await connection.request(replyOf(message), '-NAK');
   await fetch(5);
 
-  await manager.consumers.add('EMPTY', { name: 'waiting', inactive_threshold: hour, ...explicit });
+  await addConsumer(connection, 'EMPTY', { name: 'waiting', inactive_threshold: hour });
   for (const pull of [1, 2, 3]) {
     const reply = `_INBOX.waiting.${pull}`;
     connection.subscribe(reply);
@@ -67,9 +69,21 @@ export async function addIrregularities(cluster: Cluster): Promise<NatsConnectio
 
   const limits = { history: 3, ttl: 86_400_000, max_bytes: 65_536 };
   const bucket = await jetstream.views.kv('sessions', { ...limits, replicas: 3, description: 'Who is signed in' });
+  await askUntilAnswered('the bucket takes a key', () => bucket.put('user.0', ''));
   for (let n = 0; n < 40; n += 1) await bucket.put(`user.${n % 7}`, 'x'.repeat(900));
   await bucket.delete('user.0');
   return connection;
+}
+
+/** Adds a pull consumer to an empty stream, and waits until pull requests reach it. */
+async function addConsumer(connection: NatsConnection, stream: string, config: Partial<ConsumerConfig>) {
+  const manager = await connection.jetstreamManager();
+  const { name } = await askUntilAnswered(`a consumer of ${stream} is created`, () =>
+    manager.consumers.add(stream, { ack_policy: AckPolicy.Explicit, ack_wait: hour, ...config }),
+  );
+  await askUntilAnswered(`${name} responds`, () =>
+    connection.request(`$JS.API.CONSUMER.MSG.NEXT.${stream}.${name}`, '{"batch":1,"no_wait":true}'),
+  );
 }
 
 const replyOf = (message: object) => (message as { readonly reply: string }).reply;

@@ -13,7 +13,7 @@ const nothing = new Set(['0', 'unlimited', 'none', 'never', '—', '']);
 export class Comparison {
   private readonly counts = new Map<string, { all: number; notZero: number }>();
 
-  /** Fails, softly, unless the page comes to show exactly these rows with these values. */
+  /** Fails unless the page comes to show exactly these rows with these values. */
   async expect(what: string, read: () => Promise<Readonly<Record<string, Shown>>>, expected: Expected): Promise<void> {
     const values = Object.entries(expected).flatMap(([row, fields]) =>
       Object.entries(fields).map(([field, value]) => ({ row, field, value: String(value) })),
@@ -28,7 +28,7 @@ export class Comparison {
         }),
       ];
     };
-    await expect.configure({ soft: true }).poll(differences, { message: what, timeout: patience }).toEqual([]);
+    await expect.poll(differences, { message: what, timeout: patience }).toEqual([]);
     const { all, notZero } = this.counts.get(what) ?? { all: 0, notZero: 0 };
     const set = values.filter(({ value }) => !nothing.has(value));
     this.counts.set(what, { all: all + values.length, notZero: notZero + set.length });

@@ -12,7 +12,11 @@ function read(roots: readonly Element[]): Shown[] {
   const exact = (element: Element) => {
     const hover = element.querySelector('[title]')?.getAttribute('title')?.split('\n')[0] ?? '';
     const text = /^[\d,]+( B)?$|^\d{4}-\d\d-\d\d /.test(hover) ? hover : element.textContent;
-    return text.replaceAll(/\s+/g, ' ').replace(/^([\d,]+)( B)?$/, (_, digits: string) => digits.replaceAll(',', ''));
+    // A count may be followed by its unit or its limit.
+    return text
+      .replaceAll(/\s+/g, ' ')
+      .trim()
+      .replace(/^([\d,]+)( B| of [\d,]+)?$/, (_, digits: string) => digits.replaceAll(',', ''));
   };
   const parts = (label: string, value: Element): [string, string][] => {
     const figure = value.cloneNode(true) as Element;
