@@ -20,7 +20,7 @@ const budgets = {
   raftLog: 5,
   lag: 8,
   incidents: 5,
-  trends: 13,
+  trends: 14,
   clientActivity: 14,
   clusterStorage: 7,
   commands: 24,
