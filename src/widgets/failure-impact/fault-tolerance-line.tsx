@@ -6,37 +6,24 @@ interface FaultToleranceLineProps {
   readonly summary: Summary;
   /** Whether the connection is live. Without it nothing is known. */
   readonly known: boolean;
-  /** Link to the failure impact page. */
-  readonly href?: string;
 }
 
 /** Shows the cluster's fault tolerance: how many servers can fail, and whether any one zone can. */
-export function FaultToleranceLine({ summary, known, href }: FaultToleranceLineProps) {
+export function FaultToleranceLine({ summary, known }: FaultToleranceLineProps) {
   const { t } = useTranslation();
   const texts = known ? describeFaultTolerance(t, summary) : [];
   if (texts.length === 0) return null;
   return (
-    <div
-      data-testid="resilience"
-      data-survives={summary.resilience.survives}
-      className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1.5"
-    >
-      <ul className="flex min-w-0 flex-wrap gap-1.5">
-        {texts.map((statement) => (
-          // Looks like a chip, but wraps: server names can be long.
-          <li
-            key={statement}
-            className="type-small min-w-0 rounded-control border border-line px-2 py-0.75 break-words text-text-2"
-          >
-            {statement}
-          </li>
-        ))}
-      </ul>
-      {href !== undefined && (
-        <a href={href} className="text-accent underline">
-          {t('what-if:link')}
-        </a>
-      )}
-    </div>
+    <ul data-testid="resilience" data-survives={summary.resilience.survives} className="flex min-w-0 flex-wrap gap-1.5">
+      {texts.map((statement) => (
+        // Looks like a chip, but wraps: server names can be long.
+        <li
+          key={statement}
+          className="type-small min-w-0 rounded-control border border-line px-2 py-0.75 break-words text-text-2"
+        >
+          {statement}
+        </li>
+      ))}
+    </ul>
   );
 }

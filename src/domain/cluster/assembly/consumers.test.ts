@@ -126,7 +126,11 @@ describe('a consumer with its own replica count', () => {
     ...cluster.statsz(ms + 10),
     ...peers
       .filter((name) => cluster.server(name).up)
-      .map((name) => cluster.changeStream('S', { consumers: name === on ? [detail] : [] }).placementOf(name, ms + 20)),
+      .map((name) =>
+        cluster
+          .changeStream('S', name === on ? { consumers: [detail], consumerCount: 1 } : { consumers: [] })
+          .placementOf(name, ms + 20),
+      ),
   ];
 
   it('lives on one stream replica, which need not be the leader', () => {
@@ -149,7 +153,7 @@ describe('a consumer with its own replica count', () => {
 
   it('counts toward its stream together with consumers on other replicas', () => {
     const model = modelOf(placed(0, 'n3'), 100);
-    expect([...model.streams.values()][0]?.consumers).toEqual({ count: 0, complete: false });
+    expect([...model.streams.values()][0]?.consumers).toEqual({ count: 1, complete: true });
   });
 
   it('takes its leader from the later record after moving', () => {
