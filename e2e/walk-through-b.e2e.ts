@@ -66,9 +66,12 @@ async function toldNow(world: World, stream: string) {
 
 const cell = (row: Locator, column: string) => row.locator(`[data-column="${column}"]`);
 
-/** As in `nats stream report`: messages, bytes, storage, lost, deleted, consumers, and the servers with the leader marked. */
+/** As in `nats stream report`: messages, bytes, storage, deleted, consumers, and the servers with the leader marked. */
 async function streamReport(page: Page, world: World) {
   await goTo(page, 'streams');
+  await page.getByRole('button', { name: 'Columns' }).click();
+  for (const name of [/^Deleted/, 'Storage']) await page.getByRole('checkbox', { name }).check();
+  await page.keyboard.press('Escape');
   for (const name of ['ORDERS', ...others]) {
     const row = streamRow(page, account, name);
     await expect(row).toBeVisible();
@@ -84,7 +87,6 @@ async function expectReport(row: Locator, world: World, name: string) {
   const facts = {
     messages: String(state.messages),
     deleted: String(state.num_deleted ?? 0),
-    lost: '0',
     storage: 'File',
     consumers: String(consumers.length),
   };

@@ -11,16 +11,26 @@ const limit = 50;
 /** Long enough for a poll of the consumers and two of the streams. A measurement window, not a wait for a condition. */
 const watch = () => new Promise((resolve) => setTimeout(resolve, 65_000));
 
+/** Not `expect`, whose own searches of the page would be the longest tasks. */
+const shows = (page: Page, selector: string) =>
+  page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, {
+    polling: 100,
+    timeout: 90_000,
+  });
+
 async function sortBy(page: Page, ...headers: readonly string[]) {
   for (const name of headers) {
-    const header = page.getByRole('columnheader', { name, exact: true });
-    await header.getByRole('button').click();
-    await expect(header).toHaveAttribute('aria-sort', /scending/);
+    const header = page.locator('[role="columnheader"]').filter({ hasText: new RegExp(`^${name}$`) });
+    await header.locator('button').click();
+    await shows(page, `[role="columnheader"]:nth-child(${await header.evaluate(placeOf)})[aria-sort$="scending"]`);
+    await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   }
 }
 
+const placeOf = (element: Element) => [...element.parentElement!.children].indexOf(element) + 1;
+
 async function scroll(page: Page) {
-  await page.getByRole('grid').hover();
+  await page.locator('[role="grid"]').hover();
   for (let turn = 0; turn < 20; turn += 1) {
     await page.mouse.wheel(0, 300);
     await page.evaluate(() => new Promise(requestAnimationFrame));
@@ -35,14 +45,13 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ brow
   const writing = setInterval(() => busy.forEach((stream, index) => (stream.lastSeq += 1 + (index % 20))), 1_000);
   const measure = (what: string, run: () => Promise<unknown>) =>
     measured(browser, page, `20,000 consumers: ${what}`, run, limit);
-  const rows = (count: number) =>
-    expect(page.getByRole('grid')).toHaveAttribute('aria-rowcount', String(count + 1), { timeout: 90_000 });
+  const rows = (count: number) => shows(page, `[role="grid"][aria-rowcount="${count + 1}"]`);
   try {
     await openDemo(page, world);
     await fullPicture(page, { servers, streams });
     await measure('overview', async () => {
       await watch();
-      await page.getByRole('slider').hover();
+      await page.locator('[role="slider"]').hover();
       await expect(page.getByTestId('chart-time')).toBeVisible();
     });
     await expect(page.locator('[data-tile="rate"]')).toContainText(/\d k\/s/);
@@ -52,14 +61,14 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ brow
     await measure('scrolling their list', () => scroll(page));
     await measure('sorting their list', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
     await measure('filtering their list', async () => {
-      await page.getByLabel('Filter consumers').pressSequentially('stream-0004');
+      await page.keyboard.type('/stream-0004', { delay: 100 });
       await rows(20);
     });
 
     await measure('opening the stream list', async () => {
       await goTo(page, 'streams');
       await rows(streams);
-      await expect(page.getByTestId('rate').first()).toHaveAttribute('data-value', /\d/);
+      await shows(page, '[data-testid="rate"][data-value]');
     });
     await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
     await measure('the stream list', watch);

@@ -2,7 +2,7 @@ import { addStream, generateCluster } from '../../src/testing/scripted-server/cl
 import { goTo, openDemo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
-/** Texts that must not appear before the data has loaded. A count directly follows its panel's title. */
+/** Texts that must not appear before the data has loaded. */
 const empty = ['No servers found yet', 'Servers0'];
 
 test('no empty state is shown before the data has loaded', async ({ page, start }) => {
@@ -13,7 +13,7 @@ test('no empty state is shown before the data has loaded', async ({ page, start 
     new MutationObserver(look).observe(document, { childList: true, characterData: true, subtree: true });
   }, empty);
   await openHealthy(page, await start(), 'overview');
-  await expect(page.getByRole('region', { name: 'Servers' })).toContainText('Servers5');
+  await expect(page.locator('[data-tile="servers"]')).toContainText('5/5 responding');
   expect(await page.evaluate(() => (window as unknown as { readonly said: readonly string[] }).said)).toEqual([]);
 });
 
@@ -63,8 +63,11 @@ test('consumers that are still loading are counted, and shown as neither absent 
   world.server.switches.spoil.push({ pattern: '$SYS.REQ.*.*.JSZ', spoiler: withoutDetails });
   await openDemo(page, world);
   const main = page.getByRole('main');
+  await expect(main).toContainText('Consumers are loading (0%).');
+  await expect(page.getByTestId('overview-sentence')).toHaveText('Checking');
+  await goTo(page, 'consumers');
   await expect(main).toContainText('Loading consumers: 0 of 2');
-  await expect(main).not.toContainText('All checks passed');
+  await expect(main).not.toContainText('No consumers');
   await goTo(page, 'what-if?servers=n1&show=consumers');
   await expect(page.getByTestId('what-if-consumers')).toContainText('Loading consumers');
   await goTo(page, 'streams/APP/JOBS');
@@ -75,6 +78,5 @@ test('consumers that are still loading are counted, and shown as neither absent 
   world.server.switches.spoil.length = 0;
   await expect(page.getByTestId('consumer-row')).toHaveCount(2);
   await goTo(page, 'overview');
-  await expect(main).toContainText('All checks passed');
-  await expect(main).not.toContainText('Loading consumers');
+  await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy');
 });

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { askUntilAnswered } from '../../scripts/demo/ask.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
@@ -63,7 +64,7 @@ describeLines('2.10', '2.9')('who did what, on %s', (line) => {
     await covered('APP', line === '2.9' ? 'missing' : 'received');
     const client = await connectAs(cluster, 'app', undefined, 'deployer');
     const { streams, consumers } = await client.jetstreamManager({ timeout: 20_000 });
-    await streams.add({ name: 'S', subjects: ['s'], num_replicas: 3 });
+    await askUntilAnswered('the stream', () => streams.add({ name: 'S', subjects: ['s'], num_replicas: 3 }), 120_000);
     if (line === '2.9') {
       await client.close();
       expect(await listed('streamCreated')).toContainEqual(

@@ -18,7 +18,8 @@ interface PaletteProps {
 export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const { t } = useTranslation();
   const list = useId();
-  const [query, setQuery] = useState(() => typed.current);
+  const [entered, setQuery] = useState<string | null>(null);
+  const query = entered ?? '';
   const [at, setAt] = useState(0);
   const servers = useServers().rows;
   const streams = useStreams().rows;
@@ -56,6 +57,8 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
         value={query}
         spellCheck={false}
         onKeyDown={onKeys}
+        // Keys are buffered until the field has the focus, which can be well after its first render.
+        onFocus={() => setQuery(entered ?? typed.current)}
         onChange={(event) => {
           setQuery(event.target.value);
           setAt(0);

@@ -47,7 +47,7 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
         href={paths.servers(key)}
         label={t('servers:title')}
         note={cpu?.latest == null ? null : t('overview:tile.cpu', { percent: Math.round(cpu.latest) })}
-        value={outOf(responding, summary.servers)}
+        value={outOf(servers.length === 0 ? null : responding, summary.servers)}
         unit={t('overview:tile.responding')}
         line={cpu}
       />

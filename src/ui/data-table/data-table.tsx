@@ -91,7 +91,9 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     count: shown.length,
     getScrollElement: () => scroller.current,
     estimateSize: () => layout.rowHeight,
-    overscan: 8,
+    overscan: 4,
+    // Otherwise a scroll renders, lays out and paints its new rows in one task.
+    useFlushSync: false,
     scrollPaddingStart: layout.headHeight,
     scrollPaddingEnd: hasTotals ? layout.headHeight + layout.rowHeight : 0,
     initialRect: { width: 1200, height: 800 },
@@ -104,6 +106,10 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useLayoutEffect(() => {
     if (scroller.current) scroller.current.scrollTop = 0;
   }, [current?.filter, current?.sort?.column, current?.sort?.direction]);
+  // Lays out a long table's new rows now, so that this is not one task with painting them.
+  useLayoutEffect(() => {
+    if (current?.isLong) scroller.current?.getBoundingClientRect();
+  }, [current]);
   const items = isMeasured ? virtual.getVirtualItems() : [];
   const atEnd = current?.rows === rows && shown.length > 0 && (items.at(-1)?.index ?? -1) >= shown.length - 1;
   const { onEnd } = props;

@@ -4,6 +4,7 @@ import { shownRows, type RowSelection } from './shown-rows';
 /** A selection with its result. */
 export interface ShownRows<Row> extends RowSelection<Row> {
   readonly shown: readonly Row[];
+  readonly isLong: boolean;
 }
 
 /** A table with more rows than fill a screen is sorted and rendered in short tasks. */
@@ -45,7 +46,8 @@ export function useShownRows<Row>(selection: RowSelection<Row>): ShownRows<Row> 
 
 function finished<Row>(selection: RowSelection<Row>): ShownRows<Row> {
   const steps = shownRows(selection);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done) return { ...selection, shown: step.value };
+  for (let step = steps.next(); ; step = steps.next())
+    if (step.done) return { ...selection, shown: step.value, isLong: false };
 }
 
 async function finishedLater<Row>(selection: RowSelection<Row>): Promise<ShownRows<Row>> {
@@ -54,7 +56,7 @@ async function finishedLater<Row>(selection: RowSelection<Row>): Promise<ShownRo
     await new Promise((resolve) => setTimeout(resolve));
     for (const end = performance.now() + taskLength; performance.now() < end;) {
       const step = steps.next();
-      if (step.done) return { ...selection, shown: step.value };
+      if (step.done) return { ...selection, shown: step.value, isLong: true };
     }
   }
 }
