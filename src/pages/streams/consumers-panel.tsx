@@ -72,6 +72,13 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
+/** The stream is known, and on a phone the actions need the room in the first line. */
+function onStreamPage(column: Column<ConsumerRow>): readonly Column<ConsumerRow>[] {
+  if (column.id === 'stream') return [];
+  if (column.id === 'unprocessed') return [{ ...column, priority: 2 }];
+  return [column.id === 'drain' ? { ...column, priority: 3 } : column];
+}
+
 /** The list's columns, and those that need a consumer's whole model. Read-only documents have no actions. */
 function columnsOf(
   t: Translate,
@@ -91,7 +98,7 @@ function columnsOf(
         .join(' ') ?? null,
     cell: ({ key }) => <ReplicaSummary copies={byKey.get(key)?.replicas ?? []} />,
   };
-  const columns = [...consumerColumns(t).filter(({ id }) => id !== 'stream'), replicas];
+  const columns = [...consumerColumns(t).flatMap(onStreamPage), replicas];
   if (Actions === undefined) return columns;
   const cell = ({ key }: ConsumerRow) => {
     const consumer = byKey.get(key);

@@ -54,6 +54,7 @@ export interface Marker {
   readonly id: string;
   readonly at: number;
   readonly label: string;
+  /** Shown unless it has a tone, which has its own mark. */
   readonly icon: ReactNode;
   readonly href: string;
   readonly tone: Extract<Tone, 'warn' | 'crit'> | null;

@@ -28,7 +28,7 @@ export function LaneRow({ lane, axis, markers, bands, cursor }: LaneProps) {
       lane.layers.map((layer) => layer.values.map((value) => (isState(layer) ? value || null : value))),
     );
     const peak = Math.max(0, ...edges.map(({ upper }) => highest(upper)));
-    return { edges, ...scaleOf(peak, lane.base, lane.isMain ? 2 : 1) };
+    return { edges, ...scaleOf(peak, lane.base, lane.isMain ? 3 : 1) };
   }, [lane]);
   return (
     <div data-testid="chart-lane" data-lane={lane.id} className={clsx(rowClass, 'border-b border-line')}>
@@ -37,7 +37,7 @@ export function LaneRow({ lane, axis, markers, bands, cursor }: LaneProps) {
         data-plot=""
         className={clsx(
           'relative',
-          lane.isMain ? 'min-h-[clamp(5.5rem,15vh,20rem)]' : 'min-h-[clamp(3rem,7.5vh,10rem)]',
+          lane.isMain ? 'min-h-[clamp(5.5rem,40vh-14.5rem,21rem)]' : 'min-h-[clamp(3rem,20vh-7.25rem,10.5rem)]',
         )}
       >
         <Plot lane={lane} axis={axis} markers={markers} bands={bands} drawn={drawn} />

@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import { formatClock, formatNumber } from '../locale';
+import { Mark } from '../mark';
 import { percent, shareOf, type Marker, type TimeAxis } from './chart';
 import type { MarkerGroup } from './marker-groups';
 
@@ -33,7 +34,7 @@ export function MarkerLinks({ axis, groups }: MarkersProps) {
         )}
         style={side === 'left' ? { right: percent(1 - share) } : { left: percent(share) }}
       >
-        <span className="flex w-6 justify-center">{lead.icon}</span>
+        <span className="flex w-6 justify-center">{lead.tone === null ? lead.icon : <Mark tone={lead.tone} />}</span>
         <span className={clsx(side === null && 'sr-only')}>
           <bdi>{lead.label}</bdi> <span className="text-text-3">{more}</span>
         </span>

@@ -164,7 +164,6 @@ function drainColumn(t: Translate): ConsumerColumn {
     header: t('trends:column.drain'),
     width: '7rem',
     align: 'end',
-    priority: 2,
     first: 'descending',
     compare: (a, b) =>
       trouble(a) - trouble(b) ||

@@ -4,7 +4,6 @@ import { isOutage, type Incident } from '../../domain/cluster/incidents/incident
 import type { FindingSubject } from '../../domain/cluster/model/finding';
 import type { TrendKind } from '../../domain/cluster/trends/trend';
 import { withLabel } from '../../ui/locale';
-import { Mark } from '../../ui/mark';
 import type { Marker, Period } from '../../ui/time-chart/chart';
 import type { Translate } from '../../ui/translate';
 import { incidentTitle } from '../incidents/incident-text';
@@ -27,6 +26,7 @@ const icon = { size: 12, strokeWidth: 1.75, 'aria-hidden': true } as const;
 /** Outages, restarts, elections and actions. What happens to a server is marked everywhere, since it explains the rest. */
 export function markersOf(t: Translate, { kind, path, activity, incidents, hrefOf }: MarkerSources): readonly Marker[] {
   const concerns = ({ subject, place, kind: event }: ActivityRow) => {
+    if (event === 'notRunning') return true;
     if (kind === 'server') return subject === path;
     if (event === 'consumerElection') return subject === path;
     if (kind === 'cluster' || place?.kind === 'server') return true;
@@ -40,7 +40,7 @@ export function markersOf(t: Translate, { kind, path, activity, incidents, hrefO
     id: `incident ${String(incident.id)}`,
     at: incident.begin.at,
     label: incidentTitle(t, incident),
-    icon: <Mark tone="crit" />,
+    icon: null,
     tone: 'crit' as const,
     rank: 1,
     href: hrefOf(null),
@@ -52,8 +52,7 @@ function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
   const name = shorten(literal(row.subject.slice(row.subject.lastIndexOf('/') + 1)), 24);
   const leader = shorten(literal(row.to ?? '?'), 24);
   const crown = { icon: <Crown {...icon} />, tone: null };
-  if (row.kind === 'silence')
-    return { label: t('trends:marker.silence', { name }), icon: <Mark tone="warn" />, tone: 'warn', rank: 0 };
+  if (row.kind === 'silence') return { label: t('trends:marker.silence', { name }), icon: null, tone: 'warn', rank: 0 };
   if (row.kind === 'shutdown')
     return { label: t('trends:marker.shutdown', { name }), icon: <Power {...icon} />, tone: null, rank: 0 };
   if (row.kind === 'restart')
@@ -68,6 +67,8 @@ function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
     const label = t(`activity:kind.${row.kind}`);
     return row.isRoutine ? null : { label, icon: <SquarePen {...icon} />, tone: null, rank: 3 };
   }
+  if (row.kind === 'notRunning')
+    return { label: t('trends:marker.started'), icon: <Power {...icon} />, tone: null, rank: 6 };
   if (row.kind === 'metaElection') return { label: t('trends:marker.metaElection', { leader }), ...crown, rank: 4 };
   if (row.kind === 'streamElection' || row.kind === 'consumerElection')
     return { label: t('trends:marker.election', { name, leader }), ...crown, rank: 5 };
