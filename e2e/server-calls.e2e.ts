@@ -70,7 +70,7 @@ test.describe('actions on a single server', { tag: '@full' }, () => {
           .textContent()) ?? '',
       )?.[1] ?? '';
     await goTo(page, `servers/${via}`);
-    const own = page.getByTestId('client-row').filter({ hasText: 'this console' });
+    const own = page.getByTestId('client-row').filter({ hasText: '(own)' });
     await expect(own).toHaveCount(1, { timeout: 20_000 });
     await expect(own.getByRole('button')).toHaveCount(0);
     idle.end();

@@ -8,6 +8,16 @@ import { fullPicture } from './screen';
 const [servers, streams, consumers] = [9, 10_000, 20_000];
 const limit = 50;
 
+const otherPages = [
+  ['streams/ACC1/stream-00000', '[data-testid="consumer-row"]'],
+  ['streams/ACC1/stream-00000/consumers/consumer-0', '[data-lane="outstanding"] [data-value]'],
+  ['accounts', '[data-testid="account-row"]'],
+  ['servers', '[data-testid="server-row"]'],
+  ['servers/n1', '[data-testid="stream-row"]'],
+  ['kv', '[aria-current="page"][href$="/kv"]'],
+  ['overview', '[data-lane="rate"] [data-value]'],
+] as const;
+
 /** Long enough for a poll of the consumers and two of the streams. A measurement window, not a wait for a condition. */
 const watch = () => new Promise((resolve) => setTimeout(resolve, 65_000));
 
@@ -73,6 +83,8 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ brow
     await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
     await measure('the stream list', watch);
     await measure('scrolling the stream list', () => scroll(page));
+    for (const [path, shown] of otherPages)
+      await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
   } finally {
     clearInterval(writing);
     await world.dispose();

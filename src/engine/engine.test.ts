@@ -363,16 +363,16 @@ describe('the connection', () => {
 });
 
 describe('patches', () => {
-  it('arrive in batches of 500 with the count first, small topics before large ones', async () => {
+  it('arrive in batches of 250 with the count first, small topics before large ones', async () => {
     const server = await scripted({ streams: 1300 });
     const one = await connected(server);
     // The servers respond one by one, so only a watch started afterwards gets all rows at once.
     await one.watch('cluster').until((rows) => only(rows).summary.streams === 1300, 'the complete model');
     const streams = one.watch('streams');
     await streams.until((rows) => rows.length === 1300, '1,300 streams');
-    const full = streams.patches.filter(({ rows }) => rows.length === 500);
+    const full = streams.patches.filter(({ rows }) => rows.length === 250);
     expect(full.length).toBeGreaterThan(1);
-    expect(Math.max(...streams.patches.map(({ rows }) => rows.length))).toBe(500);
+    expect(Math.max(...streams.patches.map(({ rows }) => rows.length))).toBe(250);
     expect(full[0]?.count).toBe(1300);
     expect(full[0]?.last).toBe(false);
   });

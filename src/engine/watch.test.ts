@@ -52,23 +52,23 @@ describe('a watch', () => {
 
   it('splits a large change into batches and marks the last one', () => {
     const watch = new TopicWatch(1, 'streams', {});
-    watch.update(new Map(Array.from({ length: 1200 }, (_, i) => [String(i), row(i)])));
+    watch.update(new Map(Array.from({ length: 600 }, (_, i) => [String(i), row(i)])));
     const patches = [watch.next(), watch.next(), watch.next()];
     expect(patches.map((patch) => [patch?.seq, patch?.count, patch?.rows.length, patch?.last])).toEqual([
-      [1, 1200, 500, false],
-      [2, 1200, 500, false],
-      [3, 1200, 200, true],
+      [1, 600, 250, false],
+      [2, 600, 250, false],
+      [3, 600, 100, true],
     ]);
     expect(watch.dirty).toBe(false);
   });
 
   it('merges changes while batches are queued, so that each row is sent in its latest state', () => {
     const watch = new TopicWatch(1, 'streams', {});
-    const rows = new Map(Array.from({ length: 600 }, (_, i) => [String(i), row(i)]));
+    const rows = new Map(Array.from({ length: 350 }, (_, i) => [String(i), row(i)]));
     watch.update(rows);
     watch.next();
     const late = row(-1);
-    const gone = new Map(rows).set('599', late);
+    const gone = new Map(rows).set('349', late);
     gone.delete('0');
     watch.update(gone);
     const second = watch.next();

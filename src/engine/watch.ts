@@ -1,8 +1,8 @@
 import type { PatchMessage, TopicFilter, TopicName } from './protocol';
 import type { TopicRows } from './topics';
 
-/** Maximum rows per patch. */
-const maxRows = 500;
+/** Maximum rows per patch. The page reads a patch in one task, which takes about 10 ms for this many streams. */
+const maxRows = 250;
 
 /** One of the page's watches: the rows sent so far, and their handles. */
 export class TopicWatch {

@@ -11,9 +11,9 @@ export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly
   const leaderFirst = replicas.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
   return (
     // Long names shrink; the marks never do.
-    <span className="flex min-w-0 gap-2.5">
+    <span className="flex min-w-0 gap-2">
       {leaderFirst.map((replica) => (
-        <span key={replica.server ?? replica.peer ?? ''} className="inline-flex min-w-4 items-center gap-1">
+        <span key={replica.server ?? replica.peer ?? ''} className="inline-flex min-w-4 items-center gap-0.5">
           <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />
           <Name
             text={replica.server ?? replica.peer ?? '?'}

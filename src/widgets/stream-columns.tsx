@@ -112,7 +112,7 @@ export function commonColumns(t: Translate) {
     state: {
       id: 'state',
       header: t('streams:state'),
-      width: 'minmax(10rem, 1fr)',
+      width: 'minmax(9.25rem, 1fr)',
       first: 'descending',
       compare: (a, b) => severity[a.mark] - severity[b.mark],
       value: { state: conditionOf, asOf: ({ asOf }) => exportedTime(asOf) },
@@ -125,7 +125,7 @@ export function commonColumns(t: Translate) {
     replicas: {
       id: 'copies',
       header: t('streams:replicas'),
-      width: 'minmax(11rem, 4fr)',
+      width: 'minmax(11rem, 4.4fr)',
       priority: 2,
       compare: (a, b) => compareNames(leaderOf(a), leaderOf(b)),
       value: {

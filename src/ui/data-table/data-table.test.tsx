@@ -53,6 +53,9 @@ function table(rows: readonly Row[], sort: Sort | null = null, onSort: (sort: So
 /** A long table is sorted and rendered in later tasks. */
 const until = (check: () => void) => waitFor(check, { timeout: 30_000 });
 const shows = (rows: number) =>
+  hasCount(rows).then(() => until(() => expect(document.querySelectorAll('[data-row]').length).toBe(visibleRows)));
+const visibleRows = 29;
+const hasCount = (rows: number) =>
   until(() => expect(screen.getByRole('grid').getAttribute('aria-rowcount')).toBe(String(rows + 1)));
 
 describe('the table', () => {
@@ -60,9 +63,7 @@ describe('the table', () => {
     render(table(numerous));
     expect(screen.queryByText('none')).toBeNull();
     await shows(10_000);
-    const rows = screen.getAllByRole('row').length;
-    expect(rows).toBeGreaterThan(20);
-    expect(rows).toBeLessThan(60);
+    expect(screen.getAllByRole('row').length).toBeLessThan(60);
   });
 
   it('re-renders only the row that changed', async () => {

@@ -9,6 +9,7 @@ import { BodyRow } from './body-row';
 import { arrange } from './layout';
 import { TableTools } from './table-tools';
 import { TotalsRow } from './totals-row';
+import { useGradualRows } from './use-gradual-rows';
 import { useShownRows } from './use-shown-rows';
 import { useTableKeys } from './use-table-keys';
 
@@ -112,6 +113,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }, [current]);
   const items = isMeasured ? virtual.getVirtualItems() : [];
   const atEnd = current?.rows === rows && shown.length > 0 && (items.at(-1)?.index ?? -1) >= shown.length - 1;
+  const visible = items.flatMap((item) => {
+    const row = shown[item.index];
+    return row === undefined ? [] : [{ item, row, key: rowKey(row) }];
+  });
+  const admitted = useGradualRows(
+    visible.map(({ key }) => key),
+    current?.isLong ?? false,
+  );
   const { onEnd } = props;
   useEffect(() => {
     if (atEnd) onEnd?.();
@@ -141,10 +150,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       >
         <HeaderRow layout={layout} sort={sort} onSort={onSort} />
         <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize(), minWidth: layout.minWidth }}>
-          {items.map((item) => {
-            const row = shown[item.index];
-            if (row === undefined) return null;
-            const key = rowKey(row);
+          {visible.map(({ item, row, key }) => {
+            if (!admitted.has(key)) return null;
             return (
               <BodyRow
                 key={key}

@@ -10,8 +10,8 @@ export interface RowSelection<Row> {
   readonly filterText: ((row: Row) => string) | undefined;
 }
 
-/** About a millisecond of work, even with a collator. */
-const rowsPerStep = 256;
+/** A few milliseconds of work, even with a collator. */
+const rowsPerStep = 64;
 
 /** Filters and sorts in small steps, so that the caller can let the page work in between. The sort is stable. */
 export function* shownRows<Row>(selection: RowSelection<Row>): Generator<void, readonly Row[]> {

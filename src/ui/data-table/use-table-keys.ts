@@ -52,11 +52,11 @@ export function useTableKeys<Row>(
     event.preventDefault();
     onActive(rowKey(row));
     virtual.scrollToIndex(to);
-    focusWhenDrawn(grid, to, 5);
+    focusWhenDrawn(grid, to, 10);
   };
 }
 
-/** A distant row renders only after the list has scrolled, a frame or two later. */
+/** A distant row renders only after the list has scrolled, a few frames later. */
 function focusWhenDrawn(grid: RefObject<HTMLElement | null>, index: number, frames: number) {
   const row = grid.current?.querySelector<HTMLElement>(`[data-index="${String(index)}"]`);
   if (row) row.focus({ preventScroll: true });

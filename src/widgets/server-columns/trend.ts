@@ -2,6 +2,7 @@ import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
 import type { RowTrend, TrendRange } from '../../domain/cluster/trends/trend';
 import type { Translate } from '../../ui/translate';
+import { formatRateParts, joinValueAndUnit } from '../format';
 import { rateColumn, sparkColumn } from '../trends/trend-columns';
 import type { ServerColumn } from './number-column';
 
@@ -17,6 +18,10 @@ export function serverTrendColumns(
   return [
     {
       ...rateColumn(t('trends:column.storedRate'), current),
+      total: (servers) => {
+        const rates = servers.flatMap((server) => current(server)?.rate ?? []);
+        return joinValueAndUnit(formatRateParts(rates.length === 0 ? null : rates.reduce((a, b) => a + b), ''));
+      },
       value: { stored_per_second: (server) => current(server)?.rate ?? null },
     },
     sparkColumn(t, trendOf, { range, shadeOf: ({ presence }) => (isResponding(presence) ? 0 : 'muted') }),

@@ -74,7 +74,10 @@ export function sparkColumn<Row>(
     first: 'descending',
     compare: byNumber((row) => riseOf(trendOf(row)?.spark ?? '')),
     value: null,
-    cell: (row) => <Spark spark={trendOf(row)?.spark ?? ''} shade={shadeOf?.(row) ?? 0} />,
+    cell: (row) => {
+      const spark = trendOf(row)?.spark;
+      return spark !== undefined && <Spark spark={spark} shade={shadeOf?.(row) ?? 0} />;
+    },
   };
 }
 

@@ -47,7 +47,7 @@ export default {
     uptime: 'Uptime',
     actions: 'Actions',
   },
-  own: 'this console',
+  own: '(own)',
   leafNode: 'leaf node',
   slow: 'Slow consumer',
   unnamed: 'unnamed',
