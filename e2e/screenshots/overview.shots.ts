@@ -35,12 +35,13 @@ test('the cluster over time', async ({ page }) => {
     await recorded(10.3);
     await expect(verdict).toHaveText('Healthy', { timeout: 60_000 });
     await save(page, 'overview-calm', viewports);
-    for (const [name, path] of [
-      ['consumers', 'consumers'],
-      ['stream-history', 'streams/ORDERS/ORDERS?range=minutes'],
+    for (const [name, path, title] of [
+      ['consumers', 'consumers', 'Consumers'],
+      ['stream-history', 'streams/ORDERS/ORDERS?range=minutes', 'ORDERS'],
     ] as const) {
       await goTo(page, path);
-      await expect(page.getByTestId('sparkline').first()).toBeAttached();
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
+      await expect(page.locator(`[data-testid="consumer-row"] [data-testid="sparkline"]`).first()).toBeAttached();
       await save(
         page,
         name,

@@ -36,7 +36,7 @@ export function groupMarkers(markers: readonly Marker[], axis: TimeAxis, width: 
     .map(({ x, all }) => {
       const [first] = all;
       const room = widthOf(first.label, all.length - 1);
-      const tone = all.some((marker) => marker.tone === 'crit') ? 'crit' : first.tone;
+      const tone = (['crit', 'warn'] as const).find((worst) => all.some((marker) => marker.tone === worst)) ?? null;
       const side = take(x + half, x + half + room) ? 'right' : take(x - half - room, x - half) ? 'left' : null;
       return { lead: { ...first, tone }, all: all.toSorted((a, b) => a.at - b.at), side } as const;
     })

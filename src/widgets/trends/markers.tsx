@@ -54,7 +54,7 @@ function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
   const crown = { icon: <Crown {...icon} />, tone: null };
   if (row.kind === 'silence') return { label: t('trends:marker.silence', { name }), icon: null, tone: 'warn', rank: 0 };
   if (row.kind === 'shutdown')
-    return { label: t('trends:marker.shutdown', { name }), icon: <Power {...icon} />, tone: null, rank: 0 };
+    return { label: t('trends:marker.shutdown', { name }), icon: <Power {...icon} />, tone: null, rank: -1 };
   if (row.kind === 'restart')
     return { label: t('trends:marker.restart', { name }), icon: <RotateCw {...icon} />, tone: null, rank: 2 };
   if (row.kind === 'action' && (row.outcome === 'verified' || row.outcome === 'notVerified')) {

@@ -101,6 +101,14 @@ describe('the backlog', () => {
     expect(recorder.trend('cluster').lines.unprocessed?.latest).toBe(100);
   });
 
+  it('of a stream does not seem to shrink while one of its consumers has no leader', () => {
+    const consumers = [readerOn('n1', 'a', 0, 9000), readerOn('n2', 'b', 0, 1000)];
+    const cluster = three.withStream('A', ['n1', 'n2', 'n3'], { config: true, consumerCount: 2, consumers });
+    const recorder = new TrendRecorder().run(590, () => cluster).run(10, () => cluster.kill('n2'));
+    const { shares } = recorder.trend('stream', keyOf('A'));
+    expect(shares.map(({ latest }) => latest)).toEqual([9000, null, 1000]);
+  });
+
   it('is unknown while consumers are counted but not read', () => {
     const recorder = new TrendRecorder().run(10, () => three.withStream('A', ['n1'], { consumerCount: 2 }));
     expect(recorder.trend('cluster').lines.unprocessed?.latest).toBeNull();

@@ -20,6 +20,9 @@ import {
 /** More layers cannot be told apart. The last one is "others" if there are more. */
 const maxShares = 4;
 
+/** A rest of up to this share of the total comes from rounding, and could not be seen. */
+const trace = 0.05;
+
 /** `null`: nothing has been recorded yet. */
 export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, range }: TrendQuery): Trend | null {
   const { since, asOf } = history;
@@ -90,22 +93,22 @@ function partsOf(
 function sharesOf(parts: readonly TrendShare[], total: TrendLine): readonly TrendShare[] {
   const sized = parts.map((part) => ({ part, size: sum(part.values) })).filter(({ size }) => size > 0);
   const largest = sized.sort((a, b) => b.size - a.size).map(({ part }) => part);
-  const named = largest.length > maxShares ? largest.slice(0, maxShares - 1) : largest;
-  const restOf = (whole: number | null, shares: TrendValues) =>
-    whole === null ? null : Math.max(0, whole - sum(shares));
-  const values = total.values.map((whole, index) =>
-    restOf(
-      whole,
-      named.map((part) => part.values[index] ?? null),
-    ),
+  // A rest also remains of parts that are unknown for a while, were deleted, or are not kept for this long.
+  const isComplete = restOf(total, largest).values.every(
+    (rest, index) => (rest ?? 0) <= (total.values[index] ?? 0) * trace,
   );
-  // A rest also remains of parts that were deleted, or are not kept for this long. Rounding leaves a trace too.
-  if (named.length === largest.length && sum(values) <= sum(total.values) / 100) return named;
-  const latest = restOf(
-    total.latest,
-    named.map((part) => part.latest),
-  );
-  return [...named, { id: '', name: null, values, latest }];
+  if (isComplete && largest.length <= maxShares) return largest;
+  const named = largest.slice(0, maxShares - 1);
+  return [...named, { id: '', name: null, ...restOf(total, named) }];
+}
+
+function restOf(total: TrendLine, parts: readonly TrendLine[]): TrendLine {
+  const without = (whole: number | null, read: (part: TrendLine) => number | null | undefined) =>
+    whole === null ? null : Math.max(0, whole - sum(parts.map((part) => read(part) ?? null)));
+  return {
+    values: total.values.map((whole, index) => without(whole, ({ values }) => values[index])),
+    latest: without(total.latest, ({ latest }) => latest),
+  };
 }
 
 function sum(values: TrendValues): number {
