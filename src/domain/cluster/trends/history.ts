@@ -44,8 +44,6 @@ export class TrendHistory {
     const table = (range: TrendRange) => new TrendTable(trendMetrics[kind], trendSpans[range].length);
     return { minutes: table('minutes'), hour: table('hour'), day: table('day') };
   });
-  /** The last sample, where the tables have means. Empty if it could not be taken. */
-  readonly latest = byKind(() => new Map<string, readonly number[]>());
   /** Changes whenever a sample is due. */
   version = 0;
   /** When a sample was last due. */
@@ -76,8 +74,8 @@ export class TrendHistory {
     this.asOf = model.now;
     this.periods = periods;
     this.version += 1;
-    for (const kind of trendKinds) this.latest[kind].clear();
     if (isLive) this.#sample(model);
+    else for (const kind of trendKinds) this.tables[kind].minutes.skip();
     this.#trouble = noTrouble;
   }
 
@@ -93,7 +91,6 @@ export class TrendHistory {
     if (this.#samples % ranking.every === ranking.first) this.#rank(model);
     this.#sampler.sample(model, this.periods, this.#trouble, (kind, id, values) => {
       const { minutes, hour, day } = this.tables[kind];
-      this.latest[kind].set(id, values);
       minutes.put(id, values);
       if (day.size >= maxKept[kind] && !day.has(id)) return;
       hour.put(id, values);

@@ -53,20 +53,17 @@ export function rowTrendOf(history: TrendHistory, kind: TrendKind, id: string, r
       : pointsOf(history, kind, id, kind === 'consumer' ? 'unprocessed' : 'rate', windowOf(history, kind, range));
   return {
     id,
-    rate: latestOf(history, kind, id, 'rate'),
+    rate: history.tables[kind].minutes.latest(id, 'rate'),
     growth: growthOf(growing, recent.step),
     spark: encodeSpark(drawn),
   };
 }
 
 function lineOf(history: TrendHistory, kind: TrendKind, id: string, metric: TrendMetric, window: TrendWindow) {
-  return { values: pointsOf(history, kind, id, metric, window), latest: latestOf(history, kind, id, metric) };
-}
-
-function latestOf({ latest }: TrendHistory, kind: TrendKind, id: string, metric: TrendMetric): number | null {
-  const metrics: readonly TrendMetric[] = trendMetrics[kind];
-  const value = latest[kind].get(id)?.[metrics.indexOf(metric)] ?? NaN;
-  return Number.isNaN(value) ? null : value;
+  return {
+    values: pointsOf(history, kind, id, metric, window),
+    latest: history.tables[kind].minutes.latest(id, metric),
+  };
 }
 
 /** The accounts' rates of the cluster, or the consumers' backlogs of a stream. */

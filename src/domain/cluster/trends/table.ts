@@ -36,6 +36,8 @@ export class TrendTable {
   /** Highest first. */
   #unused: number[] = [];
   #frames: Frame[] = [];
+  /** The last sample, exact, where the frames have means. */
+  #latest = new Float64Array();
   #now = 0;
 
   constructor(metrics: readonly TrendMetric[], length: DurationMs) {
@@ -68,6 +70,7 @@ export class TrendTable {
   /** Starts a sample, which `put` then fills. A new frame gets room for `subjects` at least. */
   begin(now: number, step: DurationMs, subjects = 0): void {
     this.#now = now;
+    this.skip();
     const last = this.#frames.at(-1);
     if (last !== undefined && last.at <= now && now < last.at + last.step) {
       last.samples += 1;
@@ -85,12 +88,23 @@ export class TrendTable {
     this.#frames.push({ at, step: start + step - at, sampledAt: now, samples: 1, values });
   }
 
+  /** Notes that a sample could not be taken. */
+  skip(): void {
+    this.#latest.fill(NaN);
+  }
+
   /** `values` has the order of the metrics. */
   put(id: string, values: readonly number[]): void {
     const frame = this.#frames.at(-1);
     if (frame === undefined) return;
     const first = this.#placeOf(id) * this.#metrics.length;
     if (first >= frame.values.length) frame.values = this.#grown(frame.values);
+    if (first >= this.#latest.length) {
+      const known = this.#latest;
+      this.#latest = new Float64Array(frame.values.length).fill(NaN);
+      this.#latest.set(known);
+    }
+    this.#latest.set(values, first);
     for (let index = 0; index < values.length; index += 1) {
       const known = frame.values[first + index] ?? NaN;
       const value = values[index] ?? NaN;
@@ -99,6 +113,14 @@ export class TrendTable {
       else if (this.#isPeak[index]) frame.values[first + index] = Math.max(known, value);
       else frame.values[first + index] = known + (value - known) / frame.samples;
     }
+  }
+
+  /** `null`: the subject was not part of the last sample. */
+  latest(id: string, metric: TrendMetric): number | null {
+    const [place, offset] = [this.#places.get(id), this.#metrics.indexOf(metric)];
+    const value =
+      place === undefined || offset < 0 ? NaN : (this.#latest[place * this.#metrics.length + offset] ?? NaN);
+    return Number.isNaN(value) ? null : value;
   }
 
   drop(id: string): void {
