@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { goTo, openHealthy } from './support/console';
+import { exportJson } from './support/export';
 import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, startWorld, type Cluster, type World } from './support/world';
@@ -60,6 +61,8 @@ test('keyboard only: an R1 consumer stops with its server while its stream keeps
   await expect(
     page.locator('[data-testid="what-if-consumer"][data-stream="ORDERS"][data-fate="withStream"]'),
   ).toHaveCount(0);
+  const audit = { account: 'ORDERS', stream: 'ORDERS', consumer: 'audit', impact: 'stops' };
+  expect((await exportJson(page)).rows).toContainEqual(audit);
 
   await world.cluster.kill(holder);
   await expect(async () => {

@@ -1,4 +1,5 @@
-import { useMemo } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { StreamKey } from '../../domain/base/ids';
 import {
   failureImpactOf,
   type ConsumerImpacts,
@@ -14,6 +15,8 @@ import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';
+import type { NamedColumn } from '../../ui/data-table/column';
+import { TableTools } from '../../ui/data-table/table-tools';
 import { EmptyState } from '../../ui/empty-state';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
@@ -23,6 +26,25 @@ import { Name } from '../../widgets/name';
 
 /** Maximum streams whose consumers are requested. Thousands would load the cluster. */
 const maxStreamsQueried = 20;
+
+/** An affected consumer. */
+interface ConsumerFate {
+  readonly consumer: ConsumerModel;
+  readonly fate: ConsumerImpactKind;
+}
+
+const exported: readonly NamedColumn<ConsumerFate & { readonly stream: StreamModel }>[] = [
+  {
+    id: 'consumer',
+    header: '',
+    value: {
+      account: ({ stream }) => stream.accountName,
+      stream: ({ stream }) => stream.name,
+      consumer: ({ consumer }) => consumer.name,
+      impact: ({ fate }) => fate,
+    },
+  },
+];
 
 interface ConsumerImpactListProps {
   readonly servers: readonly ServerModel[];
@@ -47,14 +69,29 @@ export function ConsumerImpactList({ servers, streams, consequence }: ConsumerIm
       )
       .toSorted((a, b) => Number(stops.has(b)) - Number(stops.has(a)) || a.name.localeCompare(b.name, 'en'));
   }, [streams, lost, consequence]);
+  // Each stream's rows request their own consumers, and hand them up for the export. `null`: not loaded.
+  const [fates, setFates] = useState<ReadonlyMap<StreamKey, readonly ConsumerFate[] | null>>(new Map());
+  const onFates = useCallback<OfStreamProps['onFates']>(
+    (key, own) => setFates((all) => new Map(all).set(key, own)),
+    [],
+  );
+  const listed = concerned.slice(0, maxStreamsQueried);
   const rest = concerned.length - maxStreamsQueried;
   if (concerned.length === 0) return <EmptyState title={t('what-if:consumersNone')} />;
   return (
     <div className="overflow-x-auto rounded-panel border border-line bg-panel">
+      <TableTools
+        name="affected-consumers"
+        label={t('what-if:lists.consumers')}
+        rows={listed.flatMap((stream) => fates.get(stream.key)?.map((row) => ({ ...row, stream })) ?? [])}
+        columns={exported}
+        defaults={null}
+        isPartial={rest > 0 || listed.some(({ key }) => fates.get(key) == null)}
+      />
       <table className="w-full">
         <caption className="px-3 py-1.5 text-left text-text-2">
           {joinFacts([
-            t('what-if:consumersOf', { count: Math.min(concerned.length, maxStreamsQueried) }),
+            t('what-if:consumersOf', { count: listed.length }),
             rest > 0 ? t('what-if:consumersMore', { count: rest }) : '',
           ])}
         </caption>
@@ -71,8 +108,8 @@ export function ConsumerImpactList({ servers, streams, consequence }: ConsumerIm
             </th>
           </tr>
         </thead>
-        {concerned.slice(0, maxStreamsQueried).map((stream) => (
-          <OfStream key={stream.key} stream={stream} servers={servers} lost={lost} />
+        {listed.map((stream) => (
+          <OfStream key={stream.key} stream={stream} servers={servers} lost={lost} onFates={onFates} />
         ))}
       </table>
     </div>
@@ -92,9 +129,10 @@ interface OfStreamProps {
   readonly stream: StreamModel;
   readonly servers: readonly ServerModel[];
   readonly lost: FailureImpact['lost'];
+  readonly onFates: (stream: StreamKey, fates: readonly ConsumerFate[] | null) => void;
 }
 
-function OfStream({ stream, servers, lost }: OfStreamProps) {
+function OfStream({ stream, servers, lost, onFates }: OfStreamProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { rows, loaded } = useConsumers(stream.key);
@@ -103,6 +141,8 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
     [servers, stream, rows, lost],
   );
   const unread = unloadedConsumerCount(stream);
+  const isRead = loaded && unread === 0;
+  useEffect(() => onFates(stream.key, isRead ? fates : null), [onFates, stream.key, isRead, fates]);
   const none = unread > 0 ? t('model:reading.consumers', { read: 0, of: unread }) : t('what-if:allKeep');
   const place = (
     <td className="px-3 text-text-2">
@@ -145,7 +185,7 @@ function OfStream({ stream, servers, lost }: OfStreamProps) {
 }
 
 /** Worst first. Unaffected consumers are omitted. */
-function fatesOf(fates: ConsumerImpacts | null) {
+function fatesOf(fates: ConsumerImpacts | null): readonly ConsumerFate[] {
   const of = (fate: ConsumerImpactKind, rows: readonly ConsumerModel[]) => rows.map((consumer) => ({ consumer, fate }));
   if (fates === null) return [];
   return [
