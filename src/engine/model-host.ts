@@ -16,6 +16,11 @@ import type { TopologyView } from './topology-view';
 
 /** Observations that arrive within this window are assembled together (ms). */
 const batch: DurationMs = 100;
+/**
+ * The window is at least this many times as long as the last model took. So a large cluster or a starved process makes
+ * fewer models, instead of spending all its time on them.
+ */
+const batchPerWork = 20;
 /** The much shorter window for urgent observations (ms). */
 const urgentBatch: DurationMs = 4;
 /** Ages and presence change even without new observations (ms). */
@@ -38,6 +43,7 @@ export class ModelHost {
   #cancel: Cancel | null = null;
   #due = Number.POSITIVE_INFINITY;
   #stopped = false;
+  #work: DurationMs = 0;
 
   constructor(deps: ModelHostDeps) {
     this.#deps = deps;
@@ -62,7 +68,7 @@ export class ModelHost {
 
   take(observations: readonly Observation[], urgent: boolean): void {
     for (const observation of observations) this.#facts = observe(this.#facts, observation);
-    this.#schedule(urgent ? urgentBatch : batch);
+    this.#schedule(urgent ? urgentBatch : Math.max(batch, batchPerWork * this.#work));
   }
 
   /**
@@ -81,11 +87,13 @@ export class ModelHost {
     this.#cancel?.();
     this.#cancel = null;
     this.#due = Number.POSITIVE_INFINITY;
+    const start = this.#deps.clock.now();
     try {
       this.#assemble();
     } catch (error) {
       this.#deps.onError(error);
     }
+    this.#work = this.#deps.clock.now() - start;
     this.#schedule(idle);
   }
 

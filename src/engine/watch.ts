@@ -11,6 +11,8 @@ export class TopicWatch {
   readonly filter: TopicFilter;
   readonly #sent = new Map<string, { readonly handle: number; readonly row: unknown }>();
   #current: TopicRows = new Map();
+  /** The keys of the changed rows that no patch has had yet. `null`: the current rows have not been compared. */
+  #unsent: string[] | null = null;
   #nextHandle = 0;
   #epoch = 0;
   #seq = 0;
@@ -33,6 +35,7 @@ export class TopicWatch {
   update(rows: TopicRows | null): void {
     if (rows === null || (rows === this.#current && !this.#fresh)) return;
     this.#current = rows;
+    this.#unsent = null;
     this.#dirty = true;
   }
 
@@ -40,6 +43,7 @@ export class TopicWatch {
   restart(): void {
     this.#sent.clear();
     this.#current = new Map();
+    this.#unsent = null;
     this.#epoch += 1;
     this.#seq = 0;
     this.#fresh = true;
@@ -48,20 +52,13 @@ export class TopicWatch {
 
   /** Builds the next patch from the current rows, which merges queued changes. `null`: nothing changed. */
   next(): PatchMessage | null {
-    const gone = this.#takeGone();
-    const rows: { handle: number; row: unknown }[] = [];
-    let last = true;
-    for (const [key, row] of this.#current) {
-      const sent = this.#sent.get(key);
-      if (sent?.row === row) continue;
-      if (rows.length === maxRows) {
-        last = false;
-        break;
-      }
-      const handle = sent?.handle ?? this.#nextHandle++;
-      this.#sent.set(key, { handle, row });
-      rows.push({ handle, row });
-    }
+    const gone = this.#unsent === null ? this.#compare() : [];
+    const rows = (this.#unsent?.splice(0, maxRows) ?? []).map((key) => {
+      const sent = { handle: this.#sent.get(key)?.handle ?? this.#nextHandle++, row: this.#current.get(key) };
+      this.#sent.set(key, sent);
+      return sent;
+    });
+    const last = !this.#unsent?.length;
     this.#dirty = !last;
     if (rows.length === 0 && gone.length === 0 && !this.#fresh) return null;
     this.#fresh = false;
@@ -71,8 +68,18 @@ export class TopicWatch {
     return { type: 'patch', watch, topic, epoch, seq, count, rows, gone, last };
   }
 
-  #takeGone(): number[] {
+  /** Queues the rows that have changed. Returns the handles of those that are gone. */
+  #compare(): number[] {
+    const unsent: string[] = [];
+    let remaining = 0;
+    this.#current.forEach((row, key) => {
+      const sent = this.#sent.get(key);
+      if (sent) remaining += 1;
+      if (sent?.row !== row) unsent.push(key);
+    });
+    this.#unsent = unsent;
     const gone: number[] = [];
+    if (remaining === this.#sent.size) return gone;
     for (const [key, { handle }] of this.#sent) {
       if (this.#current.has(key)) continue;
       gone.push(handle);

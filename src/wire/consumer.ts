@@ -67,6 +67,6 @@ export function consumerConfig(value: unknown): ReportedConsumerConfig {
     maxAckPending: optional(config, 'max_ack_pending', limit, 'unlimited'),
     ackWait: optional(config, 'ack_wait', nanoseconds, null),
     maxDeliver: optional(config, 'max_deliver', limit, 'unlimited'),
-    other: otherThan(knownNames, config),
+    other: otherThan((name) => knownNames.has(name), config),
   };
 }

@@ -251,6 +251,6 @@ function copy(value: unknown, depth: number): unknown {
 }
 
 /** The fields that have no dedicated property. */
-export function otherThan(known: ReadonlySet<string>, from: ReplyFields): ReplyFields {
-  return fields(raw(Object.fromEntries(Object.entries(from).filter(([key]) => !known.has(key)))));
+export function otherThan(isKnown: (name: string) => boolean, from: ReplyFields): ReplyFields {
+  return fields(raw(Object.fromEntries(Object.entries(from).filter(([key]) => !isKnown(key)))));
 }

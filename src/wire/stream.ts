@@ -20,6 +20,7 @@ import {
   textOrNull,
   timeOrNull,
   type Decoder,
+  type ReplyFields,
 } from './decode';
 import { contact, groupFacts } from './raft';
 
@@ -85,24 +86,25 @@ const errorText: Decoder<string | null> = (value) =>
   typeof value === 'string' ? textOrNull(value) : optional(fields(value), 'description', textOrNull, null);
 
 /** Fields that their properties hold completely. Nested ones have more members than are decoded, so they stay in `other`. */
-const knownNames = [
+const knownNames = new Set([
   ...['name', 'subjects', 'description', 'num_replicas', 'max_msgs', 'max_bytes', 'max_age', 'sealed'],
-  ...['max_msgs_per_subject', 'max_msg_size', 'max_consumers'],
-];
+  ...['max_msgs_per_subject', 'max_msg_size', 'max_consumers', 'retention', 'storage', 'discard'],
+]);
 
 /** The stored configuration. Unlike the create request, it has every default filled in. */
 export function streamConfig(value: unknown): ReportedStreamConfig {
   const config = fields(value);
   const placement = optional(config, 'placement', fields, {});
   const ofConsumers = optional(config, 'consumer_limits', fields, {});
-  const choices = {
-    retention: optional(config, 'retention', oneOf('limits', 'interest', 'workqueue'), null),
-    storage: optional(config, 'storage', oneOf('file', 'memory'), null),
-    discard: optional(config, 'discard', oneOf('old', 'new'), null),
-  };
-  const knownChoices = Object.entries(choices).flatMap(([name, choice]) => (choice === null ? [] : name));
+  const retention = optional(config, 'retention', oneOf('limits', 'interest', 'workqueue'), null);
+  const storage = optional(config, 'storage', oneOf('file', 'memory'), null);
+  const discard = optional(config, 'discard', oneOf('old', 'new'), null);
+  // A choice that only a newer server knows stays in `other`.
+  const choices: ReplyFields = { retention, storage, discard };
   return {
-    ...choices,
+    retention,
+    storage,
+    discard,
     subjects: rows(config, 'subjects', text),
     description: optional(config, 'description', text, ''),
     replicas: field(config, 'num_replicas', size),
@@ -119,7 +121,7 @@ export function streamConfig(value: unknown): ReportedStreamConfig {
     mirrorOf: optional(config, 'mirror', sourceName, null),
     sourcesOf: rows(config, 'sources', sourceName),
     sealed: optional(config, 'sealed', flag, false),
-    other: otherThan(new Set([...knownNames, ...knownChoices]), config),
+    other: otherThan((name) => knownNames.has(name) && choices[name] !== null, config),
   };
 }
 

@@ -45,17 +45,24 @@ export function assembleConsumers(
   before: Blocks | undefined,
   previous: Consumers | undefined,
 ): Consumers {
-  const same = before?.size === blocks.size && [...blocks].every(([key, block]) => block === before.get(key));
-  if (previous && same) return previous;
+  const parts = [...blocks].map(([key, block]) => {
+    const known = before?.get(key);
+    return { byStream: consumersOf(context, block, known, previous), isNew: block !== known };
+  });
+  const count = parts.reduce((sum, { byStream }) => sum + countOf(byStream), 0);
+  const isKnown = (rows: readonly ConsumerModel[]) => rows.every((row) => previous?.get(row.key) === row);
+  if (previous?.size === count && parts.every(({ byStream, isNew }) => !isNew || [...byStream.values()].every(isKnown)))
+    return previous;
   const consumers = new Map<ConsumerKey, ConsumerModel>();
-  let changed = false;
-  for (const [key, block] of blocks)
-    for (const rows of consumersOf(context, block, before?.get(key), previous).values())
-      for (const row of rows) {
-        changed ||= previous?.get(row.key) !== row;
-        consumers.set(row.key, row);
-      }
-  return previous && !changed && previous.size === consumers.size ? previous : consumers;
+  for (const { byStream } of parts)
+    for (const rows of byStream.values()) for (const row of rows) consumers.set(row.key, row);
+  return consumers;
+}
+
+function countOf(byStream: ByStream): number {
+  let count = 0;
+  for (const rows of byStream.values()) count += rows.length;
+  return count;
 }
 
 type ByStream = ReadonlyMap<StreamName, readonly ConsumerModel[]>;
