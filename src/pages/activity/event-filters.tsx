@@ -6,13 +6,14 @@ import { Button } from '../../ui/button';
 import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { useTranslation } from '../../ui/translate';
+import { AccountFilter } from '../../widgets/account-filter';
 import { literal, shorten } from '../../widgets/literal';
 import { eventSearch, noThing, thingOf } from './event-search';
 
 /** The controls that narrow the list of events. */
 export function EventFilters() {
   const { t } = useTranslation();
-  const accounts = useCluster()?.accounts ?? [];
+  const accounts = useCluster()?.accounts;
   const [search, set] = usePageSearch(eventSearch);
   const thing = thingOf(search);
   return (
@@ -34,14 +35,9 @@ export function EventFilters() {
         ]}
         onValue={(kind) => set({ kind })}
       />
-      <Select
-        label={t('streams:account')}
-        labelHidden
+      <AccountFilter
+        accounts={accounts}
         value={search.account}
-        options={[
-          { value: '', label: t('streams:anyAccount') },
-          ...accounts.map(({ id, name }) => ({ value: String(id), label: literal(name) })),
-        ]}
         // A stream of the same name in another account is another stream.
         onValue={(account) => set({ ...noThing, server: search.server, account })}
       />

@@ -12,13 +12,13 @@ import { sortOf, sortText } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
-import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { streamAttributes } from '../../widgets/data-attributes';
+import { AccountFilter } from '../../widgets/account-filter';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
 import { streamTone } from '../../widgets/stream-columns';
@@ -64,16 +64,7 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
       actions={
         <>
           <FilterField label={t('bucket-list:filter')} value={filter} onValue={(text) => set({ filter: text })} />
-          <Select
-            label={t('streams:account')}
-            labelHidden
-            value={account}
-            options={[
-              { value: '', label: t('streams:anyAccount') },
-              ...(cluster?.accounts ?? []).map(({ id, name }) => ({ value: String(id), label: literal(name) })),
-            ]}
-            onValue={(value) => set({ account: value })}
-          />
+          <AccountFilter accounts={cluster?.accounts} value={account} onValue={(value) => set({ account: value })} />
           {CreateBucket !== undefined && (
             <ButtonLink href={paths.createBucket(key, kind, { account })}>{t(`bucket-list:${kind}.create`)}</ButtonLink>
           )}

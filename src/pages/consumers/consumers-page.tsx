@@ -16,7 +16,7 @@ import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
+import { AccountFilter } from '../../widgets/account-filter';
 import { PartialChip } from '../../widgets/partial-chip';
 import {
   compareConsumers,
@@ -69,16 +69,7 @@ export function ConsumersPage() {
       actions={
         <>
           <FilterField label={t('trends:consumers.filter')} value={filter} onValue={(text) => set({ filter: text })} />
-          <Select
-            label={t('streams:account')}
-            labelHidden
-            value={account}
-            options={[
-              { value: '', label: t('streams:anyAccount') },
-              ...(cluster?.accounts ?? []).map(({ id, name }) => ({ value: String(id), label: literal(name) })),
-            ]}
-            onValue={(value) => set({ account: value })}
-          />
+          <AccountFilter accounts={cluster?.accounts} value={account} onValue={(value) => set({ account: value })} />
           <Select
             label={t('streams:state')}
             labelHidden

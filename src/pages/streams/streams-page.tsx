@@ -16,6 +16,7 @@ import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
+import { AccountFilter } from '../../widgets/account-filter';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
 import { StreamTable } from '../../widgets/stream-table';
@@ -63,16 +64,7 @@ export function StreamsPage() {
       actions={
         <>
           <FilterField label={t('streams:filter')} value={filter} onValue={(text) => set({ filter: text })} />
-          <Select
-            label={t('streams:account')}
-            labelHidden
-            value={account}
-            options={[
-              { value: '', label: t('streams:anyAccount') },
-              ...(cluster?.accounts ?? []).map(({ id, name }) => ({ value: String(id), label: literal(name) })),
-            ]}
-            onValue={(value) => set({ account: value })}
-          />
+          <AccountFilter accounts={cluster?.accounts} value={account} onValue={(value) => set({ account: value })} />
           <Select
             label={t('streams:state')}
             labelHidden

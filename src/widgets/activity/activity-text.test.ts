@@ -33,7 +33,7 @@ test('a server name is never taken for a state', () => {
 
 test('a time in which Conclave was not running has its date if it began on another day', () => {
   expect(detailTexts(t, rowOf({ kind: 'notRunning' }, { since: localMs(at - 1_200_000) }))).toEqual([
-    'Conclave was not running from 2020-01-01 23:50:00 to 00:10:00',
+    'Not running from 2020-01-01 23:50:00 to 00:10:00',
   ]);
 });
 

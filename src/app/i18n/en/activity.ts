@@ -1,7 +1,7 @@
 /** The events on the activity page. */
 export default {
   none: 'No events since Conclave connected',
-  notRunning: 'Conclave was not running from {{from}} to {{to}}',
+  notRunning: 'Not running from {{from}} to {{to}}',
   restarted: 'Conclave was restarted',
   times: '×{{times}}',
   since: 'first seen {{time}}',

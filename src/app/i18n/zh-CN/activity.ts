@@ -1,6 +1,6 @@
 export default {
   none: 'Conclave 连接以来没有事件',
-  notRunning: 'Conclave 在 {{from}} 至 {{to}} 期间未运行',
+  notRunning: '{{from}} 至 {{to}} 期间未运行',
   restarted: 'Conclave 已重启',
   times: '×{{times}}',
   since: '首次发现于 {{time}}',
