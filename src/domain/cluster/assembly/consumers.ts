@@ -116,7 +116,7 @@ function sameReply(before: StreamRecord | undefined, record: StreamRecord): bool
   if (isEmptied(before) !== isEmptied(record)) return false;
   if (before.source.kept === source.kept) return true;
   const [known, kept] = [before.source.kept.get(detail.name), source.kept.get(detail.name)];
-  return known?.consumers === kept?.consumers && known?.consumerConfigs === kept?.consumerConfigs;
+  return known?.consumers === kept?.consumers && known?.configured === kept?.configured;
 }
 
 /**
@@ -139,11 +139,13 @@ function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<Consumer
     if (source.kept.size === 0 || isEmptied(record)) continue;
     const kept = source.kept.get(detail.name);
     if (!kept?.consumers || kept.consumers.created !== detail.created) continue;
+    const earlier = kept.configured === kept.consumers ? [] : (kept.configured?.value ?? []);
+    const configs = new Map(earlier.map(({ name, config }) => [name, config]));
     for (const consumer of kept.consumers.value) {
-      const config = consumer.config ?? kept.consumerConfigs?.value.get(consumer.name) ?? null;
+      const withConfig = consumer.config ? consumer : { ...consumer, config: configs.get(consumer.name) ?? null };
       const known = byName.get(consumer.name) ?? [];
       const { at, time } = kept.consumers.stamp;
-      known.push({ snapshot, at, time, detail: { ...consumer, config } });
+      known.push({ snapshot, at, time, detail: withConfig });
       byName.set(consumer.name, known);
     }
   }

@@ -129,7 +129,7 @@ describe('retained stream data', () => {
     const bare = stream('ORDERS', { consumers: [aConsumer('C')] });
     const own = inserted([1, account(configured)], [2, account(bare)]).kept.get(orders);
     expect(own?.consumers?.stamp.time).toBe(2);
-    expect(own?.consumerConfigs?.value.get(consumerName('C'))?.replicas).toBe(1);
+    expect(own?.configured?.value.find(({ name }) => name === consumerName('C'))?.config?.replicas).toBe(1);
   });
 
   it('is shared between servers only when they report identical values', () => {

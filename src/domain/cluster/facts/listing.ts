@@ -1,14 +1,8 @@
 import type { Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
-import type { AccountId, ConsumerName, StreamName } from '../../base/ids';
+import type { AccountId, StreamName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
-import type {
-  AccountDetail,
-  ReportedConsumer,
-  ReportedConsumerConfig,
-  ReportedStream,
-  ReportedStreamConfig,
-} from '../../replies/jsz';
+import type { AccountDetail, ReportedConsumer, ReportedStream, ReportedStreamConfig } from '../../replies/jsz';
 import type { ServerFacts } from './facts';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 
@@ -29,7 +23,8 @@ export interface StreamPositions {
 interface RetainedDetails {
   readonly config: RetainedValue<ReportedStreamConfig> | null;
   readonly consumers: RetainedValue<readonly ReportedConsumer[]> | null;
-  readonly consumerConfigs: RetainedValue<ReadonlyMap<ConsumerName, ReportedConsumerConfig>> | null;
+  /** The latest consumers that came with their configurations: usually the same object as `consumers`. */
+  readonly configured: RetainedValue<readonly ReportedConsumer[]> | null;
 }
 
 interface RetainedValue<T> {
@@ -141,13 +136,14 @@ function merged(
   pooled: ReportedStreamConfig | null,
 ): RetainedDetails {
   const { created } = stream;
-  const newer = <T>(old: RetainedValue<T> | null | undefined, value: T | null) =>
-    value !== null && isNewer(stamp, old?.stamp) ? { stamp, created, value } : (old ?? null);
-  const configured = stream.consumers?.flatMap(({ name, config }) => (config ? [[name, config] as const] : [])) ?? [];
+  const retained = <T>(value: T | null) => (value === null ? null : { stamp, created, value });
+  const newer = <T>(old: RetainedValue<T> | null | undefined, fresh: RetainedValue<T> | null) =>
+    fresh !== null && isNewer(stamp, old?.stamp) ? fresh : (old ?? null);
+  const consumers = retained(stream.consumers);
   return {
-    config: newer(known?.config, pooled && deepEqual(pooled, stream.config) ? pooled : stream.config),
-    consumers: newer(known?.consumers, stream.consumers),
-    consumerConfigs: newer(known?.consumerConfigs, configured.length > 0 ? new Map(configured) : null),
+    config: newer(known?.config, retained(pooled && deepEqual(pooled, stream.config) ? pooled : stream.config)),
+    consumers: newer(known?.consumers, consumers),
+    configured: newer(known?.configured, stream.consumers?.some(({ config }) => config) ? consumers : null),
   };
 }
 
