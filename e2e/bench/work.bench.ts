@@ -1,11 +1,13 @@
 import { expect, test, type Page } from '@playwright/test';
-import { generateCluster } from '../../src/testing/scripted-server/cluster';
+import { maxEntries } from '../../src/domain/actions/audit/activity';
+import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
+import { serverInfo } from '../../src/testing/scripted-server/replies';
 import { goTo, openDemo } from '../support/console';
-import { startScriptedWorld } from '../support/scripted';
+import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
 import { measured } from './measured';
 import { fullPicture } from './screen';
 
-const [servers, streams, consumers] = [9, 10_000, 20_000];
+const [servers, streams, consumers, connections] = [9, 10_000, 20_000, 18_000];
 const limit = 50;
 
 const otherPages = [
@@ -15,11 +17,23 @@ const otherPages = [
   ['servers', '[data-testid="server-row"]'],
   ['servers/n1', '[data-testid="stream-row"]'],
   ['kv', '[aria-current="page"][href$="/kv"]'],
+  ['accounts/ACC1', '[data-testid="account-title"]'],
+  ['meta', '[data-testid="meta-drawing"]'],
+  ['topology', '[data-testid="topology-server"]'],
+  ['lag', '[data-testid="lag-sentence"]'],
   ['overview', '[data-lane="rate"] [data-value]'],
 ] as const;
 
-/** Long enough for a poll of the consumers and two of the streams. A measurement window, not a wait for a condition. */
-const watch = () => new Promise((resolve) => setTimeout(resolve, 65_000));
+const placementPages = [
+  ['placement', '[data-testid="placement-matrix"] canvas'],
+  ['placement?view=table', '[data-testid="placement-line"]'],
+  ['placement?view=balance', '[data-testid="placement-totals"]'],
+  ['placement?view=zones', 'button[aria-pressed="true"]:last-child'],
+  ['placement?sort=leader', '[data-testid="placement-matrix"] canvas'],
+] as const;
+
+/** By default long enough for a poll of the consumers and two of the streams. A measurement window, not a wait for a condition. */
+const watch = (ms = 65_000) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Not `expect`, whose own searches of the page would be the longest tasks. */
 const shows = (page: Page, selector: string) =>
@@ -40,53 +54,137 @@ async function sortBy(page: Page, ...headers: readonly string[]) {
 const placeOf = (element: Element) => [...element.parentElement!.children].indexOf(element) + 1;
 
 async function scroll(page: Page) {
-  await page.locator('[role="grid"]').hover();
+  await page.locator('[role="grid"]').first().hover();
   for (let turn = 0; turn < 20; turn += 1) {
     await page.mouse.wheel(0, 300);
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
 }
 
-test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ browser, page }) => {
+let world: ScriptedWorld;
+let writing: NodeJS.Timeout;
+let measure: (what: string, run: () => Promise<unknown>) => Promise<void>;
+
+test.beforeEach(async ({ browser, page }) => {
   const cluster = generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 2 });
-  const world = await startScriptedWorld(cluster);
+  world = await startScriptedWorld(cluster);
   // Every fourth stream is written to, so that its row and those of its consumers change with each poll.
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
-  const writing = setInterval(() => busy.forEach((stream, index) => (stream.lastSeq += 1 + (index % 20))), 1_000);
-  const measure = (what: string, run: () => Promise<unknown>) =>
-    measured(browser, page, `20,000 consumers: ${what}`, run, limit);
-  const rows = (count: number) => shows(page, `[role="grid"][aria-rowcount="${count + 1}"]`);
-  try {
-    await openDemo(page, world);
-    await fullPicture(page, { servers, streams });
-    await measure('overview', async () => {
-      await watch();
-      await page.locator('[role="slider"]').hover();
-      await expect(page.getByTestId('chart-time')).toBeVisible();
-    });
-    await expect(page.locator('[data-tile="rate"]')).toContainText(/\d k\/s/);
-
-    await measure('opening their list', () => goTo(page, 'consumers').then(() => rows(consumers)));
-    await measure('their list', watch);
-    await measure('scrolling their list', () => scroll(page));
-    await measure('sorting their list', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
-    await measure('filtering their list', async () => {
-      await page.keyboard.type('/stream-0004', { delay: 100 });
-      await rows(20);
-    });
-
-    await measure('opening the stream list', async () => {
-      await goTo(page, 'streams');
-      await rows(streams);
-      await shows(page, '[data-testid="rate"][data-value]');
-    });
-    await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
-    await measure('the stream list', watch);
-    await measure('scrolling the stream list', () => scroll(page));
-    for (const [path, shown] of otherPages)
-      await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
-  } finally {
-    clearInterval(writing);
-    await world.dispose();
-  }
+  writing = setInterval(() => busy.forEach((stream, index) => (stream.lastSeq += 1 + (index % 20))), 1_000);
+  measure = (what, run) => measured(browser, page, `20,000 consumers: ${what}`, run, limit);
+  await openDemo(page, world);
+  await fullPicture(page, { servers, streams });
 });
+
+test.afterEach(async () => {
+  clearInterval(writing);
+  await world.dispose();
+});
+
+test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ page }) => {
+  const rows = (count: number) => shows(page, `[role="grid"][aria-rowcount="${count + 1}"]`);
+  await measure('overview', async () => {
+    await watch();
+    await page.locator('[role="slider"]').hover();
+    await expect(page.getByTestId('chart-time')).toBeVisible();
+  });
+  await expect(page.locator('[data-tile="rate"]')).toContainText(/\d k\/s/);
+
+  await measure('opening their list', () => goTo(page, 'consumers').then(() => rows(consumers)));
+  await measure('their list', watch);
+  await measure('scrolling their list', () => scroll(page));
+  await measure('sorting their list', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
+  await measure('filtering their list', async () => {
+    await page.keyboard.type('/stream-0004', { delay: 100 });
+    await rows(20);
+  });
+
+  await measure('opening the stream list', async () => {
+    await goTo(page, 'streams');
+    await rows(streams);
+    await shows(page, '[data-testid="rate"][data-value]');
+  });
+  await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
+  await measure('the stream list', watch);
+  await measure('scrolling the stream list', () => scroll(page));
+});
+
+test('main thread, opening the other pages', async ({ page }) => {
+  for (const [path, shown] of otherPages)
+    await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
+});
+
+test('main thread, placement and failure impact', async ({ page }) => {
+  for (const [path, shown] of placementPages)
+    await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
+  await measure('the placement matrix', watch);
+  await measure('opening failure impact', () =>
+    goTo(page, 'what-if?servers=n1,n2').then(() => shows(page, '[data-testid="stopping-set"]')),
+  );
+  await measure('failure impact', () => watch(30_000));
+});
+
+test(`main thread, ${connections} connections and a full timeline`, async ({ page }) => {
+  const { cluster } = world.server;
+  for (const node of cluster.nodes.values())
+    node.clients = Array.from({ length: connections / servers }, (_, cid) => ({
+      cid,
+      started: cluster.now(),
+      account: 'ACC1',
+      more: { name: `worker${cid % 300}-${cid}`, ip: '10.0.0.7', port: 40_000 + cid, in_msgs: (cid * 7919) % 1000 },
+    }));
+  await measure('the applications', async () => {
+    await goTo(page, 'clients');
+    await shows(page, '[data-testid="application-row"]');
+    await watch(15_000);
+  });
+  await measure('the connections', async () => {
+    await goTo(page, 'clients?view=connections&sort=-inMessages');
+    await shows(page, '[data-testid="client-row"]');
+    await watch(15_000);
+  });
+
+  await goTo(page, 'overview');
+  await measure('the overview in a burst of events', async () => {
+    publishEvents(0, maxEntries);
+    await watch(10_000);
+  });
+  await measure('opening Activity', () => goTo(page, 'activity').then(() => shows(page, '[data-testid="activity"]')));
+  await measure('Activity in a burst of events', async () => {
+    publishEvents(maxEntries, 2 * maxEntries);
+    await watch(10_000);
+  });
+  await measure('scrolling Activity', () => scroll(page));
+  await measure('filtering Activity', () => page.keyboard.type('/guess-99', { delay: 100 }));
+  await expect(page.getByTestId('activity')).toHaveCount(10);
+});
+
+/** For each number: a refused sign-in, an election, a new stream, a deleted consumer and a failed message. */
+function publishEvents(from: number, to: number) {
+  const { server } = world;
+  const all = [...server.cluster.streams.values()];
+  for (let n = from; n < to; n += 1) {
+    const { account, name: stream, copies, leader } = all[n]!;
+    const advise = (subject: string, type: string, fields: object) =>
+      server.publish({
+        subject: `${account}.$JS.EVENT.ADVISORY.${subject}`,
+        json: { type: `io.nats.jetstream.advisory.v1.${type}`, id: `${type}-${n}`, stream, ...fields },
+      });
+    server.publish({
+      subject: '$SYS.SERVER.N1.CLIENT.AUTH.ERR',
+      json: {
+        id: `refused-${n}`,
+        server: serverInfo(server.cluster, nodeOf(server.cluster, 'n1')),
+        client: { name: `guess-${n}`, host: `10.0.${n >> 8}.${n & 255}` },
+      },
+    });
+    server.moveStreamLeader(
+      account,
+      stream,
+      copies.find((copy) => copy !== leader)!,
+    );
+    advise(`STREAM.CREATED.new-${n}`, 'stream_action', { stream: `new-${n}`, action: 'create' });
+    advise(`CONSUMER.DELETED.${stream}.old`, 'consumer_action', { consumer: 'old', action: 'delete' });
+    advise(`CONSUMER.MAX_DELIVERIES.${stream}.consumer-0`, 'max_deliver', { consumer: 'consumer-0', stream_seq: 1 });
+  }
+}

@@ -8,6 +8,7 @@ import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useFailureImpactRows } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { MarkExportsPartial } from '../../ui/data-table/table-context';
+import { Deferred } from '../../ui/deferred';
 import { FilterField } from '../../ui/filter-field';
 import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
@@ -53,7 +54,9 @@ export function PlacementPage() {
       )}
       {unseen.length > 0 && <MarkExportsPartial />}
       {loaded ? (
-        <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
+        <Deferred key={values.view}>
+          <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
+        </Deferred>
       ) : (
         <Skeleton label={t('model:loading')} lines={12} />
       )}

@@ -1,4 +1,4 @@
-import { useDeferredValue, useMemo, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import {
   holdersOf,
@@ -12,6 +12,7 @@ import type { RateOf } from '../../domain/cluster/placement/heat';
 import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/placement/row';
 import { useServers, useStreams } from '../../state/use-rows';
 import { useStreamRates } from '../../state/use-trends';
+import { useSteps } from '../../ui/use-steps';
 import { useThrottled } from '../../ui/use-throttled';
 
 /** The matrix's rows (all streams), its columns, and lookups shared by many cells. */
@@ -32,22 +33,33 @@ const largeClusterStreams = 2_000;
 /** In ms. */
 const throttleMs = 1_000;
 
-/** Deferred until the page has handled a key press or shown a poll: 10,000 streams take about 10 ms. */
+const unloaded = { loaded: false, servers: [], rows: [] } as const;
+
+/** The rows of a large cluster follow its streams after a moment: building 10,000 takes about 50 ms. */
 export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement {
-  const { rows: servers } = useServers();
-  const { rows: streams, loaded } = useStreams();
-  const asked = useMemo(() => ({ servers, streams, loaded }), [servers, streams, loaded]);
-  const deferred = useDeferredValue(
-    useThrottled(asked, loaded && streams.length > largeClusterStreams ? throttleMs : 0),
+  const currentServers = useServers().rows;
+  const streams = useStreams();
+  const current = useMemo(() => ({ servers: currentServers, streams }), [currentServers, streams]);
+  const taken = useThrottled(current, streams.loaded && isLarge(streams.rows) ? throttleMs : 0);
+  const [cache] = useState(() => new PlacementRowCache());
+  const build = useCallback(
+    function* () {
+      const rows = yield* cache.rows(taken.streams.rows, unreadServers(taken.servers));
+      return { loaded: taken.streams.loaded, servers: taken.servers, rows };
+    },
+    [cache, taken],
   );
-  const [maker] = useState(() => new PlacementRowCache());
-  const rows = useMemo(() => maker.rows(deferred.streams, unreadServers(deferred.servers)), [maker, deferred]);
+  const { loaded, servers, rows } = useSteps(build, isLarge(taken.streams.rows)) ?? unloaded;
   const holders = useMemo(() => holdersOf(rows), [rows]);
-  const columns = useMemo(() => placementColumns(deferred.servers, holders, order), [deferred, holders, order]);
-  const context = useMemo(() => placementContext(deferred.servers), [deferred]);
+  const columns = useMemo(() => placementColumns(servers, holders, order), [servers, holders, order]);
+  const context = useMemo(() => placementContext(servers), [servers]);
   const rateOf = useStreamRates(needsRates);
   return useMemo(
-    () => ({ loaded: deferred.loaded, servers: deferred.servers, rows, columns, context, rateOf }),
-    [deferred, rows, columns, context, rateOf],
+    () => ({ loaded, servers, rows, columns, context, rateOf }),
+    [loaded, servers, rows, columns, context, rateOf],
   );
+}
+
+export function isLarge(streams: readonly unknown[]): boolean {
+  return streams.length > largeClusterStreams;
 }

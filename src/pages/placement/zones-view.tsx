@@ -1,16 +1,20 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import { arrange } from '../../domain/cluster/placement/arrange';
 import { spreadKinds, spreadOf, zoneChoices, zonesOf } from '../../domain/cluster/placement/zones';
+import { mapInSteps } from '../../lib/steps';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
+import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { useSteps } from '../../ui/use-steps';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { SpreadTable } from '../../widgets/placement/spread-table';
 import { NoRows } from './no-rows';
 import { ToolbarSelect } from './toolbar-select';
+import { isLarge } from './use-placement';
 import type { ViewProps } from './view-props';
 
 /** Shows which streams would be lost with one zone. */
@@ -21,16 +25,17 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
   const choices = useMemo(() => zoneChoices(servers), [servers]);
   const by = choices.find((choice) => choice === values.by) ?? choices[0];
   const zones = useMemo(() => zonesOf(servers, by ?? ''), [servers, by]);
-  const spreads = useMemo(
-    () =>
-      arrange(rows, { group: '', sort: 'name', descending: false, search: filter })
-        .flatMap((one) => one.rows)
-        .map((row) => ({ row, spread: spreadOf(row, zones) })),
+  const judge = useCallback(
+    function* () {
+      const [all] = arrange(rows, { group: '', sort: 'name', descending: false, search: filter });
+      return { zones, spreads: yield* mapInSteps(all?.rows ?? [], (row) => ({ row, spread: spreadOf(row, zones) })) };
+    },
     [rows, zones, filter],
   );
+  const judged = useSteps(judge, isLarge(rows));
   const shown = useMemo(
-    () => (show === '' ? spreads : spreads.filter(({ spread }) => spread.kind === show)),
-    [spreads, show],
+    () => judged?.spreads.filter(({ spread }) => show === '' || spread.kind === show) ?? [],
+    [judged, show],
   );
   if (by === undefined)
     return (
@@ -38,6 +43,8 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
         <EmptyState title={t('placement:zones.noTags')}>{t('placement:zones.noTagsBody')}</EmptyState>
       </div>
     );
+  if (judged === null) return <Skeleton label={t('model:loading')} lines={12} />;
+  const { spreads } = judged;
   const counted = (kind: (typeof spreadKinds)[number]) => spreads.filter(({ spread }) => spread.kind === kind).length;
   return (
     <>
@@ -64,7 +71,7 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
       <Panel title={t('streams:title')} meta={formatCount(shown.length)} padding="none" className="min-h-0 flex-1">
         <SpreadTable
           spreads={shown}
-          zones={zones}
+          zones={judged.zones}
           hrefOf={({ stream }) => paths.stream(cluster, stream)}
           empty={<NoRows filtered={rows.length > 0} set={set} />}
         />

@@ -7,6 +7,7 @@ import { useClusterKey } from '../../state/use-page-search';
 import { useStream } from '../../state/use-rows';
 import { useTrendCharts } from '../../state/use-trend-charts';
 import { ButtonLink } from '../../ui/button';
+import { Deferred } from '../../ui/deferred';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
@@ -66,24 +67,26 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
       {StreamMessages !== undefined && <StreamTabs current="overview" hrefs={streamHrefs(cluster, stream)} />}
       {UnfinishedRestores !== undefined && <UnfinishedRestores stream={stream.key} />}
       <StreamStats stream={stream} />
-      <History stream={stream} />
-      <Panel
-        title={t('streams:replicas')}
-        meta={stream.group.name === null ? undefined : <Name text={stream.group.name} />}
-        right={<QuorumText quorum={stream.group.quorum} />}
-        padding="none"
-      >
-        <ReplicasTable stream={stream} />
-      </Panel>
-      {stream.replicas.length > 1 && (
-        <>
-          <RaftLogPanel stream={stream} />
-          <LagHistoryPanel stream={stream} />
-        </>
-      )}
-      <MirrorsAndSourcesPanel stream={stream} />
-      <ConsumersPanel stream={stream} />
-      <ConfigPanel stream={stream} />
+      <Deferred>
+        <History stream={stream} />
+        <Panel
+          title={t('streams:replicas')}
+          meta={stream.group.name === null ? undefined : <Name text={stream.group.name} />}
+          right={<QuorumText quorum={stream.group.quorum} />}
+          padding="none"
+        >
+          <ReplicasTable stream={stream} />
+        </Panel>
+        {stream.replicas.length > 1 && (
+          <>
+            <RaftLogPanel stream={stream} />
+            <LagHistoryPanel stream={stream} />
+          </>
+        )}
+        <MirrorsAndSourcesPanel stream={stream} />
+        <ConsumersPanel stream={stream} />
+        <ConfigPanel stream={stream} />
+      </Deferred>
     </Page>
   );
 }

@@ -6,6 +6,7 @@ import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useFailureImpactRows, useServers, useTopology } from '../../state/use-rows';
+import { Deferred } from '../../ui/deferred';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
@@ -48,7 +49,9 @@ export function TopologyPage() {
       {topology === null || (!hasReports && !asked) ? (
         <Skeleton label={t('model:loading')} lines={10} />
       ) : (
-        <Topology topology={topology} told={hasReports} />
+        <Deferred>
+          <Topology topology={topology} told={hasReports} />
+        </Deferred>
       )}
     </Page>
   );

@@ -117,10 +117,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     const row = shown[item.index];
     return row === undefined ? [] : [{ item, row, key: rowKey(row) }];
   });
-  const admitted = useGradualRows(
-    visible.map(({ key }) => key),
-    current?.isLong ?? false,
-  );
+  const admitted = useGradualRows(visible.map(({ key }) => key));
   const { onEnd } = props;
   useEffect(() => {
     if (atEnd) onEnd?.();

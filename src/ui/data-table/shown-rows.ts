@@ -1,3 +1,4 @@
+import { itemsPerStep, type Steps } from '../../lib/steps';
 import { comparatorOf, filterRows, type Column, type Sort } from './column';
 
 /** What decides which rows a table shows, and in which order. */
@@ -10,17 +11,14 @@ export interface RowSelection<Row> {
   readonly filterText: ((row: Row) => string) | undefined;
 }
 
-/** A few milliseconds of work, even with a collator. */
-const rowsPerStep = 64;
-
-/** Filters and sorts in small steps, so that the caller can let the page work in between. The sort is stable. */
-export function* shownRows<Row>(selection: RowSelection<Row>): Generator<void, readonly Row[]> {
+/** Filters and sorts. The sort is stable. */
+export function* shownRows<Row>(selection: RowSelection<Row>): Steps<readonly Row[]> {
   const { rows, columns, sort, order, filter, filterText } = selection;
   const first = comparatorOf(columns, sort);
   const compare = first && order ? (a: Row, b: Row) => first(a, b) || order(a, b) : (first ?? order);
   let runs: (readonly Row[])[] = [];
-  for (let start = 0; start < rows.length; start += rowsPerStep) {
-    const all = rows.slice(start, start + rowsPerStep);
+  for (let start = 0; start < rows.length; start += itemsPerStep) {
+    const all = rows.slice(start, start + itemsPerStep);
     const passing = filterText === undefined ? all : filterRows(all, filterText, filter);
     runs.push(compare === undefined ? passing : passing.toSorted(compare));
     yield;
@@ -46,6 +44,6 @@ function* merged<Row>(left: readonly Row[], right: readonly Row[], compare: (a: 
     rows.push(isLeftFirst ? a : b);
     if (isLeftFirst) inLeft += 1;
     else inRight += 1;
-    if (rows.length % (4 * rowsPerStep) === 0) yield;
+    if (rows.length % (4 * itemsPerStep) === 0) yield;
   }
 }

@@ -18,11 +18,11 @@ class DrawnRows {
   }
 }
 
-/** Which of the visible rows to render now. If a long table gets a whole screen of new ones, the rest follow frame by frame. */
-export function useGradualRows(keys: readonly string[], isLong: boolean): ReadonlySet<string> {
+/** Which of the visible rows to render now. If a table gets a whole screen of new ones, the rest follow frame by frame. */
+export function useGradualRows(keys: readonly string[]): ReadonlySet<string> {
   const [drawn] = useState(() => new DrawnRows());
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
-  const admitted = isLong ? drawn.admit(keys) : new Set(keys);
+  const admitted = drawn.admit(keys);
   useLayoutEffect(() => {
     drawn.set(admitted);
     if (keys.every((key) => admitted.has(key))) return;

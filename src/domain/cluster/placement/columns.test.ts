@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { finish } from '../../../lib/steps';
 import { modelFixture } from '../../../testing/model-fixtures';
 import { oneStream, placed, serversWith } from '../../../testing/placement';
 import { holdersOf, placementColumns, unreadServers } from './columns';
@@ -62,22 +63,22 @@ describe('rows', () => {
   it('keep their identity while their streams do, and are rebuilt when servers are read', () => {
     const streams = [...modelFixture('healthy').streams.values()];
     const maker = new PlacementRowCache();
-    const first = maker.rows(streams, new Set());
-    const second = maker.rows([...streams.slice(1), { ...streams[0]! }], new Set());
+    const first = finish(maker.rows(streams, new Set()));
+    const second = finish(maker.rows([...streams.slice(1), { ...streams[0]! }], new Set()));
     expect(second.slice(0, -1)).toEqual(first.slice(1));
     expect(second.slice(0, -1).every((row, index) => row === first[index + 1])).toBe(true);
     expect(second.at(-1)).not.toBe(first[0]);
     const unread = unreadServers(serversWith(model, {}).map((server) => ({ ...server, replicaCount: null })));
     expect(unread.size).toBeGreaterThan(0);
-    expect(maker.rows(streams, unread)[1]).not.toBe(first[1]);
+    expect(finish(maker.rows(streams, unread))[1]).not.toBe(first[1]);
   });
 
   it('are the same array when only servers changed, so nothing is recounted or re-sorted', () => {
     const streams = [...modelFixture('healthy').streams.values()];
     const maker = new PlacementRowCache();
-    const first = maker.rows(streams, new Set());
-    expect(maker.rows(streams, new Set())).toBe(first);
-    expect(maker.rows([...streams], new Set())).not.toBe(first);
+    const first = finish(maker.rows(streams, new Set()));
+    expect(finish(maker.rows(streams, new Set()))).toBe(first);
+    expect(finish(maker.rows([...streams], new Set()))).not.toBe(first);
   });
 
   it('show the fault tolerance of a stream', () => {

@@ -1,3 +1,4 @@
+import { mapInSteps, type Steps } from '../../../lib/steps';
 import { add, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
 import type { StreamModel } from '../model/cluster-model';
@@ -76,24 +77,23 @@ export class PlacementRowCache {
   #rows: readonly PlacementRow[] = [];
   readonly #names = new Map<ServerName, ServerName>();
 
-  rows(streams: readonly StreamModel[], unread: UnreadServers): readonly PlacementRow[] {
+  *rows(streams: readonly StreamModel[], unread: UnreadServers): Steps<readonly PlacementRow[]> {
     const same = unread.size === this.#unread.size && [...unread].every((name) => this.#unread.has(name));
     if (same && streams === this.#streams) return this.#rows;
-    this.#unread = unread;
-    this.#streams = streams;
     const nameOf = (name: ServerName) => {
       const kept = this.#names.get(name) ?? name;
       if (kept === name) this.#names.set(name, name);
       return kept;
     };
+    const before = this.#known;
     const made = new Map<StreamKey, PlacementRow>();
-    this.#rows = streams.map((stream) => {
-      const known = this.#known.get(stream.key);
+    const rows = yield* mapInSteps(streams, (stream) => {
+      const known = before.get(stream.key);
       const row = same && known?.stream === stream ? known : placementRow(stream, unread, known, nameOf);
       made.set(stream.key, row);
       return row;
     });
-    this.#known = made;
-    return this.#rows;
+    [this.#known, this.#unread, this.#streams, this.#rows] = [made, unread, streams, rows];
+    return rows;
   }
 }
