@@ -65,11 +65,35 @@ describe('a failure', () => {
     expect(recorder.trend('stream', keyOf('B', 'SHOP')).lines.rate?.values.slice(-2)).toEqual([null, null]);
   });
 
+  it('of a server leaves no gap in the total when its only replicas return', () => {
+    const recorder = new TrendRecorder().run(10, busy).run(40, (seconds) => busy(seconds).kill('n3'));
+    expect(rateOf(recorder.run(10, busy))?.values.slice(-3)).toEqual([10, 10, 14]);
+  });
+
   it('of the connection leaves a gap in everything', () => {
     const recorder = new TrendRecorder().run(10, busy);
     recorder.replay.then(9000, [{ kind: 'link', at: at(9000), link: 'reconnecting' }]);
     const lines = Object.values(recorder.run(10, () => null).trend('cluster').lines);
     expect(lines.flatMap(({ values, latest }) => [...values.slice(2), latest])).toEqual(new Array(21).fill(null));
+  });
+
+  it.each([15, 30, 300])('in which Conclave stood still for %i s does not end with a rate of 0', (pause) => {
+    const recorder = new TrendRecorder().run(10, busy);
+    recorder.seconds += pause;
+    expect(new Set(rateOf(recorder.run(10, busy))?.values)).toEqual(new Set([null, 14]));
+  });
+
+  it.each([
+    ['before any reply', () => []],
+    ['before the streams are read', (ms: number) => three.liveness(ms - 1000)],
+  ])('of the connection does not end with a rate of 0 if a sample is due %s', (_, replies) => {
+    const recorder = new TrendRecorder().run(10, busy);
+    recorder.replay.then(9000, [{ kind: 'link', at: at(9000), link: 'reconnecting' }]);
+    recorder.run(5, () => null);
+    const model = recorder.replay.then(16_100, [{ kind: 'link', at: at(14_000), link: 'live' }], replies(15_000));
+    recorder.history.observe(model, { streams: 5000, consumers: 5000 });
+    recorder.seconds = 25;
+    expect(new Set(rateOf(recorder.run(10, busy))?.values)).toEqual(new Set([null, 14]));
   });
 });
 

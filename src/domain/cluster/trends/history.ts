@@ -68,7 +68,8 @@ export class TrendHistory {
   /** Call with every model. Takes a sample every five seconds. */
   observe(model: ClusterModel, periods: PollPeriods): void {
     const { step } = trendSpans.minutes;
-    const isLive = model.link === 'live' && model.servers.size > 0;
+    const isLive =
+      model.link === 'live' && [...model.servers.values()].some(({ presence }) => presence.kind === 'answering');
     if (isLive) this.#trouble = worseOf(this.#trouble, model);
     if (Math.floor(model.now / step) === Math.floor(this.asOf / step)) return;
     this.asOf = model.now;

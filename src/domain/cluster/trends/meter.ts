@@ -12,6 +12,8 @@ const decay = 0.999;
 export class Meter {
   /** Per second, between the last two replies. NaN: unknown. */
   rate = NaN;
+  /** The rate is unknown because its last two replies are too far apart. */
+  isInterrupted = false;
   /** How busy it has been lately. Decides whose history is kept for a day. */
   score = 0;
   /** The last known number of unprocessed messages. */
@@ -27,10 +29,16 @@ export class Meter {
     // A server's own clock is free of the delays on the way, but cannot be compared with another's.
     const span = before === null ? Infinity : before.id === stamp.id ? stamp.time - before.time : stamp.at - before.at;
     if (Math.abs(span) < minSpan) return;
+    this.isInterrupted = before !== null && span > maxSpan;
     const isContinuous = span > 0 && span <= maxSpan && compare(counter, this.#counter) >= 0;
     this.rate = isContinuous ? (approximate(subtract(counter, this.#counter)) * 1000) / span : NaN;
     this.#counter = counter;
     this.#stamp = stamp;
+  }
+
+  /** Its next reply counts as its first. */
+  restart(): void {
+    this.#stamp = null;
   }
 
   /** A stream's first message can have any sequence: a mirror starts where its upstream does. */

@@ -95,13 +95,15 @@ export class Sampler {
       const unprocessed = backlogs.get(stream) ?? (stream.config === null && stream.consumers?.count ? NaN : 0);
       // A stream that no responding server has cannot take messages from this side of the cluster.
       let rate = isOld ? NaN : 0;
+      if (stream.health === 'unreachable') meter.restart();
       if (stamp !== null && state !== null && !isOld) {
         meter.skipTo(subtract(state.lastSeq, state.messages));
         meter.read(state.lastSeq, stamp, maxAge);
         meter.rank(meter.rate);
         put('stream', stream.key, [meter.rate, approximate(state.bytes), unprocessed]);
         rate = meter.rate;
-        if (Number.isNaN(rate) && (this.#isWarm || this.#wasCreatedSince(stream, stamp))) rate = 0;
+        const isStarting = Number.isNaN(rate) && !meter.isInterrupted;
+        if (isStarting && (this.#isWarm || this.#wasCreatedSince(stream, stamp))) rate = 0;
       }
       sums.rate += rate;
       sums.storage += isOld ? NaN : storageOf(stream);
