@@ -16,11 +16,10 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { TableButtons } from '../../ui/data-table/table-tools';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
-import { joinSentences } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { AccountTabs } from '../../widgets/account-tabs';
-import { Age } from '../../widgets/age';
+import { PollNotes } from '../../widgets/poll-notes';
 import { growthColumn, rateColumn, sparkColumn } from '../../widgets/trends/trend-columns';
 import { accountColumns } from './account-columns';
 import { AccountNotices, NoAccountsYet } from './account-notices';
@@ -100,14 +99,7 @@ function Notes({ list }: { readonly list: AccountList }) {
     t('accounts:note.traffic'),
     ...(list.accounts.some(({ maxConnections }) => maxConnections === null) ? [t('accounts:why.connections')] : []),
   ];
-  return (
-    <p className="type-small flex justify-between gap-4 border-t border-line px-3 py-1.5 text-text-3">
-      <span>{joinSentences(notes)}</span>
-      <span className="shrink-0">
-        <Age at={list.at} ago />
-      </span>
-    </p>
-  );
+  return <PollNotes notes={notes} at={list.at} />;
 }
 
 /** 0 unless the account is near a limit. */

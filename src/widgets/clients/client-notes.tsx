@@ -1,7 +1,6 @@
 import type { ClientList } from '../../domain/cluster/model/client-list';
-import { joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { Age } from '../age';
+import { PollNotes } from '../poll-notes';
 
 /** What the list leaves out, if anything. */
 export function cutText(t: Translate, { isCut, total, clients }: ClientList): string | null {
@@ -9,7 +8,6 @@ export function cutText(t: Translate, { isCut, total, clients }: ClientList): st
   return total === null ? t('clients:cut.some') : t('clients:cut.of', { shown: clients.length, total });
 }
 
-/** The foot of a list of connections: how to read it, and its age. */
 export function ClientNotes({ list, more = [] }: { readonly list: ClientList; readonly more?: readonly string[] }) {
   const { t } = useTranslation();
   const notes = [
@@ -18,12 +16,5 @@ export function ClientNotes({ list, more = [] }: { readonly list: ClientList; re
     more,
     list.clients.some(({ isUserWithheld }) => isUserWithheld) ? t('clients:note.withheld') : [],
   ].flat();
-  return (
-    <p className="type-small flex justify-between gap-4 border-t border-line px-3 py-1.5 text-text-3">
-      <span>{joinSentences(notes)}</span>
-      <span className="shrink-0">
-        <Age at={list.at} ago />
-      </span>
-    </p>
-  );
+  return <PollNotes notes={notes} at={list.at} />;
 }
