@@ -40,6 +40,14 @@ describe('rates', () => {
     expect(recorder.trend('stream', keyOf('A')).lines.rate?.values).toEqual([null, 10, null, 10]);
   });
 
+  it('have no spike when a stream is replaced between two polls by one with more messages', () => {
+    const recorder = new TrendRecorder()
+      .run(10, busy)
+      .run(10, (seconds) => busy(seconds).changeStream('A', { lastSeq: 1e9 + 10 * seconds, created: 1 }));
+    expect(rateOf(recorder)?.values).toEqual([null, 14, 4, 14]);
+    expect(recorder.trend('stream', keyOf('A')).lines.rate?.values).toEqual([null, 10, null, 10]);
+  });
+
   it('are exact beyond 2^53', () => {
     const huge = (seconds: number) => three.withStream('A', ['n1'], { lastSeq: 2n ** 60n + BigInt(seconds) });
     expect(rateOf(new TrendRecorder().run(10, huge))?.latest).toBe(1);

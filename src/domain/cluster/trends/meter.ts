@@ -1,5 +1,5 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
-import type { DurationMs } from '../../base/time';
+import type { DurationMs, ServerMs } from '../../base/time';
 import type { Stamp } from '../facts/stamp';
 
 /** Replies that are closer together give no usable rate (ms). */
@@ -18,6 +18,8 @@ export class Meter {
   score = 0;
   /** The last known number of unprocessed messages. */
   unprocessed = NaN;
+  /** Tells a stream from an earlier one of the same name. */
+  created: ServerMs | null = null;
   /** The number of the sample that it was last part of. */
   sample = 0;
   #counter: Count = 0;

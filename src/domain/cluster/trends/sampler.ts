@@ -95,7 +95,8 @@ export class Sampler {
       const unprocessed = backlogs.get(stream) ?? (stream.config === null && stream.consumers?.count ? NaN : 0);
       // A stream that no responding server has cannot take messages from this side of the cluster.
       let rate = isOld ? NaN : 0;
-      if (stream.health === 'unreachable') meter.restart();
+      if (stream.health === 'unreachable' || stream.created !== meter.created) meter.restart();
+      meter.created = stream.created;
       if (stamp !== null && state !== null && !isOld) {
         meter.skipTo(subtract(state.lastSeq, state.messages));
         meter.read(state.lastSeq, stamp, maxAge);
