@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at } from '../../../testing/builders';
+import { aCluster, at, clockSkew } from '../../../testing/builders';
 import { consumerKeyOf, keyOf, readerOn, TrendRecorder } from '../../../testing/trends';
+import { serverMs } from '../../base/time';
 import { alwaysKept, maxKept } from './history';
 import { rowTrendOf } from './read';
 
@@ -139,6 +140,17 @@ describe('the backlog', () => {
     const recorder = new TrendRecorder().run(590, () => cluster).run(10, () => cluster.kill('n2'));
     const { shares } = recorder.trend('stream', keyOf('A'));
     expect(shares.map(({ latest }) => latest)).toEqual([9000, null, 1000]);
+  });
+
+  it('is unknown if a consumer has had no leader since before the first sample, but not for a new one', () => {
+    const leaderless = (created: number) => {
+      const consumers = [{ ...readerOn('n3', 'a', 0, 9000), created: serverMs(at(created) + clockSkew) }];
+      return three.withStream('A', ['n1', 'n2', 'n3'], { config: true, consumerCount: 1, consumers }).kill('n3');
+    };
+    const backlogs = (recorder: TrendRecorder) =>
+      [recorder.trend('cluster'), recorder.trend('stream', keyOf('A'))].map(({ lines }) => lines.unprocessed?.latest);
+    expect(backlogs(new TrendRecorder().run(20, () => leaderless(-60_000)))).toEqual([null, null]);
+    expect(backlogs(new TrendRecorder().run(10, () => three).run(10, () => leaderless(9000)))).toEqual([0, 0]);
   });
 
   it('is unknown while consumers are counted but not read', () => {

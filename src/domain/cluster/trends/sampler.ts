@@ -76,8 +76,10 @@ export class Sampler {
         meter.rank((meter.rate || 0) + meter.unprocessed / backlogSeconds);
         put('consumer', consumer.key, [meter.rate, meter.unprocessed, approximate(ackPending)]);
       }
+      // A new consumer has no leader at first, which must not interrupt the totals.
+      if (stamp !== null && this.#wasCreatedSince(consumer, stamp)) meter.unprocessed ||= 0;
       // Without a leader nothing is delivered, so the last known backlog is still there.
-      backlogs.set(stream, (backlogs.get(stream) ?? 0) + (isOld ? NaN : meter.unprocessed || 0));
+      backlogs.set(stream, (backlogs.get(stream) ?? 0) + (isOld ? NaN : meter.unprocessed));
     }
     return backlogs;
   }
@@ -116,7 +118,7 @@ export class Sampler {
   }
 
   /** Otherwise a cluster in which streams are created all the time would never get its first rate. */
-  #wasCreatedSince({ created }: StreamModel, { time, at }: Stamp): boolean {
+  #wasCreatedSince({ created }: Pick<StreamModel, 'created'>, { time, at }: Stamp): boolean {
     return created !== null && at - (time - created) > (this.#since ?? Infinity);
   }
 
