@@ -7,6 +7,7 @@ import {
   streamKey,
   streamName,
 } from '../domain/base/ids';
+import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { TrendHistory } from '../domain/cluster/trends/history';
 import { trendOf } from '../domain/cluster/trends/read';
 import type { Trend, TrendKind, TrendRange } from '../domain/cluster/trends/trend';
@@ -39,8 +40,12 @@ export function readerOn(server: string, name: string, delivered: number, pendin
 /** Polls a cluster every five seconds and records its trends, as the engine does. */
 export class TrendRecorder {
   readonly history = new TrendHistory();
-  readonly replay = new Replay();
+  readonly replay: Replay;
   seconds = 0;
+
+  constructor(remembered?: Inventory) {
+    this.replay = new Replay(remembered);
+  }
 
   /** `clusterAt` gives the true state at a number of seconds, or `null` for a poll that does not take place. */
   run(seconds: number, clusterAt: (seconds: number) => TestCluster | null): this {

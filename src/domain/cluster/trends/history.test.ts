@@ -4,6 +4,7 @@ import { consumerKeyOf, keyOf, readerOn, TrendRecorder } from '../../../testing/
 import { serverMs } from '../../base/time';
 import { alwaysKept, maxKept } from './history';
 import { rowTrendOf } from './read';
+import type { Trend } from './trend';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 
@@ -62,6 +63,39 @@ describe('rates', () => {
     }
     recorder.seconds = 40;
     expect(rateOf(recorder.run(10, busy))?.values).toEqual([null, 14, 14, 14, null, null, null, null, null, 14]);
+  });
+});
+
+describe('before any stream is reported', () => {
+  const periods = { streams: 5000, consumers: 5000 };
+  const known = ({ lines }: Trend) =>
+    Object.entries(lines).flatMap(([name, { latest }]) => (latest === null ? [] : name));
+
+  it.each([
+    ['nothing', () => undefined],
+    ['the streams', () => new TrendRecorder().run(10, busy).replay.picture.inventory],
+  ])('a start that remembers %s draws no 0, nor in the next sample', (_, inventory) => {
+    const recorder = new TrendRecorder(inventory());
+    recorder.history.observe(recorder.replay.then(1100, three.liveness(0), three.statsz(0)), periods);
+    expect(known(recorder.trend('cluster'))).toEqual(['cpu']);
+    expect(known(recorder.trend('account', 'APP'))).toEqual([]);
+    recorder.seconds = 5;
+    expect(rateOf(recorder.run(10, busy))?.values).toEqual([null, null, 14]);
+  });
+
+  it('an outage does not seem to end with a new connection', () => {
+    const down = (seconds: number) => busy(seconds).kill('n3');
+    const recorder = new TrendRecorder().run(10, busy).run(20, down);
+    recorder.replay.then(29_000, [{ kind: 'link', at: at(29_000), link: 'reconnecting' }]);
+    recorder.run(30, () => null);
+    const replies = [{ kind: 'link', at: at(60_000), link: 'live' } as const, down(60).statszOf('n1', 60_500)];
+    recorder.history.observe(recorder.replay.then(61_100, replies), periods);
+    expect(recorder.trend('cluster').lines.unavailable?.latest).not.toBe(0);
+  });
+
+  it('a cluster that has none is drawn as 0', () => {
+    const { rate, messages, unavailable } = new TrendRecorder().run(5, () => three).trend('cluster').lines;
+    expect([rate?.latest, messages?.latest, unavailable?.latest]).toEqual([0, 0, 0]);
   });
 });
 

@@ -1,7 +1,7 @@
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
 import { unavailableStreams } from '../model/summary';
-import { Sampler, type PollPeriods, type StreamTrouble } from './sampler';
+import { knowsNoStream, Sampler, type PollPeriods, type StreamTrouble } from './sampler';
 import { TrendTable } from './table';
 import { trendKinds, trendMetrics, trendRanges, trendSpans, type TrendKind, type TrendRange } from './trend';
 
@@ -130,8 +130,9 @@ function rowStepFor(counts: ByKind<number>): DurationMs {
   return rowSteps.find((step) => bytesAt(step) <= maxTrendBytes) ?? trendSpans.minutes.length;
 }
 
-function worseOf(known: StreamTrouble, { summary }: ClusterModel): StreamTrouble {
-  if (summary.reading !== null) return known;
+function worseOf(known: StreamTrouble, model: ClusterModel): StreamTrouble {
+  const { summary } = model;
+  if (summary.reading !== null || knowsNoStream(model)) return known;
   return {
     unavailable: Math.max(known.unavailable || 0, unavailableStreams(summary)),
     underReplicated: Math.max(known.underReplicated || 0, summary.underReplicated),

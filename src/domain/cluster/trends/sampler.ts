@@ -48,17 +48,27 @@ export class Sampler {
     this.#since ??= model.now;
     const backlogs = this.#consumers(model, maxAgeOf(periods.consumers), put);
     const { accounts, led, messages } = this.#streams(model, maxAgeOf(periods.streams), backlogs, put);
-    const total = { rate: model.summary.reading === null ? 0 : NaN, unprocessed: 0 };
+    const isBlind = knowsNoStream(model);
+    const isRead = model.summary.reading === null && !isBlind;
+    const total = { rate: isRead ? 0 : NaN, unprocessed: isRead ? 0 : NaN };
     for (const { id, streams } of model.accounts.values()) {
       const { rate, storage, unprocessed } = accounts.get(id) ?? emptySums();
-      put('account', id, streams === 'reading' ? [] : [rate, storage, unprocessed]);
+      put('account', id, isBlind || streams === 'reading' ? [] : [rate, storage, unprocessed]);
       total.rate += rate;
-      total.unprocessed += streams === 'reading' ? NaN : unprocessed;
+      total.unprocessed += unprocessed;
     }
     this.#isWarm = !Number.isNaN(total.rate);
     const { storage, cpu } = sampleServers(model, (server) => (this.#isWarm ? (led.get(server) ?? 0) : NaN), put);
     const { unavailable, underReplicated } = trouble;
-    put('cluster', '', [total.rate, storage, messages, cpu, total.unprocessed, unavailable, underReplicated]);
+    put('cluster', '', [
+      total.rate,
+      storage,
+      isRead ? messages : NaN,
+      cpu,
+      total.unprocessed,
+      unavailable,
+      underReplicated,
+    ]);
     for (const meters of Object.values(this.meters))
       for (const [id, meter] of meters) if (meter.sample !== this.#sample) meters.delete(id);
   }
@@ -87,7 +97,7 @@ export class Sampler {
   #streams(model: ClusterModel, maxAge: DurationMs, backlogs: ReadonlyMap<StreamModel, number>, put: SampleSink) {
     const accounts = new Map<AccountId, Sums>();
     const led = new Map<ServerName, number>();
-    let messages = model.summary.reading === null ? 0 : NaN;
+    let messages = 0;
     for (const [stream, stamp] of reportedStreams(model)) {
       const meter = this.#meter('stream', stream.key);
       const sums = accounts.get(stream.account) ?? emptySums();
@@ -128,6 +138,16 @@ export class Sampler {
     meter.sample = this.#sample;
     return meter;
   }
+}
+
+/** Just after connecting, servers respond that may have streams, but nothing is known about any of them. */
+export function knowsNoStream({ summary, servers }: ClusterModel): boolean {
+  return (
+    summary.unknown === summary.streams &&
+    [...servers.values()].some(
+      ({ presence, jetstream, totals }) => presence.kind === 'answering' && jetstream && totals?.streams !== 0,
+    )
+  );
 }
 
 const emptySums = (): Sums => ({ rate: 0, storage: 0, unprocessed: 0 });
