@@ -30,6 +30,23 @@ describe('a table of trends', () => {
     expect(read(table, 'a', 1, { metric: 'unavailable' })).toEqual([3]);
   });
 
+  it('takes the mean of the known samples of a step, also if the first are unknown', () => {
+    const table = aTable();
+    for (const [index, rate] of [NaN, NaN, 90, NaN, 0, 0].entries()) sample(table, index * 1000, { a: [rate, 0] });
+    sample(table, 6000, { b: [10, 0] });
+    sample(table, 7000, { b: [20, 0] });
+    expect([read(table, 'a', 1), read(table, 'b', 1)]).toEqual([[30], [15]]);
+  });
+
+  it('goes on with the mean of an earlier run’s last step', () => {
+    const [earlier, table] = [aTable(), aTable()];
+    for (const now of [0, 1000]) sample(earlier, now, { a: [30, 0] });
+    sample(table, 2000, { a: [7, 0] });
+    table.restore(earlier.saved, 2000);
+    sample(table, 3000, { a: [0, 0] });
+    expect(read(table, 'a', 1)).toEqual([20]);
+  });
+
   it('leaves a gap for a missed step, an unknown value and the time before a subject existed', () => {
     const table = aTable();
     sample(table, 0, { a: [1, 0] });

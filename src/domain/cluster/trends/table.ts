@@ -38,6 +38,8 @@ export class TrendTable {
   #frames: Frame[] = [];
   /** The last sample, exact, where the frames have means. */
   #latest = new Float64Array();
+  /** For each value of the last frame, how many of its samples were known. */
+  #counts = new Uint16Array();
   #now = 0;
 
   constructor(metrics: readonly TrendMetric[], length: DurationMs) {
@@ -104,14 +106,21 @@ export class TrendTable {
       this.#latest = new Float64Array(frame.values.length).fill(NaN);
       this.#latest.set(known);
     }
+    if (first >= this.#counts.length) {
+      const counts = this.#counts;
+      this.#counts = new Uint16Array(frame.values.length);
+      this.#counts.set(counts);
+    }
     this.#latest.set(values, first);
     for (let index = 0; index < values.length; index += 1) {
       const known = frame.values[first + index] ?? NaN;
       const value = values[index] ?? NaN;
       if (Number.isNaN(value)) continue;
+      const count = Number.isNaN(known) ? 1 : (this.#counts[first + index] ?? 0) + 1;
+      this.#counts[first + index] = count;
       if (Number.isNaN(known)) frame.values[first + index] = value;
       else if (this.#isPeak[index]) frame.values[first + index] = Math.max(known, value);
-      else frame.values[first + index] = known + (value - known) / frame.samples;
+      else frame.values[first + index] = known + (value - known) / count;
     }
   }
 
@@ -174,6 +183,8 @@ export class TrendTable {
       return { ...frame, values };
     });
     this.#frames = [...earlier, ...this.#frames.filter(({ at }) => at >= last.at + last.step)];
+    if (this.#frames.length === earlier.length)
+      this.#counts = new Uint16Array(this.#ids.length * width).fill(last.samples);
   }
 
   #placeOf(id: string): number {
