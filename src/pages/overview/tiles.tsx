@@ -38,7 +38,7 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
   const now = formatRateParts(rate?.latest ?? null);
   const peak = Math.max(highest(rate?.values ?? []), rate?.latest ?? 0);
   const disk = diskOf(servers);
-  const used = formatBytesParts(storage?.latest ?? disk.used);
+  const used = formatBytesParts(isLive ? (storage?.latest ?? disk.used) : null);
   const forecast = trend?.forecast ?? null;
   return (
     <div className="grid grid-cols-2 overflow-hidden rounded-panel border border-line bg-panel @3xl:grid-cols-4">

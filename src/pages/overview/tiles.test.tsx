@@ -1,0 +1,29 @@
+// @vitest-environment jsdom
+import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
+import { cleanup, render, screen } from '@testing-library/react';
+import { afterEach, beforeAll, expect, it } from 'vitest';
+import { clusterRow } from '../../engine/topics';
+import { aCluster } from '../../testing/builders';
+import { loadEnglishMessages } from '../../testing/messages';
+import { modelOf } from '../../testing/replay';
+import { unknownText } from '../../widgets/format';
+import { Tiles } from './tiles';
+
+beforeAll(loadEnglishMessages);
+afterEach(cleanup);
+
+const model = modelOf(aCluster().withServer('n1', { storage: 512 }).poll(0), 100);
+
+it.each([
+  ['live', '512'],
+  ['reconnecting', unknownText],
+  ['stale', unknownText],
+] as const)('without a current sample and with a %s connection, the storage is %s', async (link, figure) => {
+  const cluster = { ...clusterRow(model, 'C1', null, null), link };
+  const routeTree = createRootRoute({
+    component: () => <Tiles cluster={cluster} servers={[...model.servers.values()]} trend={null} />,
+  });
+  render(<RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />);
+  const tile = await screen.findByRole('link', { name: /^Storage/u });
+  expect(tile.querySelector('.type-figure')?.textContent).toBe(figure);
+});
