@@ -39,6 +39,11 @@ describe('a group that lost quorum', () => {
     expect(rows).toMatchObject([{ kind: 'quorumLost', subject: 'APP/S', times: 4, since: at(0), at: at(40_000) }]);
   });
 
+  it('has an entry separate from that of its namesake in another domain', () => {
+    const domain = domainName('edge');
+    expect(after(lost(0, 'S'), seen(1, { kind: 'quorumLost', id: 'edge', ...asset('S'), domain }))).toHaveLength(2);
+  });
+
   it('has an entry separate from those of other groups, most recent last', () => {
     const rows = after(lost(0, 'A'), lost(1, 'B'), lost(2, 'A', 'c'), lost(20_000, 'A'), lost(20_001, 'A'));
     expect(rows.map(({ subject, times }) => `${subject} ${String(times)}`)).toEqual([

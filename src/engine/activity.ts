@@ -109,7 +109,7 @@ export class Activity {
     const from = this.#leaders[kind].get(group);
     this.#leaders[kind].set(group, leadership.by);
     if (from === undefined || from === leadership.by) return;
-    this.log.endThread(threadOf(kind, about.subject));
+    this.log.endThread(threadOf(kind, about));
     this.log.add({ kind, at, ...about, from, to: leadership.by });
   }
 
@@ -128,12 +128,12 @@ export class Activity {
   #advisory(advisory: Advisory, at: LocalMs): void {
     if (!this.#seen.add(advisory.id)) return;
     const repeat = (kind: ClusterEventKind, about: ActivitySubject, rest: { from?: string | null; amount?: number }) =>
-      this.log.add({ kind, at, ...about, ...rest }, threadOf(kind, about.subject));
+      this.log.add({ kind, at, ...about, ...rest }, threadOf(kind, about));
     switch (advisory.kind) {
       case 'leaderElected': {
         if (advisory.consumer === null) return;
         const about = assetSubject(this.#accounts, advisory);
-        this.log.endThread(threadOf('consumerElection', about.subject));
+        this.log.endThread(threadOf('consumerElection', about));
         this.log.add({ kind: 'consumerElection', at, ...about, to: advisory.leader });
         return;
       }

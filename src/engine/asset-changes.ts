@@ -99,7 +99,7 @@ export class AssetChanges {
     const client = request?.client == null ? {} : { client: request.client };
     // What was not compared may differ each time, but an application can send it on every start.
     const mayRepeat = what.isRoutine === true || (what.kind.endsWith('Changed') && what.changes === undefined);
-    const thread = mayRepeat ? threadOf(what.kind, about.subject, client, what.isRoutine) : null;
+    const thread = mayRepeat ? threadOf(what.kind, about, client, what.isRoutine) : null;
     if (thread === null) log.endThreadsOf(about.subject);
     log.add({ ...what, at, ...about, ...client }, thread);
     if (what.kind === 'streamDeleted') onStreamDeleted(streamKey(first.domain, account, first.stream));

@@ -96,6 +96,17 @@ describe('a change by a client', () => {
     ]);
   });
 
+  it('is no repetition of one to the stream of the same name in another domain', async () => {
+    const one = listening();
+    const response = JSON.stringify({ type: 'io.nats.jetstream.api.v1.stream_purge_response', purged: 3 });
+    for (const domain of ['hub', 'edge', 'hub'])
+      one.advise('API', 'api_audit', { domain, client: deployer, subject: '$JS.API.STREAM.PURGE.S', response });
+    expect(await one.rows()).toMatchObject([
+      { place: { stream: 'edge\nAPP\nS' }, amount: 3 },
+      { place: { stream: 'hub\nAPP\nS' }, amount: 6 },
+    ]);
+  });
+
   it('is not listed if the server rejected it, and neither is a read or a malformed advisory', async () => {
     const one = listening();
     one.audit('STREAM.DELETE.S', 'stream_delete', { error: { code: 404 } });

@@ -158,19 +158,19 @@ export class ClientActivity {
         }
         const kind = action === 'purged' ? 'streamPurged' : action;
         const amount = event.purged === null ? {} : { amount: event.purged };
-        activity.log.add({ kind, ...entry, ...amount }, threadOf(kind, about.subject, client));
+        activity.log.add({ kind, ...entry, ...amount }, threadOf(kind, about, client));
         return;
       }
       case 'failedMessage': {
         const { event: kind, deliveries, why, time } = event;
         const sequence = String(event.sequence);
-        activity.log.add({ kind, ...entry, sequence, from: why }, threadOf(kind, about.subject));
+        activity.log.add({ kind, ...entry, sequence, from: why }, threadOf(kind, about));
         if (about.place?.kind === 'consumer')
           failedMessages.add({ consumer: about.place.consumer, sequence, event: kind, deliveries, why, at, time });
         return;
       }
       case 'other':
-        activity.log.add({ kind: event.event, ...entry, from: event.why }, threadOf(event.event, about.subject));
+        activity.log.add({ kind: event.event, ...entry, from: event.why }, threadOf(event.event, about));
         return;
     }
   }
