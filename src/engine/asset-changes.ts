@@ -69,6 +69,11 @@ export class AssetChanges {
     if (isSecondHalf) this.#settle(key);
   }
 
+  /** Whether the stream's creation or deletion is about to be listed. */
+  isPairing(stream: StreamKey): boolean {
+    return ['created', 'deleted'].some((action) => this.#open.get(`${action}\n${stream}`)?.isAnnounced === true);
+  }
+
   /** Lists the changes whose other half has not come. */
   tick(now: LocalMs): void {
     for (const [key, { at }] of this.#open) if (Math.abs(now - at) >= pairingTime) this.#settle(key);

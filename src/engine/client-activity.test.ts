@@ -214,6 +214,30 @@ describe('an account', () => {
       { kind: 'streamDeleted', subject: 'APP/OLD', isPolled: true },
     ]);
   });
+
+  it('with advisories has those found by polling that came and went while the connection was down', async () => {
+    const one = listening();
+    one.show(cluster, { link: 'reconnecting' });
+    await one.rows();
+    one.audit('INFO', 'account_info');
+    const later = cluster.withoutStream('OLD').withStream('NEW', ['n1'], { created: at(1000) + clockSkew });
+    await one.rows(later);
+    expect(await one.rows(later)).toMatchObject([
+      { kind: 'streamCreated', subject: 'APP/NEW', isPolled: true },
+      { kind: 'streamDeleted', subject: 'APP/OLD', isPolled: true },
+    ]);
+  });
+
+  it('has one entry for a stream that a poll finds between the two advisories of its creation', async () => {
+    const one = listening();
+    await one.rows();
+    one.stream('CREATED', 'create');
+    const later = cluster.withStream('S', ['n1'], { created: one.clock.now() + clockSkew });
+    await one.clock.advance(100);
+    one.show(later);
+    one.putStream('stream_create', {});
+    expect(await one.rows(later)).toMatchObject([{ kind: 'streamCreated', client: { name: 'deployer' } }]);
+  });
 });
 
 describe('failed messages', () => {

@@ -5,7 +5,7 @@ import type { Clock } from '../domain/base/clock';
 import { keepIdentity } from '../domain/base/equality';
 import type { AccountId } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { AccountEvent, EventChannel, RefusedLogin } from '../domain/replies/client-event';
 import { subject, tokens } from '../transport/subject';
 import type { Reply, Transport } from '../transport/transport';
@@ -73,7 +73,8 @@ export class ClientActivity {
     if (previous === null || !isUp(previous) || !isUp(model)) this.#interrupted();
     this.#followWays(model);
     this.#changes.tick(model.now);
-    const isHeard = (account: AccountId) => this.#isHeard(account, 'streams');
+    const isHeard = ({ key, account }: StreamModel, from: number) =>
+      this.#changes.isPairing(key) || this.#isHeard(account, 'streams', from);
     if (previous) listPolledChanges(history.activity.log, [previous, model], history.since, isHeard);
   }
 
@@ -92,8 +93,10 @@ export class ClientActivity {
     return this.#coverage;
   }
 
-  #isHeard(account: AccountId, channel: EventChannel): boolean {
-    return this.#check.of(account).state === 'received' && this.#listener?.isPaused(account, channel) === false;
+  /** With `from`: without a break since then. */
+  #isHeard(account: AccountId, channel: EventChannel, from = Infinity): boolean {
+    const heard = this.#check.of(account);
+    return heard.state === 'received' && heard.since <= from && this.#listener?.isPaused(account, channel) === false;
   }
 
   #interrupted(account?: AccountId): void {

@@ -1,22 +1,22 @@
-import type { AccountId } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { ActivityLog } from './activity-log';
 
 /**
- * Lists the streams that were created after `since` or deleted, as far as two models show it. For accounts whose
- * advisories do not arrive.
+ * Lists the streams that were created after `since` or deleted, as far as two models show it. `isHeard`: whether
+ * the advisories tell of what happened to a stream from that time on.
  */
 export function listPolledChanges(
   log: ActivityLog,
   [previous, next]: readonly [ClusterModel, ClusterModel],
   since: LocalMs,
-  isHeard: (account: AccountId) => boolean,
+  isHeard: (stream: StreamModel, from: number) => boolean,
 ): void {
   if (next.streams === previous.streams) return;
   let listed: ReadonlyMap<string, string> | null = null;
-  const add = (kind: 'streamCreated' | 'streamDeleted', { key, account, accountName, name }: StreamModel) => {
-    if (isHeard(account)) return;
+  const add = (kind: 'streamCreated' | 'streamDeleted', stream: StreamModel, from: number) => {
+    if (from < since || isHeard(stream, from)) return;
+    const { key, accountName, name } = stream;
     listed ??= latestLifeEvents(log);
     if (listed.get(key) === kind) return;
     const place = { kind: 'stream', stream: key } as const;
@@ -24,11 +24,11 @@ export function listPolledChanges(
   };
   for (const [key, stream] of previous.streams) {
     // One that was only remembered from an earlier visit may have been deleted at any time.
-    if (!next.streams.has(key) && (stream.asOf ?? 0) >= since) add('streamDeleted', stream);
+    if (!next.streams.has(key)) add('streamDeleted', stream, stream.asOf ?? 0);
   }
   for (const [key, stream] of next.streams) {
-    const isNew = stream.created !== null && stream.created + stream.clockShift > since;
-    if (isNew && previous.streams.get(key)?.created == null) add('streamCreated', stream);
+    if (stream.created !== null && previous.streams.get(key)?.created == null)
+      add('streamCreated', stream, stream.created + stream.clockShift);
   }
 }
 
