@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { floodLimit } from '../collect/client-event-listener';
 import { floodPause, isRoutine, maxEntries } from '../domain/actions/audit/activity';
 import { maxFailedMessages } from '../domain/actions/audit/failed-message';
-import { accountId } from '../domain/base/ids';
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { aCluster, at, clockSkew, type TestCluster } from '../testing/builders';
 import { fakeClock } from '../testing/fakes/fake-clock';
@@ -59,7 +59,7 @@ function listening() {
     advise('API', 'api_audit', { client: deployer, subject: `$JS.API.${subject}`, response: text }, account);
   };
   return {
-    ...{ clock, transport, asked, advise, audit, show, failed: history.failedMessages },
+    ...{ clock, transport, asked, advise, audit, show, failed: history.failedMessages, log: history.activity.log },
     coverage: () => activity.coverage().get('APP'),
     stream: (what: string, action: string) => advise(`STREAM.${what}.S`, 'stream_action', { stream: 'S', action }),
     consumer: (what: string, action: string, consumer: string) =>
@@ -212,6 +212,18 @@ describe('an account', () => {
     expect(await one.rows(later)).toMatchObject([
       { kind: 'streamCreated', subject: 'APP/NEW', isPolled: true },
       { kind: 'streamDeleted', subject: 'APP/OLD', isPolled: true },
+    ]);
+  });
+
+  it('has a deletion found by polling even if an earlier run saw a stream of that name deleted', async () => {
+    const one = listening();
+    const place = { kind: 'stream', stream: streamKey(domainName(''), accountId('APP'), streamName('OLD')) } as const;
+    const earlier = { id: '1', at: at(0), since: at(0), times: 1, subject: 'APP/OLD', place, from: null, to: null };
+    one.log.restore([{ kind: 'streamDeleted', ...earlier }]);
+    await one.rows(cluster.withoutStream('OLD'));
+    expect(await one.rows(cluster.withoutStream('OLD'))).toMatchObject([
+      { at: at(0) },
+      { kind: 'streamDeleted', isPolled: true },
     ]);
   });
 

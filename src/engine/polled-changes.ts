@@ -17,7 +17,7 @@ export function listPolledChanges(
   const add = (kind: 'streamCreated' | 'streamDeleted', stream: StreamModel, from: number) => {
     if (from < since || isHeard(stream, from)) return;
     const { key, accountName, name } = stream;
-    listed ??= latestLifeEvents(log);
+    listed ??= latestLifeEvents(log, since);
     if (listed.get(key) === kind) return;
     const place = { kind: 'stream', stream: key } as const;
     log.add({ kind, at: next.now, subject: `${accountName}/${name}`, place, isPolled: true });
@@ -32,11 +32,13 @@ export function listPolledChanges(
   }
 }
 
-/** Whether each stream was last listed as created or as deleted. */
-function latestLifeEvents(log: ActivityLog): ReadonlyMap<string, string> {
+/** Whether each stream was last listed as created or as deleted. Anything may have followed an earlier run's entry. */
+function latestLifeEvents(log: ActivityLog, since: LocalMs): ReadonlyMap<string, string> {
   return new Map(
-    [...log.rows.values()].flatMap(({ kind, place }) =>
-      place?.kind === 'stream' && (kind === 'streamCreated' || kind === 'streamDeleted') ? [[place.stream, kind]] : [],
+    [...log.rows.values()].flatMap(({ kind, place, at }) =>
+      at >= since && place?.kind === 'stream' && (kind === 'streamCreated' || kind === 'streamDeleted')
+        ? [[place.stream, kind]]
+        : [],
     ),
   );
 }
