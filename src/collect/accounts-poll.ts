@@ -36,9 +36,10 @@ class SlowReads<Value> {
   /** Runs the reads that are due, oldest first, and forgets all other keys. A failed read keeps the last value. */
   async renew(reads: ReadonlyMap<string, () => Promise<Value | null>>, now: LocalMs): Promise<void> {
     this.#known = new Map([...this.#known].filter(([key]) => reads.has(key)));
-    const triedAt = (key: string) => this.#known.get(key)?.triedAt ?? now - limitsPeriod * 1000;
-    const due = [...reads].filter(([key]) => now - triedAt(key) >= limitsPeriod);
-    const next = due.sort(([a], [b]) => triedAt(a) - triedAt(b)).slice(0, maxLimitReads);
+    // In both directions, because the clock may have gone back.
+    const age = (key: string) => Math.abs(now - (this.#known.get(key)?.triedAt ?? now - limitsPeriod * 1000));
+    const due = [...reads].filter(([key]) => age(key) >= limitsPeriod);
+    const next = due.sort(([a], [b]) => age(b) - age(a)).slice(0, maxLimitReads);
     await Promise.all(
       next.map(async ([key, read]) => {
         const value = (await read()) ?? this.get(key);

@@ -28,6 +28,7 @@ function setUp(accounts: number, rights: UserRights = { role: 'system', permissi
   const settled = async <Value>(result: Promise<Value>) => (await Promise.all([result, clock.advance(5000)]))[0];
   return {
     cluster,
+    clock,
     sent: (end: string) => transport.requests.filter(({ subject }) => subject.endsWith(end)).length,
     clients: () => settled(pollClients(deps, allOpenConnections)),
     accounts: async () => {
@@ -90,6 +91,14 @@ describe('accounts', () => {
       counts.push(sent('API.INFO'));
     }
     expect(counts).toEqual([25, 30, 30, 30, 30, 30, 55]);
+  });
+
+  it('still have their limits read after the clock went back', async () => {
+    const { accounts, clock, sent } = setUp(1);
+    await accounts();
+    clock.jump(-600_000);
+    await accounts();
+    expect(sent('API.INFO')).toBe(2);
   });
 
   it.each([
