@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { aCluster } from '../../../testing/builders';
+import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName } from '../../base/ids';
 import { localMs } from '../../base/time';
 import type { ServerInfo } from '../../replies/server';
@@ -29,4 +31,18 @@ it('domains are added up, servers are not, and each domain has only the limits t
       { domain: 'edge', storage: { used: 4, limit: 100 }, streams: { used: null, limit: null }, infoAt: null },
     ],
   });
+});
+
+it('an account with streams has unknown usage, not none, while only servers without JetStream respond', () => {
+  const counts = { connections: 1, leafNodes: 0, subscriptions: 0, slowConsumers: 0 };
+  const statz = { id, name: 'APP', ...counts, inMessages: 0, outMessages: 0, inBytes: 0, outBytes: 0 };
+  const { server } = report('hub', '', 0, 0);
+  const [account] = assembleAccountUsage({
+    model: modelOf(aCluster().withServers('leaf').withStream('S', ['leaf']).poll(0), 10),
+    jetStream: [{ server, accounts: [] }],
+    traffic: [{ server, accounts: [statz] }],
+    info: () => null,
+    claims: () => null,
+  });
+  expect(account?.jetStream).toMatchObject({ storage: null, memory: null, apiRequests: null, quotas: [] });
 });

@@ -52,7 +52,7 @@ export function assembleAccountUsage(reports: AccountReports): readonly AccountU
         traffic: reports.traffic.length === 0 ? null : sumTraffic(traffic.get(id) ?? []),
         maxConnections: claims?.maxConnections ?? null,
         maxLeafNodes: claims?.maxLeafNodes ?? null,
-        jetStream: domains.length === 0 ? null : jetStreamUsage(reports, domains, known),
+        jetStream: domains.length === 0 && !streams.has(id) ? null : jetStreamUsage(reports, domains, known),
       };
     })
     .filter(({ id, jetStream: used, traffic: sums }) => id !== defaultAccount || used !== null || isInUse(sums));
@@ -112,13 +112,14 @@ function jetStreamUsage(
   streams: readonly StreamModel[] | null,
 ): JetStreamUsage {
   const consumers = consumerCounts(streams);
+  const total = (of: (report: AccountJetStream) => Count) => (domains.length === 0 ? null : sum(domains, of));
   return {
-    storage: sum(domains, (one) => one.storage),
-    memory: sum(domains, (one) => one.memory),
+    storage: total((one) => one.storage),
+    memory: total((one) => one.memory),
     streams: streams?.length ?? null,
     consumers: consumers && sum(consumers, (one) => one),
-    apiRequests: sum(domains, (one) => one.apiRequests),
-    apiErrors: sum(domains, (one) => one.apiErrors),
+    apiRequests: total((one) => one.apiRequests),
+    apiErrors: total((one) => one.apiErrors),
     quotas: domains.flatMap((report) => {
       const { id, server } = report;
       const info = reports.info(id, server.domain);

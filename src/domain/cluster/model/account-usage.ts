@@ -31,10 +31,10 @@ export interface Quota {
 
 export type Resource = 'storage' | 'memory' | 'streams' | 'consumers';
 
-/** Sums over all domains and tiers. */
+/** Sums over all domains and tiers. `null`: unknown. */
 export interface JetStreamUsage extends Readonly<Record<Resource, Count | null>> {
-  readonly apiRequests: Count;
-  readonly apiErrors: Count;
+  readonly apiRequests: Count | null;
+  readonly apiErrors: Count | null;
   readonly quotas: readonly Quota[];
 }
 
@@ -46,7 +46,7 @@ export interface AccountUsage {
   /** `null`: unknown. Servers report these two only as part of a JWT. */
   readonly maxConnections: Limit | null;
   readonly maxLeafNodes: Limit | null;
-  /** `null`: no responding server has JetStream enabled for the account. */
+  /** `null`: no responding server has JetStream enabled for the account, and it has no known streams. */
   readonly jetStream: JetStreamUsage | null;
 }
 
