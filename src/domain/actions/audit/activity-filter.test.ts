@@ -38,6 +38,10 @@ describe('the deletion', () => {
     expect(deletionOf([row(2, 'streamDeleted', stream), ...rows], stream)?.at).toBe(at(2));
   });
 
+  it('is the last one if the creation in between was missed', () => {
+    expect(deletionOf([row(0, 'streamDeleted', stream), row(9, 'streamDeleted', stream)], stream)?.at).toBe(at(9));
+  });
+
   it('of a consumer is that of its stream only if the two went together', () => {
     const ofStream = row(5, 'streamDeleted', stream);
     expect(deletionOf([row(4, 'consumerDeleted', consumer, { isRoutine: true }), ofStream], consumer)).toBe(ofStream);

@@ -45,5 +45,7 @@ export function deletionOf(rows: readonly ActivityRow[], thing: FindingSubject):
   const own = rows.filter((row) => kinds.includes(row.kind) && isAbout(row, thing)).sort((a, b) => a.at - b.at);
   const deletions = own.slice(own.findLastIndex(({ kind }) => kind.endsWith('Created')) + 1);
   // A consumer that went with its stream has an entry of its own, which names no client.
-  return deletions.find(({ isRoutine }) => isRoutine !== true) ?? deletions[0] ?? null;
+  const first = deletions.find(({ isRoutine }) => isRoutine !== true) ?? deletions[0];
+  // If it was deleted twice, the creation in between was missed.
+  return deletions.findLast(({ kind, isRoutine }) => kind === first?.kind && isRoutine === first.isRoutine) ?? null;
 }
