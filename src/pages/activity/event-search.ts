@@ -53,7 +53,7 @@ export function selectEvents(rows: readonly ActivityRow[], search: EventSearch):
   const { kind, account } = search;
   return rows
     .filter((row) => {
-      if (row.kind === 'notRunning') return true;
+      if (row.kind === 'notRunning' || row.kind === 'link') return true;
       if (row.kind === 'flood') return account === '' || account === row.account;
       if (kind !== '' && groupOf(row) !== kind) return false;
       return (account === '' || accountOfEntry(row) === account) && (thing === null || isAbout(row, thing));

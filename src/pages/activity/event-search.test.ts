@@ -1,0 +1,17 @@
+import * as v from 'valibot';
+import { expect, it } from 'vitest';
+import type { ActivityRow } from '../../domain/actions/audit/activity';
+import { at } from '../../testing/builders';
+import { eventSearch, selectEvents } from './event-search';
+
+const facts = { at: at(0), since: at(0), times: 1, subject: '', place: null, from: null, to: null };
+
+it('shows the gaps of the timeline in the history of one stream', () => {
+  const rows: ActivityRow[] = [
+    { ...facts, id: '1', kind: 'notRunning' },
+    { ...facts, id: '2', kind: 'link', state: 'reconnecting' },
+    { ...facts, id: '3', kind: 'loginRefused' },
+  ];
+  const selected = selectEvents(rows, v.parse(eventSearch, { account: 'APP', stream: 'S' }));
+  expect(selected.map(({ kind }) => kind)).toEqual(['link', 'notRunning']);
+});
