@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { renderHook, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { finish } from '../../lib/steps';
 import { fc, test } from '../../testing/property';
 import type { Column } from './column';
 import { shownRows, type RowSelection } from './shown-rows';
@@ -25,11 +26,9 @@ test.prop([fc.nat(3000), fc.constantFrom('', '7'), fc.boolean()])(
   'the steps give what a filter and a stable sort give',
   (count, filter, hasOrder) => {
     const selection = selectionOf(count, { filter, order: hasOrder ? (a, b) => b.id - a.id : undefined });
-    const steps = shownRows(selection);
-    let step = steps.next();
-    while (!step.done) step = steps.next();
+    const shown = finish(shownRows(selection));
     const passing = selection.rows.filter(({ id }) => String(id).includes(filter));
-    expect(step.value).toEqual((hasOrder ? passing.reverse() : passing).sort((a, b) => b.size - a.size));
+    expect(shown).toEqual((hasOrder ? passing.reverse() : passing).sort((a, b) => b.size - a.size));
   },
 );
 
@@ -47,4 +46,7 @@ it('shows a short table at once, and keeps it until the latest long one is sorte
 
 it('does not take a long table that is not sorted yet for an empty one', () => {
   expect(renderHook(useShownRows<Row>, { initialProps: selectionOf(5000) }).result.current).toBeNull();
+  const { result, rerender } = renderHook(useShownRows<Row>, { initialProps: selectionOf(0) });
+  rerender(selectionOf(5000));
+  expect(result.current).toBeNull();
 });

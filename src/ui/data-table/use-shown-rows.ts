@@ -20,5 +20,6 @@ export function useShownRows<Row>(selection: RowSelection<Row>): ShownRows<Row> 
     },
     [selection, isLong],
   );
-  return useSteps(select, isLong);
+  const result = useSteps(select, isLong);
+  return isLong && result?.rows.length === 0 ? null : result;
 }
