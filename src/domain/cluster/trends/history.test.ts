@@ -222,6 +222,17 @@ describe('what is kept', () => {
     expect(known('S1')?.length).toBeLessThan(44);
     expect(rowTrendOf(recorder.history, 'stream', keyOf('S1'), 'minutes')).toMatchObject({ rate: 1, growth: 0 });
   });
+
+  it('includes the restored day of a consumer whose server has been down since the start', () => {
+    const consumers = [readerOn('n3', 'a', 0, 100)];
+    const cluster = three.withStream('A', ['n3'], { config: true, consumerCount: 1, consumers });
+    const earlier = new TrendRecorder().run(10, () => cluster).history.tables.consumer.day;
+    const recorder = new TrendRecorder();
+    recorder.seconds = 10;
+    recorder.history.tables.consumer.day.restore(earlier.saved, at(10_000));
+    recorder.run(30, () => cluster.kill('n3'));
+    expect(recorder.history.tables.consumer.day.has(consumerKeyOf('A', 'a'))).toBe(true);
+  });
 });
 
 describe('the storage forecast', () => {

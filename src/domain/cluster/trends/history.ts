@@ -100,15 +100,17 @@ export class TrendHistory {
   }
 
   /** Makes room for the busiest streams and consumers, at the cost of those that are gone or least busy. */
-  #rank({ summary }: ClusterModel): void {
+  #rank({ summary, servers }: ClusterModel): void {
     if (summary.reading !== null || summary.readingConsumers !== null) return;
+    // What a missing server holds is not gone.
+    const isComplete = [...servers.values()].every(({ presence }) => presence.kind === 'answering');
     for (const kind of rowKinds) {
       const meters = this.#sampler.meters[kind];
       const { hour, day } = this.tables[kind];
       const busy = [...meters].filter(([, { score }]) => score > 0).sort(([, a], [, b]) => b.score - a.score);
       const wanted = new Set([...busy.slice(0, alwaysKept).map(([id]) => id), ...day.ids]);
       const scoreOf = (id: string) => meters.get(id)?.score ?? 0;
-      const ranked = [...wanted].filter((id) => meters.has(id)).sort((a, b) => scoreOf(b) - scoreOf(a));
+      const ranked = [...wanted].filter((id) => meters.has(id) || !isComplete).sort((a, b) => scoreOf(b) - scoreOf(a));
       const kept = new Set(ranked.slice(0, maxKept[kind]));
       for (const table of [hour, day]) {
         for (const id of [...table.ids]) if (!kept.has(id)) table.drop(id);
