@@ -25,6 +25,8 @@ test.afterAll(async () => {
   await world.dispose();
 });
 
+/** Without those about Conclave's connection, which every filter keeps. */
+const entries = (page: Page) => page.locator('[data-testid="activity"]:not([data-kind="link"])');
 const entry = (page: Page, kind: string) => page.locator(`[data-testid="activity"][data-kind="${kind}"]`);
 const manager = () => deployer.jetstreamManager({ timeout: 20_000 });
 
@@ -64,7 +66,7 @@ test('what another client does is listed with who and when', { tag: '@journey' }
 
   await page.getByLabel('Kind of event').selectOption('Refused sign-ins');
   await expect(page).toHaveURL(/kind=logins/);
-  await expect(page.getByTestId('activity')).toHaveCount(1);
+  await expect(entries(page)).toHaveCount(1);
   await page.getByRole('button', { name: 'Export' }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'JSON' }).click();
@@ -79,7 +81,7 @@ test('what another client does is listed with who and when', { tag: '@journey' }
     /Deleted at .*\d:\d\d by deployer, user app, 127\.0\.0\.1\./,
   );
   await page.getByRole('link', { name: 'View its activity' }).click();
-  await expect(page.getByTestId('activity')).toHaveCount(4);
+  await expect(entries(page)).toHaveCount(4);
   const details = page.getByRole('dialog', { name: 'Stream changed' });
   await entry(page, 'streamChanged').getByText('Stream changed').click();
   await expect(details).toContainText('nats.ws');
