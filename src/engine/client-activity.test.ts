@@ -215,6 +215,15 @@ describe('an account', () => {
     ]);
   });
 
+  it('loses the failed messages of a stream whose deletion was found by polling', async () => {
+    const one = listening();
+    one.advise('CONSUMER.MAX_DELIVERIES.OLD.C', 'max_deliver', { stream: 'OLD', consumer: 'C', stream_seq: 1 });
+    await one.rows();
+    expect(one.failed.all).toHaveLength(1);
+    for (let poll = 0; poll < 3; poll += 1) await one.rows(cluster.withoutStream('OLD'));
+    expect(one.failed.all).toEqual([]);
+  });
+
   it('has a deletion found by polling even if an earlier run saw a stream of that name deleted', async () => {
     const one = listening();
     const place = { kind: 'stream', stream: streamKey(domainName(''), accountId('APP'), streamName('OLD')) } as const;

@@ -75,7 +75,8 @@ export class ClientActivity {
     this.#changes.tick(model.now);
     const isHeard = ({ key, account }: StreamModel, from: number) =>
       this.#changes.isPairing(key) || this.#isHeard(account, 'streams', from);
-    if (previous) listPolledChanges(history.activity.log, [previous, model], history.since, isHeard);
+    const { activity, failedMessages, since } = history;
+    if (previous) listPolledChanges({ log: activity.log, failedMessages }, [previous, model], since, isHeard);
   }
 
   /** Accounts are checked only while this is read. */

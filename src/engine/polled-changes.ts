@@ -1,13 +1,14 @@
 import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { ActivityLog } from './activity-log';
+import type { FailedMessages } from './failed-messages';
 
 /**
  * Lists the streams that were created after `since` or deleted, as far as two models show it. `isHeard`: whether
  * the advisories tell of what happened to a stream from that time on.
  */
 export function listPolledChanges(
-  log: ActivityLog,
+  { log, failedMessages }: { readonly log: ActivityLog; readonly failedMessages: FailedMessages },
   [previous, next]: readonly [ClusterModel, ClusterModel],
   since: LocalMs,
   isHeard: (stream: StreamModel, from: number) => boolean,
@@ -21,6 +22,7 @@ export function listPolledChanges(
     if (listed.get(key) === kind) return;
     const place = { kind: 'stream', stream: key } as const;
     log.add({ kind, at: next.now, subject: `${accountName}/${name}`, place, isPolled: true });
+    if (kind === 'streamDeleted') failedMessages.forget(key);
   };
   for (const [key, stream] of previous.streams) {
     // One that was only remembered from an earlier visit may have been deleted at any time.
