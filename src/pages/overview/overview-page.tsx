@@ -41,7 +41,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       title={<Verdict cluster={cluster} />}
       lead={<Reasons cluster={cluster} />}
       actions={
-        <div className="flex flex-row-reverse flex-wrap items-center justify-end gap-x-3 gap-y-1 @3xl:max-w-60 @3xl:flex-col-reverse @3xl:items-end @3xl:text-right">
+        <div className="flex flex-row-reverse flex-wrap items-center justify-end gap-x-3 gap-y-1 @3xl:max-w-60 @3xl:flex-col-reverse @3xl:items-end @3xl:text-right @3xl:text-balance">
           <RecordingNote trend={trend} range={range} />
           <RangeSwitch range={range} onRange={onRange} />
         </div>
