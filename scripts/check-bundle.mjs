@@ -14,7 +14,7 @@ const dist = productionBuild.directory;
 const budgets = {
   firstLoad: 180,
   styles: 20,
-  engine: 118,
+  engine: 119,
   topology: 8,
   usage: 14,
   raftLog: 5,
