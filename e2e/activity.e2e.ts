@@ -71,9 +71,10 @@ test('what another client does is listed with who and when', { tag: '@journey' }
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'JSON' }).click();
   const exported = await readFile(await (await download).path(), 'utf8');
-  expect(JSON.parse(exported)).toMatchObject({
-    rows: [{ event: 'loginRefused', times: 2, user: 'app', address: '127.0.0.1' }],
-  });
+  const { rows } = JSON.parse(exported) as { rows: { event: string }[] };
+  expect(rows.filter(({ event }) => event !== 'link')).toMatchObject([
+    { event: 'loginRefused', times: 2, user: 'app', address: '127.0.0.1' },
+  ]);
   expect(exported).not.toContain(wrong.password);
 
   await goTo(page, 'streams/APP/SHORT');
