@@ -83,6 +83,11 @@ export function useStreams(): TopicListing<StreamModel> {
   return useStaleIfEngineLost(useSelected('streams', {}, whole), toStaleStreams);
 }
 
+/** A table draws its first screenful over a few frames (ms). */
+const screenfulDrawTime = 150;
+
+const streamCountOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.summary.streams ?? 0;
+
 /**
  * The streams for the list, and until they are loaded its first screenful, or `null` if that is not there yet either.
  * The rest is requested once that is drawn, so that it does not delay it.
@@ -91,11 +96,12 @@ export function useStreamList(): TopicListing<StreamModel> & { readonly first: r
   const [wantsAll, setWantsAll] = useState(useEngine().rows('streams').listing.getState().loaded);
   const all = useStaleIfEngineLost(useSelected('streams', wantsAll ? {} : null, whole), toStaleStreams);
   const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : {}, whole), toStaleStreams);
+  const hasMore = useSelected('cluster', {}, streamCountOf) > first.rows.length;
   useEffect(() => {
     if (!first.loaded) return;
-    const frame = requestAnimationFrame(() => setWantsAll(true));
-    return () => cancelAnimationFrame(frame);
-  }, [first.loaded]);
+    const timer = setTimeout(() => setWantsAll(true), hasMore ? screenfulDrawTime : 0);
+    return () => clearTimeout(timer);
+  }, [first.loaded, hasMore]);
   return { ...all, first: first.loaded ? first.rows : null };
 }
 
