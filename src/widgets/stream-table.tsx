@@ -65,6 +65,8 @@ export function StreamTable({
       filter={filter}
       filterText={filterText}
       fill={fill}
+      // As a page of its own, it can be the first view.
+      isUrgent={fill}
       isPartial={isPartial}
       empty={empty}
     />

@@ -35,6 +35,8 @@ export interface DataTableProps<Row> {
   readonly filterText?: (row: Row) => string;
   /** Fills the parent's height and scrolls inside. Otherwise the table fits its rows, up to 70% of the window. */
   readonly fill?: boolean;
+  /** Draws a short list at once, not over several frames: complete sooner, but in one long task. */
+  readonly isUrgent?: boolean;
   /** Called when the last row becomes visible, and again after rows are added. For lists that load page by page. */
   readonly onEnd?: (() => void) | undefined;
   /** Rows may be missing, for example because not all are loaded. Exports say so. */
@@ -117,7 +119,10 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     const row = shown[item.index];
     return row === undefined ? [] : [{ item, row, key: rowKey(row) }];
   });
-  const admitted = useGradualRows(visible.map(({ key }) => key));
+  const admitted = useGradualRows(
+    visible.map(({ key }) => key),
+    props.isUrgent === true && current?.isLong === false,
+  );
   const { onEnd } = props;
   useEffect(() => {
     if (atEnd) onEnd?.();

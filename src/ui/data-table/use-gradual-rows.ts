@@ -19,10 +19,10 @@ class DrawnRows {
 }
 
 /** Which of the visible rows to render now. If a table gets a whole screen of new ones, the rest follow frame by frame. */
-export function useGradualRows(keys: readonly string[]): ReadonlySet<string> {
+export function useGradualRows(keys: readonly string[], isAtOnce: boolean): ReadonlySet<string> {
   const [drawn] = useState(() => new DrawnRows());
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
-  const admitted = drawn.admit(keys);
+  const admitted = isAtOnce ? new Set(keys) : drawn.admit(keys);
   useLayoutEffect(() => {
     drawn.set(admitted);
     if (keys.every((key) => admitted.has(key))) return;
