@@ -5,6 +5,6 @@ import { setFlagsFromString } from 'node:v8';
  * compacts. Unlike a limit on the heap's size, these settings cannot make a very large cluster fail.
  */
 export function keepHeapSmall(): void {
-  setFlagsFromString('--heap-growing-percent=20');
+  setFlagsFromString('--heap-growing-percent=15');
   setFlagsFromString('--optimize-for-size');
 }
