@@ -29,6 +29,8 @@ export default defineConfig({
       },
       // Separate, because a process that switches between DOM and Node environments reloads every module.
       { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], ...shared } },
+      // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
+      { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: 3 } },
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,

@@ -20,6 +20,7 @@ const budgets = {
   raftLog: 5,
   lag: 8,
   incidents: 5,
+  diagnosis: 40,
   trends: 14,
   clientActivity: 14,
   clusterStorage: 7,
@@ -57,6 +58,7 @@ budget('clients, accounts, both engines', startingWith('usage-view-'), budgets.u
 // Loaded right after the first model is built.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
 budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
+budget('diagnosis, both engines', startingWith('diagnosis-view-'), budgets.diagnosis);
 budget('trends, both engines', startingWith('trend-view-'), budgets.trends);
 budget('client activity, both engines', startingWith('client-activity-'), budgets.clientActivity);
 budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
@@ -122,7 +124,9 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|usage|incident|trend)-view|seal|client-activity|cluster-storage)-/.test(file);
+  return /(^|\/)((topology|raft-log|lag|usage|incident|trend|diagnosis)-view|seal|client-activity|cluster-storage)-/.test(
+    file,
+  );
 }
 
 /**

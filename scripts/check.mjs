@@ -14,7 +14,7 @@ import { runPackage } from './setup/run.mjs';
  * @typedef {object} Check
  * @property {readonly string[]} files
  * @property {Record<string, string>} [env]
- * @property {'real' | 'unit' | 'browser' | 'modes'} [kind] defaults to `real`
+ * @property {'real' | 'unit' | 'findings' | 'browser' | 'modes'} [kind] defaults to `real`
  */
 
 /** @type {Readonly<Record<string, Check>>} */
@@ -31,6 +31,8 @@ const checks = {
     files: ['src/commands/evacuation.real.test.ts'],
     env: { CONCLAVE_FULL: '1', CONCLAVE_EVACUATED_STREAMS: '60' },
   },
+  // Causes and repairs failures on real servers, and times their findings.
+  findings: { files: [], kind: 'findings' },
   // A healthy cluster shows no problems for ten minutes.
   calm: { files: ['calm.check'], kind: 'browser' },
   // Checks what pages show in twenty failure scenarios.

@@ -160,6 +160,11 @@ export class Collector {
     return this.#link.state;
   }
 
+  /** A page is visible, or the service polls. */
+  get isVisible(): boolean {
+    return this.#visible;
+  }
+
   /** Replies and events that could not be decoded so far. */
   get unread(): { readonly count: number; readonly latest: Undecodable | null } {
     return this.#unread;

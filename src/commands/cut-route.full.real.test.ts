@@ -56,8 +56,9 @@ describeLines('2.12')('a page connected to one end of a cut route, on %s', (line
       },
       { what: 'a refusal, since its leader still has contact with it', timeoutMs: 40_000 },
     );
-    const unresponsive = () => only(whole.rows()).findings.find(({ id }) => id === `serverSilent:${there}`);
-    await whole.until(() => unresponsive()?.values['heardBy'] === leader, 'a finding that says so', 30_000);
+    const incidents = page.watch('incidents');
+    const unresponsive = () => incidents.rows().find(({ id }) => id === `serverDown:${there}`)?.findings[0];
+    await incidents.until(() => unresponsive()?.values['leader'] === leader, 'a finding that says so', 30_000);
     // The server itself is as healthy as before.
     expect(await cluster.monitor(there, '/jsz')).toMatchObject({ meta_cluster: { leader } });
   }, 120_000);

@@ -10,7 +10,7 @@ import { rescueChecks, type Command, type Outcome, type Plan } from '../domain/a
 import { rescueAfter } from '../domain/actions/rules/meta-rescue';
 import { domainName, serverName } from '../domain/base/ids';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import type { Finding } from '../domain/cluster/model/finding';
+import type { Finding } from '../domain/cluster/diagnosis/finding';
 import type { ClusterRow } from '../engine/protocol';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { leaderlessLonger } from '../testing/leaderless';
@@ -137,7 +137,9 @@ describeLines('2.14')('two of three %s servers permanently lost', (line) => {
     const rescued = (await cluster.monitor(survivor, '/jsz')) as Jsz;
     expect(rescued.meta_cluster).toMatchObject({ leader: survivor, rescue: true });
     const isRescue = ({ code }: Finding) => code === 'metaRescue';
-    await row.until((rows) => only(rows).findings.some(isRescue), 'the rescue among the findings');
+    await page
+      .watch('incidents')
+      .until((rows) => rows.some(({ findings }) => findings.some(isRescue)), 'the rescue among the findings');
     for (const name of lost) {
       const removal: Command = {
         kind: 'serverRemove',

@@ -18,11 +18,13 @@ import { Audit } from './audit';
 import type { ClientActivity } from './client-activity';
 import type { ClusterStorage } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
+import type { DiagnosisView } from './diagnosis-view';
 import { detailOf } from './discovery-detail';
 import { exclusiveRunner } from './exclusive';
 import { Lazy } from './lazy';
 import { ModelHost } from './model-host';
 import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
+import type { RuleSourcesDeps } from './rule-sources';
 import { SessionHistory } from './session-history';
 import { clusterKey, clusterRow, type EngineView } from './topics';
 import type { UsageView } from './usage-view';
@@ -56,6 +58,7 @@ export class EngineSession {
   #audit: Audit | null = null;
   #storage: Lazy<ClusterStorage> | null = null;
   #clientActivity: Lazy<ClientActivity> | null = null;
+  #diagnosis: Lazy<DiagnosisView> | null = null;
   #ownConnections: ReadonlyMap<AccountId, Transport> = new Map();
   #identity: Identity | null = null;
   #name: string | null = null;
@@ -140,7 +143,7 @@ export class EngineSession {
     this.#host.flush();
     // Not earlier, or servers that have not responded yet would be left out. The name is now fixed for the session.
     this.#name = deploymentName(this.#host.model?.servers.values() ?? []);
-    this.#listenToClients();
+    this.#loadObservers();
     this.#recall();
     this.#deps.onStatus();
     return ok(this.#identity);
@@ -193,16 +196,21 @@ export class EngineSession {
   /** Loaded on first use. `null`: sign-in has not completed. */
   async usage(): Promise<UsageView | null> {
     const { createUsageView } = await import('./usage-view');
+    const polls = this.#pollDeps();
+    return polls && (this.#usage ??= createUsageView(polls));
+  }
+
+  #pollDeps(): RuleSourcesDeps['polls'] | null {
     const [model, identity] = [this.#host.model, this.#identity];
     if (model === null || identity === null) return null;
-    return (this.#usage ??= createUsageView({
+    return {
       transport: this.#deps.transport,
       clock: this.#deps.engine.clock,
       model: () => this.#host.model ?? model,
       rights: () => identity,
       apiRoute: (account, domain) => this.#collector.apiRoute(account, domain),
       isAccountConnection: (server, cid) => this.#commands?.isOwn(server, cid) ?? false,
-    }));
+    };
   }
 
   /** How each account's API is reached. */
@@ -274,9 +282,11 @@ export class EngineSession {
     this.#history.compare(next, previous);
     const clientActivity = this.#clientActivity?.get() ?? null;
     clientActivity?.see(next, this.#ownConnections);
+    const diagnosis = this.#diagnosis?.get();
+    diagnosis?.observe(next);
     this.#kept?.see(next);
     const name = this.#name ?? deploymentName(next.servers.values()) ?? '';
-    this.#row = clusterRow(next, name, this.#kept?.store ?? null, this.#row);
+    this.#row = clusterRow(next, name, this.#kept?.store ?? null, diagnosis?.problems ?? null, this.#row);
     this.#applyWatched(next);
     this.#collector.setUnread(unreadStreams(next));
     // Until sign-in completes, not even the cluster name is known, so the view would be misleading.
@@ -286,6 +296,7 @@ export class EngineSession {
       cluster: this.#row,
       audit: this.#audit?.entries ?? noEntries,
       clientActivity,
+      incidents: diagnosis?.incidents ?? null,
       topology: () => this.#host.topology(next),
       raftLog: (stream) => this.#host.raftLog(next, stream),
       ...this.#history.topics(next),
@@ -308,11 +319,14 @@ export class EngineSession {
     return this.#storage?.get() ?? null;
   }
 
-  #listenToClients(): void {
-    const { engine, transport, onError } = this.#deps;
+  #loadObservers(): void {
+    const { engine, transport, request, onError } = this.#deps;
     const deps = { transport, clock: engine.clock, history: this.#history, collector: this.#collector, onError };
-    const load = async () => new (await import('./client-activity')).ClientActivity(deps);
-    this.#clientActivity = new Lazy(load, () => this.#host.flush(), onError);
+    const lazy = <View>(load: () => Promise<View>) => new Lazy(load, () => this.#host.flush(), onError);
+    const polls = this.#pollDeps();
+    const own = polls && { ...deps, polls, request, host: this.#host };
+    this.#clientActivity = lazy(async () => new (await import('./client-activity')).ClientActivity(deps));
+    this.#diagnosis = own && lazy(async () => new (await import('./diagnosis-view')).DiagnosisView(own));
   }
 
   #recall(): void {

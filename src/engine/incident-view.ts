@@ -1,14 +1,14 @@
-import type { Incident } from '../domain/cluster/incidents/incident';
+import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import { advanceIncidents, emptyIncidentLog, incidentsOf, type IncidentLog } from '../domain/cluster/incidents/log';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 
 /** The cluster's incidents, from one model to the next. */
 export class IncidentView {
   #log = emptyIncidentLog;
-  #rows: ReadonlyMap<string, Incident> = new Map();
+  #rows: ReadonlyMap<string, IncidentRecord> = new Map();
 
   /** The map keeps its identity while nothing changes. */
-  get rows(): ReadonlyMap<string, Incident> {
+  get rows(): ReadonlyMap<string, IncidentRecord> {
     return this.#rows;
   }
 

@@ -61,7 +61,7 @@ describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams created on 2.12 a
     // The servers still report themselves as healthy.
     const servers = page.watch('servers');
     await servers.until((rows) => rows.every(({ health }) => health?.ok === true), 'the word of each server');
-    const problems = page.watch('cluster');
+    const problems = page.watch('incidents');
     await problems.until(
       (rows) => rows.some(({ findings }) => findings.some(({ code }) => code === 'streamOffline')),
       'a finding',

@@ -9,7 +9,8 @@ import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { AccountList } from '../domain/cluster/model/account-usage';
 import type { ClientList, ClientQuery } from '../domain/cluster/model/client-list';
-import type { Incident } from '../domain/cluster/incidents/incident';
+import type { Incident, ProblemCount } from '../domain/cluster/diagnosis/incident';
+import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type {
@@ -20,7 +21,6 @@ import type {
   ServerModel,
   StreamModel,
 } from '../domain/cluster/model/cluster-model';
-import type { Finding } from '../domain/cluster/model/finding';
 import type { PollFailure } from '../domain/cluster/model/server-poll';
 import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
@@ -33,6 +33,7 @@ import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { AccountSignIn, Identity } from '../domain/session/access/identity';
 import type { AuditTarget } from '../domain/session/installation/audit-target';
+import type { Thresholds } from '../domain/session/installation/thresholds';
 import type { Result } from '../lib/result';
 
 /** Increment on every incompatible change. A page and an engine from different builds must not communicate. */
@@ -132,8 +133,10 @@ export interface Topics {
   readonly advisoryCoverage: AdvisoryCoverage;
   /** Of the consumers of the stream in the filter. */
   readonly failedMessages: FailedMessage;
-  /** The latest outages, and times in which a server was down. */
+  /** What is wrong now or was just resolved, one row for each cause. Includes advice. */
   readonly incidents: Incident;
+  /** The latest outages, and times in which a server was down. */
+  readonly incidentRecords: IncidentRecord;
   /** Actions requested from this browser or through this service, and their outcomes. */
   readonly audit: AuditEntry;
   /** The leader history of each meta group. */
@@ -169,7 +172,8 @@ export interface ClusterRow {
   readonly metas: readonly MetaGroup[];
   readonly accounts: readonly AccountModel[];
   readonly rounds: readonly RoundModel[];
-  readonly findings: readonly Finding[];
+  /** `null` until the rules are loaded. */
+  readonly problems: ProblemCount | null;
   readonly summary: Summary;
 }
 
@@ -198,6 +202,7 @@ export interface InstallationSettings {
   readonly audit?: AuditTarget | null;
   /** Makes this page read-only regardless of the user's permissions. See `Identity.readOnly`. */
   readonly readOnly?: boolean;
+  readonly thresholds?: Thresholds;
 }
 
 export interface ConnectRequest extends InstallationSettings {

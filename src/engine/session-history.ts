@@ -23,7 +23,7 @@ export interface SessionHistoryDeps {
 
 type HistoryTopics = Pick<
   EngineView,
-  'activity' | 'failedMessages' | 'leaderships' | 'incidents' | 'evacuation' | 'lag' | 'lagHistory' | 'trends'
+  'activity' | 'failedMessages' | 'leaderships' | 'incidentRecords' | 'evacuation' | 'lag' | 'lagHistory' | 'trends'
 >;
 
 const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
@@ -75,7 +75,7 @@ export class SessionHistory {
       activity: this.activity.rows,
       failedMessages: this.failedMessages,
       leaderships: this.leaderships.rows,
-      incidents: this.incidents.get()?.rows ?? noEntries,
+      incidentRecords: this.incidents.get()?.rows ?? noEntries,
       evacuation: evacuation ? new Map([['', evacuation]]) : noEntries,
       trends: this.trends.get(),
       lag: () => lag?.board(model) ?? null,

@@ -201,6 +201,9 @@ export class SessionHolder {
       get audit() {
         return now().audit ?? null;
       },
+      get thresholds() {
+        return now().thresholds ?? {};
+      },
       get readOnly() {
         return now().readOnly === true;
       },

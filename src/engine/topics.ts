@@ -2,7 +2,8 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { DomainName, StreamKey } from '../domain/base/ids';
-import type { Incident } from '../domain/cluster/incidents/incident';
+import type { Incident, ProblemCount } from '../domain/cluster/diagnosis/incident';
+import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -23,7 +24,9 @@ export interface EngineView {
   readonly failedMessages: FailedMessages;
   /** `null` until its code is loaded. */
   readonly clientActivity: ClientActivity | null;
-  readonly incidents: ReadonlyMap<string, Incident>;
+  /** `null` until the rules are loaded. */
+  readonly incidents: ReadonlyMap<string, Incident> | null;
+  readonly incidentRecords: ReadonlyMap<string, IncidentRecord>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
   readonly evacuation: ReadonlyMap<string, EvacuationRun>;
@@ -48,6 +51,7 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
   switch (topic) {
     case 'activity':
     case 'incidents':
+    case 'incidentRecords':
     case 'audit':
     case 'leaderships':
     case 'evacuation':
@@ -92,6 +96,7 @@ export function clusterRow(
   model: ClusterModel,
   name: string,
   store: string | null,
+  problems: ProblemCount | null,
   known: ClusterRow | null,
 ): ClusterRow {
   const fresh: ClusterRow = {
@@ -103,11 +108,11 @@ export function clusterRow(
     metas: sameList(known?.metas, [...model.metas.values()]),
     accounts: sameList(known?.accounts, [...model.accounts.values()]),
     rounds: sameList(known?.rounds, [...model.rounds.values()]),
-    findings: model.findings,
+    problems,
     summary: model.summary,
   };
   if (!known) return fresh;
-  const parts = ['key', 'store', 'name', 'link', 'metas', 'accounts', 'rounds', 'findings', 'summary'] as const;
+  const parts = ['key', 'store', 'name', 'link', 'metas', 'accounts', 'rounds', 'problems', 'summary'] as const;
   return parts.every((part) => known[part] === fresh[part]) ? known : fresh;
 }
 

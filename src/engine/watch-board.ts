@@ -12,9 +12,10 @@ const maxUnacknowledged = 2;
 const order: readonly TopicName[] = [
   'cluster',
   'servers',
+  'incidents',
   'firstStreams',
   'trend',
-  'incidents',
+  'incidentRecords',
   'activity',
   'audit',
   'leaderships',

@@ -7,7 +7,7 @@ import {
   type StreamAddress,
 } from '../domain/base/ids';
 import { selectionText } from '../domain/cluster/failure-impact/selection';
-import type { FindingSubject } from '../domain/cluster/model/finding';
+import type { ClusterPart } from '../domain/cluster/model/cluster-part';
 import { bucketOf, type BucketKind } from '../domain/base/bucket-names';
 
 /** Query parameters of a URL: sort, filter, tab. Empty values are omitted. */
@@ -29,7 +29,7 @@ export const paths = {
   access: (cluster: string, search?: Search) => place(cluster, ['access'], search),
   activity: (cluster: string, search?: Search) => place(cluster, ['activity'], search),
   /** The activity of one stream, consumer or server. */
-  activityOf: (cluster: string, thing: FindingSubject): string => {
+  activityOf: (cluster: string, thing: ClusterPart): string => {
     if (thing.kind === 'server') return paths.activity(cluster, { server: thing.server });
     if (thing.kind === 'meta') return paths.activity(cluster, { kind: 'servers' });
     const { stream, name } = thing.kind === 'stream' ? { ...thing, name: '' } : consumerPlace(thing.consumer);
@@ -60,7 +60,7 @@ export const paths = {
   fetch: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
     place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer, 'fetch'], { domain: stream.domain }),
   /** The page of a finding's subject. */
-  subject: (cluster: string, subject: FindingSubject): string => {
+  subject: (cluster: string, subject: ClusterPart): string => {
     switch (subject.kind) {
       case 'server':
         return paths.server(cluster, subject.server);

@@ -4,7 +4,7 @@ import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
-import { toStaleIncident, type Incident } from '../domain/cluster/incidents/incident';
+import { toStaleIncident, type IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import { toStaleLagBoard } from '../domain/cluster/lag/stale-lag-board';
 import { toStaleLeaderHistory, type LeaderHistory } from '../domain/cluster/meta/leader-history';
@@ -187,6 +187,6 @@ export function useActivity(): TopicListing<ActivityRow> {
 }
 
 /** The latest incidents, unordered. */
-export function useIncidents(): TopicListing<Incident> {
-  return useUnseenIfEngineLost(useSelected('incidents', {}, whole), toStaleIncident);
+export function useIncidentRecords(): TopicListing<IncidentRecord> {
+  return useUnseenIfEngineLost(useSelected('incidentRecords', {}, whole), toStaleIncident);
 }

@@ -1,10 +1,10 @@
 import { useCallback, useState } from 'react';
 import * as v from 'valibot';
-import type { FindingSubject } from '../domain/cluster/model/finding';
+import type { ClusterPart } from '../domain/cluster/model/cluster-part';
 import type { TrendKind, TrendRange } from '../domain/cluster/trends/trend';
 import { paths } from './paths';
 import { searchChoice, useClusterKey, usePageSearch } from './use-page-search';
-import { useActivity, useIncidents } from './use-rows';
+import { useActivity, useIncidentRecords } from './use-rows';
 import { useTrend } from './use-trends';
 
 /** The range of an address without one. */
@@ -21,7 +21,7 @@ export function useTrendCharts(kind: TrendKind, id: string) {
   const [last, setLast] = useState({ id, trend: loaded });
   if (loaded !== null && loaded !== last.trend) setLast({ id, trend: loaded });
   const hrefOf = useCallback(
-    (place: FindingSubject | null) => (place === null ? paths.activity(cluster) : paths.subject(cluster, place)),
+    (place: ClusterPart | null) => (place === null ? paths.activity(cluster) : paths.subject(cluster, place)),
     [cluster],
   );
   return {
@@ -30,7 +30,7 @@ export function useTrendCharts(kind: TrendKind, id: string) {
     range,
     onRange: (next: TrendRange) => set({ range: next }),
     activity: useActivity().rows,
-    incidents: useIncidents().rows,
+    incidents: useIncidentRecords().rows,
     hrefOf,
   };
 }

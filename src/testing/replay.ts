@@ -1,12 +1,17 @@
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { assemble } from '../domain/cluster/assembly/assemble';
 import { advanceModel, initialModelState, type AssembledModelState } from '../domain/cluster/assembly/model-state';
+import { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
+import type { ScheduledRule } from '../domain/cluster/diagnosis/finding-rule';
+import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
+import { createRules } from '../domain/cluster/diagnosis/rules';
 import { emptyFacts, type ClusterFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 import { at, live } from './builders';
+import { sourcesOf } from './rule-sources';
 
 export function fold(observations: readonly Observation[], facts: ClusterFacts = emptyFacts()): ClusterFacts {
   return observations.reduce(observe, facts);
@@ -27,17 +32,33 @@ export function streamIn(model: ClusterModel, name: string, domain = '', account
 
 /** Replays as the engine does, alternating between taking in observations and building a model. */
 export class Replay {
-  private facts = fold([live()]);
+  facts = fold([live()]);
+  /** What the rules get beside the model. */
+  sources: Partial<RuleSources> = {};
+  private readonly diagnosis: Diagnosis;
   picture: AssembledModelState;
 
-  constructor(inventory: Inventory = emptyInventory()) {
+  constructor(inventory: Inventory = emptyInventory(), rules: readonly ScheduledRule[] = createRules()) {
+    this.diagnosis = new Diagnosis(rules, (error) => {
+      throw error;
+    });
     this.picture = advanceModel(initialModelState(inventory), this.facts, at(-1));
   }
 
   then(ms: number, ...observations: readonly (readonly Observation[])[]): ClusterModel {
     this.facts = fold(observations.flat(), this.facts);
     this.picture = advanceModel(this.picture, this.facts, at(ms));
+    this.diagnosis.observe(sourcesOf(this.model, this.facts, this.sources));
     return this.picture.model;
+  }
+
+  /** Without advice. */
+  get findings() {
+    return this.diagnosis.findings.filter(({ severity }) => severity !== 'advice');
+  }
+
+  get advice() {
+    return this.diagnosis.findings.filter(({ severity }) => severity === 'advice');
   }
 
   get model(): ClusterModel {

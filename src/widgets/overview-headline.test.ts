@@ -73,7 +73,7 @@ function reported(summary: Partial<Summary>, rest: Partial<OverviewHeadlineInput
     summary: { ...quiet, mark: markOf({ ...quiet, ...summary }), ...summary },
     metas: [group(led)],
     accounts: [{ id: accountId('ACC123'), name: 'ORDERS' }],
-    findings: [],
+    problems: { count: 0, worst: null },
     stale: null,
     now,
     ...rest,
@@ -255,19 +255,20 @@ describe('the overview headline', () => {
 
 describe('the verdict', () => {
   const details = 'See Streams and Meta group for details.';
-  const open = [{ phase: 'open' }] as const;
-  it.each<readonly [string, Partial<Summary>, OverviewHeadlineInput['findings']]>([
-    [`Outage. ${details}`, { mark: 'crit' }, []],
-    [`Degraded. ${details}`, { mark: 'warn' }, []],
-    [`Settling. ${details}`, { mark: 'busy' }, []],
-    [`Unknown. ${details}`, { mark: 'unknown' }, []],
-    [`Unknown. ${details}`, { uncertain: 1 }, []],
+  const open = { count: 1, worst: 'P2' } as const;
+  const none = { count: 0, worst: null };
+  it.each<readonly [string, Partial<Summary>, OverviewHeadlineInput['problems']]>([
+    [`Outage. ${details}`, { mark: 'crit' }, none],
+    [`Degraded. ${details}`, { mark: 'warn' }, none],
+    [`Settling. ${details}`, { mark: 'busy' }, none],
+    [`Unknown. ${details}`, { mark: 'unknown' }, none],
+    [`Unknown. ${details}`, { uncertain: 1 }, none],
     ['Degraded. 1 open problem.', { mark: 'warn' }, open],
     ['Degraded. 1 open problem.', {}, open],
-    ['Checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, []],
-    [healthy, {}, [{ phase: 'quiet' }]],
-  ])('is "%s" for %j with findings %j', (head, summary, findings) => {
-    expect(reported(summary, { findings }).split(' | ')[0]).toBe(head);
+    ['Checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, none],
+    [healthy, {}, none],
+  ])('is "%s" for %j with problems %j', (head, summary, problems) => {
+    expect(reported(summary, { problems }).split(' | ')[0]).toBe(head);
   });
 });
 
@@ -355,7 +356,7 @@ test.each(fixtureNames)('every number for the fixture %s matches a count of its 
   const streams = [...model.streams.values()];
   const stale = model.link === 'live' ? null : ('link' as const);
   const lists = { metas: [...model.metas.values()], accounts: [...model.accounts.values()] };
-  const text = reported(model.summary, { ...lists, findings: model.findings, stale, now: fixtureNow });
+  const text = reported(model.summary, { ...lists, stale, now: fixtureNow });
   const number = (pattern: RegExp) => Number(pattern.exec(text)?.[1] ?? 0);
   const counted = (health: string) =>
     stale === null ? streams.filter((stream) => stream.health === health).length : 0;

@@ -1,6 +1,6 @@
 import type { LocalMs } from '../domain/base/time';
 import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
-import type { Finding } from '../domain/cluster/model/finding';
+import type { ProblemCount } from '../domain/cluster/diagnosis/incident';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import { formatList, formatNumber, joinSentences, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
@@ -20,7 +20,7 @@ export interface OverviewHeadlineInput {
   readonly summary: Summary;
   readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
   readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
-  readonly findings: readonly Pick<Finding, 'phase'>[];
+  readonly problems: ProblemCount | null;
   /** Why the data is stale: our connection or the engine. `null` if it is current. */
   readonly stale: 'link' | 'engine' | null;
   readonly now: LocalMs;
@@ -77,14 +77,14 @@ function allUp(t: Translate, { servers, streams }: Summary): string {
 
 /** Problems that the summary does not count, such as a full stream or disk, are only known from the findings. */
 function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly string[] {
-  const { summary, findings } = input;
+  const { summary, problems } = input;
   const wrong = [
     ...notRespondingSentences(t, input),
     ...stopped(t, summary),
     ...metaGroups(t, input),
     ...waiting(t, summary),
   ];
-  const count = findings.filter(({ phase }) => phase === 'open').length;
+  const count = problems?.count ?? 0;
   return wrong.length === 0 && count > 0 ? [t('overview:sentence.problems', { count })] : wrong;
 }
 

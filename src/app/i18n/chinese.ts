@@ -17,6 +17,11 @@ import consumerFields from './zh-CN/consumer-fields';
 import consumerRules from './zh-CN/consumer-rules';
 import effects from './zh-CN/effects';
 import evacuate from './zh-CN/evacuate';
+import findingsMeta from './zh-CN/findings-meta';
+import findingsReplicas from './zh-CN/findings-replicas';
+import findingsServers from './zh-CN/findings-servers';
+import findingsWork from './zh-CN/findings-work';
+import incidents from './zh-CN/incidents';
 import lag from './zh-CN/lag';
 import leaders from './zh-CN/leaders';
 import messages from './zh-CN/messages';
@@ -60,6 +65,11 @@ export const chinese = {
   'consumer-rules': consumerRules,
   effects,
   evacuate,
+  'findings-meta': findingsMeta,
+  'findings-replicas': findingsReplicas,
+  'findings-servers': findingsServers,
+  'findings-work': findingsWork,
+  incidents,
   lag,
   leaders,
   messages,

@@ -12,6 +12,11 @@ import clients from './en/clients';
 import consumer from './en/consumer';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
+import findingsMeta from './en/findings-meta';
+import findingsReplicas from './en/findings-replicas';
+import findingsServers from './en/findings-servers';
+import findingsWork from './en/findings-work';
+import incidents from './en/incidents';
 import lag from './en/lag';
 import leaders from './en/leaders';
 import messages from './en/messages';
@@ -41,6 +46,11 @@ export const pageMessages = {
   consumer,
   effects,
   evacuate,
+  'findings-meta': findingsMeta,
+  'findings-replicas': findingsReplicas,
+  'findings-servers': findingsServers,
+  'findings-work': findingsWork,
+  incidents,
   lag,
   leaders,
   messages,

@@ -21,7 +21,7 @@ async function show(link: string, mark: HealthMark, phases: readonly string[], r
   const groups = navGroups.map((group) => group.filter((item) => ['overview', 'streams'].includes(item.screen)));
   const row = {
     metas: [],
-    findings: phases.map((phase) => ({ phase })),
+    problems: { count: phases.filter((phase) => phase === 'open').length, worst: 'P2' },
     summary: { mark, readingConsumers, streams: 30 },
   };
   engine.rows('cluster').listing.setState({ rows: [row as never], loaded: true });

@@ -14,7 +14,7 @@ export function useWorstState(): WorstState {
   const isStale = useStaleness() !== null;
   const row = useCluster();
   if (isStale || row === null) return { mark: 'unknown', problems: null };
-  const problems = row.findings.filter(({ phase }) => phase === 'open').length;
+  const problems = row.problems?.count ?? 0;
   const { mark, readingConsumers } = row.summary;
   // Some problems, such as a full disk, are only known from the findings.
   if (problems > 0) return { mark: worstMark([mark, 'warn'], 'unknown'), problems };

@@ -10,7 +10,7 @@ import {
   streamKey,
   streamName,
 } from '../../domain/base/ids';
-import type { FindingSubject } from '../../domain/cluster/model/finding';
+import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import { searchChoice, searchText } from '../../state/use-page-search';
 
 /** Names can be longer than the text of a filter. */
@@ -49,7 +49,7 @@ export function thingOf({ account, domain, stream, consumer, server }: EventSear
 
 /** By all filters but the text, newest first. Gaps in the timeline are part of every selection that they affect. */
 export function selectEvents(rows: readonly ActivityRow[], search: EventSearch): readonly ActivityRow[] {
-  const thing: FindingSubject | null = thingOf(search);
+  const thing: ClusterPart | null = thingOf(search);
   const { kind, account } = search;
   return rows
     .filter((row) => {

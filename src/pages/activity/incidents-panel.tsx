@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useIncidents } from '../../state/use-rows';
+import { useIncidentRecords } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
@@ -15,7 +15,7 @@ const maxAtFirst = 3;
 export function IncidentsPanel() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { rows } = useIncidents();
+  const { rows } = useIncidentRecords();
   const [showsAll, setShowsAll] = useState(false);
   if (rows.length === 0) return null;
   const newest = rows.toSorted((a, b) => b.id - a.id);

@@ -33,7 +33,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const { onRange, ...chart } = useTrendCharts('cluster', '');
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
-  const hasProblems = cluster.findings.some(({ phase }) => phase === 'open');
+  const hasProblems = (cluster.problems?.count ?? 0) > 0;
   // Any other meta group is one line above the servers.
   const troubledMetas = cluster.metas.filter(({ mark }) => mark === 'crit');
   return (
@@ -49,7 +49,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
     >
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
       {!hasProblems && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
-      {cluster.findings.length > 0 && <ProblemList cluster={cluster} />}
+      <ProblemList cluster={cluster} />
       {troubledMetas.map((meta) => (
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}

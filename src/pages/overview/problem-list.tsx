@@ -1,7 +1,8 @@
 import { ChevronRight } from 'lucide-react';
-import type { Finding, FindingCode, Severity } from '../../domain/cluster/model/finding';
+import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
 import type { ClusterRow } from '../../engine/protocol';
 import { paths } from '../../state/paths';
+import { useIncidents } from '../../state/use-incidents';
 import { useClusterKey } from '../../state/use-page-search';
 import { formatMoment } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
@@ -9,14 +10,18 @@ import { Message } from '../../ui/message';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { describeFinding } from '../../widgets/finding-text';
+import { describeFinding } from '../../widgets/findings/finding-text';
 
-const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy' };
+const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
 const toneOf = ({ phase, severity }: Finding): Tone => (phase === 'quiet' ? 'busy' : tones[severity]);
 
 /** Lists the findings, worst first, each with its evidence and one safe next step. */
-export function ProblemList({ cluster: { findings, link } }: { readonly cluster: ClusterRow }) {
+export function ProblemList({ cluster: { link } }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
+  const findings = useIncidents().rows.flatMap((one) =>
+    one.phase === 'resolved' || one.severity === 'advice' ? [] : one.findings,
+  );
+  if (findings.length === 0) return null;
   const isQuiet = ({ phase }: Finding) => Number(phase === 'quiet');
   const sorted = findings.toSorted(
     (a, b) => isQuiet(a) - isQuiet(b) || a.severity.localeCompare(b.severity) || a.firstSeen - b.firstSeen,
@@ -35,7 +40,7 @@ export function ProblemList({ cluster: { findings, link } }: { readonly cluster:
 function Row({ finding, isLive }: { readonly finding: Finding; readonly isLive: boolean }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { title, evidence, advice } = describeFinding(t, finding);
+  const { title, evidence, steps } = describeFinding(t, finding);
   const tone = isLive ? toneOf(finding) : 'unknown';
   return (
     <li
@@ -48,11 +53,11 @@ function Row({ finding, isLive }: { readonly finding: Finding; readonly isLive: 
     >
       <Mark tone={tone} label={finding.severity} size={14} />
       <span className="min-w-0 flex-1 wrap-anywhere">
-        <a href={findingHref(cluster, finding)} className="type-strong after:absolute after:inset-0">
+        <a href={paths.overview(cluster)} className="type-strong after:absolute after:inset-0">
           {title}
         </a>
         {evidence !== '' && <span className="text-text-2"> · {evidence}</span>}
-        {finding.phase === 'open' && <span className="block text-text-2">{advice}</span>}
+        {finding.phase === 'open' && <span className="block text-text-2">{steps[0]}</span>}
       </span>
       <span
         className="type-small relative text-right text-text-2"
@@ -70,21 +75,4 @@ function FindingAge({ finding, isLive }: { readonly finding: Finding; readonly i
   const elements = { age: <Age at={finding.lastSeen} /> };
   if (finding.phase === 'quiet') return <Message id="overview:problems.quiet" elements={elements} />;
   return isLive ? <Age at={finding.firstSeen} /> : <Message id="overview:problems.lastSeen" elements={elements} />;
-}
-
-const healths: Readonly<Partial<Record<FindingCode, string>>> = {
-  streamUnreachable: 'unreachable',
-  streamOffline: 'unreachable',
-  streamNoQuorum: 'noQuorum',
-  streamLeaderless: 'leaderless',
-  streamReduced: 'reduced',
-  streamFull: 'full',
-  streamStalled: 'stalled',
-};
-
-/** Returns a finding's link: its stream, the streams in that state, its server or the meta group. */
-function findingHref(cluster: string, { code, subject, values }: Finding): string {
-  const health = subject.kind === 'stream' ? undefined : healths[code];
-  if (health !== undefined && values['streams'] !== undefined) return paths.streams(cluster, { health });
-  return paths.subject(cluster, subject);
 }

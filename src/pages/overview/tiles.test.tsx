@@ -19,7 +19,7 @@ it.each([
   ['reconnecting', unknownText],
   ['stale', unknownText],
 ] as const)('without a current sample and with a %s connection, the storage is %s', async (link, figure) => {
-  const cluster = { ...clusterRow(model, 'C1', null, null), link };
+  const cluster = { ...clusterRow(model, 'C1', null, null, null), link };
   const routeTree = createRootRoute({
     component: () => <Tiles cluster={cluster} servers={[...model.servers.values()]} trend={null} />,
   });

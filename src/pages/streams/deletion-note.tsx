@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { deletionOf } from '../../domain/actions/audit/activity-filter';
-import type { FindingSubject } from '../../domain/cluster/model/finding';
+import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useActivity } from '../../state/use-rows';
@@ -9,7 +9,7 @@ import { useNow } from '../../ui/use-now';
 import { deletionText } from '../../widgets/activity/activity-text';
 
 interface DeletionNoteProps {
-  readonly thing: FindingSubject;
+  readonly thing: ClusterPart;
   /** Shown instead if Conclave has not seen the deletion. */
   readonly children?: ReactNode;
 }

@@ -43,7 +43,7 @@ it('an engine shows the outage that an earlier one saw, and the time between the
     const credentials = { kind: 'password', user, password } as const;
     const login = { urls, credentials, inboxPrefix: null, accountPrefix: '{account}.$JS.API' };
     expect(await page.call('connect', login)).toMatchObject({ ok: true });
-    return { page, stop, incidents: page.watch('incidents') };
+    return { page, stop, incidents: page.watch('incidentRecords') };
   }
 
   const first = await start();

@@ -99,8 +99,8 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     await first.poll(healthy.kill('n3'), 5);
     await first.poll(healthy, 1);
     const second = await restarted(folder, healthy);
-    expect(first.topics().incidents.size).toBe(1);
-    expect(second.topics().incidents).toEqual(first.topics().incidents);
+    expect(first.topics().incidentRecords.size).toBe(1);
+    expect(second.topics().incidentRecords).toEqual(first.topics().incidentRecords);
     expect(second.activity()).toMatchObject([
       { kind: 'silence', subject: 'n3' },
       { kind: 'return', subject: 'n3' },
@@ -199,7 +199,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     expect(second.spans()).toMatchObject([{ leader: { server: 'n2' }, to: null }]);
     expect(second.lagAt('n2', 1_009_000)).toBe(0);
     expect(second.activity().at(-1)).toMatchObject({ kind: 'notRunning', since: at(0), at: at(0) });
-    expect([...second.topics().incidents.values()]).toMatchObject([{ end: { kind: 'unseen' } }]);
+    expect([...second.topics().incidentRecords.values()]).toMatchObject([{ end: { kind: 'unseen' } }]);
   });
 });
 
@@ -246,7 +246,7 @@ describe('the files', () => {
   it('belong to one cluster', async () => {
     const other = await identified((await saved()).folder, 100_000, 'staging');
     await other.poll(healthy, 3);
-    expect([other.activity(), other.topics().incidents.size]).toEqual([[], 0]);
+    expect([other.activity(), other.topics().incidentRecords.size]).toEqual([[], 0]);
   });
 
   it.each([
@@ -260,7 +260,7 @@ describe('the files', () => {
     await run.poll(healthy, 1);
     expect(run.warnings).toEqual([expect.stringContaining(`prod.activity.json ${warning}`)]);
     expect(run.activity().map(({ kind }) => kind)).toEqual(['notRunning']);
-    expect(run.topics().incidents.size).toBe(1);
+    expect(run.topics().incidentRecords.size).toBe(1);
   });
 
   it('stay within their size by leaving out the oldest entries', async () => {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { streamPlace } from '../../domain/base/ids';
-import { isOutage, type AffectedStreams, type Incident } from '../../domain/cluster/incidents/incident';
-import type { FindingSubject } from '../../domain/cluster/model/finding';
+import { isOutage, type AffectedStreams, type IncidentRecord } from '../../domain/cluster/incidents/incident';
+import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import { formatExact, formatList, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
@@ -17,11 +17,11 @@ import {
 } from './incident-text';
 
 interface IncidentLinks {
-  readonly hrefOf: (place: FindingSubject) => string;
+  readonly hrefOf: (place: ClusterPart) => string;
 }
 
 /** Lists incidents: when each began and ended, and what it touched. */
-export function IncidentList({ incidents, hrefOf }: IncidentLinks & { readonly incidents: readonly Incident[] }) {
+export function IncidentList({ incidents, hrefOf }: IncidentLinks & { readonly incidents: readonly IncidentRecord[] }) {
   return (
     <ul>
       {incidents.map((incident) => (
@@ -42,7 +42,7 @@ export function IncidentList({ incidents, hrefOf }: IncidentLinks & { readonly i
 }
 
 /** One line: what kind of incident it was, when, and for how long. */
-export function IncidentHeadline({ incident }: { readonly incident: Incident }) {
+export function IncidentHeadline({ incident }: { readonly incident: IncidentRecord }) {
   const { t } = useTranslation();
   const now = useNow();
   return (
@@ -58,7 +58,7 @@ export function IncidentHeadline({ incident }: { readonly incident: Incident }) 
   );
 }
 
-function Impact({ incident, hrefOf }: IncidentLinks & { readonly incident: Incident }) {
+function Impact({ incident, hrefOf }: IncidentLinks & { readonly incident: IncidentRecord }) {
   const { t } = useTranslation();
   const metas = incidentMetas(t, incident);
   const servers = (announced: boolean) => {
@@ -117,7 +117,7 @@ function Links({ links }: { readonly links: readonly { readonly text: string; re
   ));
 }
 
-function Gaps({ incident }: { readonly incident: Incident }) {
+function Gaps({ incident }: { readonly incident: IncidentRecord }) {
   const { t } = useTranslation();
   const text = incidentGaps(t, incident, useNow());
   return text !== '' && <p className="pl-[18px] text-text-3">{text}</p>;

@@ -1,4 +1,4 @@
-import { isOutage, type Incident, type IncidentTime } from '../../domain/cluster/incidents/incident';
+import { isOutage, type IncidentRecord, type IncidentTime } from '../../domain/cluster/incidents/incident';
 import { joinSentences } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
@@ -6,12 +6,12 @@ import { formatWhen } from '../days';
 import { formatAge, formatDuration } from '../format';
 import { literal, shorten } from '../literal';
 
-export function incidentTone(incident: Incident): Tone {
+export function incidentTone(incident: IncidentRecord): Tone {
   return isOutage(incident) ? 'crit' : 'warn';
 }
 
 /** Only something unavailable makes an outage. */
-export function incidentTitle(t: Translate, incident: Incident): string {
+export function incidentTitle(t: Translate, incident: IncidentRecord): string {
   if (isOutage(incident)) return t('audit:incident.outage');
   const { servers } = incident;
   const how = servers.every(({ announced }) => announced) ? 'shutDown' : 'notResponding';
@@ -19,7 +19,7 @@ export function incidentTitle(t: Translate, incident: Incident): string {
 }
 
 /** `03:12:04 – 03:14:22`. A time that was not seen is given as a limit. */
-export function incidentPeriod(t: Translate, { begin, end, unseenSince }: Incident, now: number): string {
+export function incidentPeriod(t: Translate, { begin, end, unseenSince }: IncidentRecord, now: number): string {
   const timeText = ({ kind, at }: IncidentTime, reference: number) => {
     const time = formatWhen(at, reference);
     return kind === 'seen' ? time : t('audit:incident.before', { time });
@@ -30,7 +30,7 @@ export function incidentPeriod(t: Translate, { begin, end, unseenSince }: Incide
 }
 
 /** For how long it is known to have lasted. Empty if that is no time at all. */
-export function incidentLength(t: Translate, { begin, end, unseenSince }: Incident, now: number): string {
+export function incidentLength(t: Translate, { begin, end, unseenSince }: IncidentRecord, now: number): string {
   const lastSeen = end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince);
   const ms = (lastSeen ?? now) - begin.at;
   if (ms <= 0) return '';
@@ -40,7 +40,7 @@ export function incidentLength(t: Translate, { begin, end, unseenSince }: Incide
 }
 
 /** What happened to the meta groups. */
-export function incidentMetas(t: Translate, { metas }: Incident): readonly string[] {
+export function incidentMetas(t: Translate, { metas }: IncidentRecord): readonly string[] {
   return metas.map(({ domain, loss }) =>
     domain === ''
       ? t(`audit:incident.meta.${loss}`)
@@ -49,7 +49,7 @@ export function incidentMetas(t: Translate, { metas }: Incident): readonly strin
 }
 
 /** What Conclave did not see. Empty if it saw all of it. */
-export function incidentGaps(t: Translate, { begin, end, unseenSince, hasGap }: Incident, now: number): string {
+export function incidentGaps(t: Translate, { begin, end, unseenSince, hasGap }: IncidentRecord, now: number): string {
   const unseen = (edge: 'began' | 'ended', time: IncidentTime | null) => {
     if (time?.kind !== 'unseen') return '';
     if (time.from === null) return t('audit:incident.beganEarlier');

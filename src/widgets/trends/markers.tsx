@@ -1,7 +1,7 @@
 import { Crown, Power, RotateCw, SquarePen } from 'lucide-react';
 import type { ActivityRow } from '../../domain/actions/audit/activity';
-import { isOutage, type Incident } from '../../domain/cluster/incidents/incident';
-import type { FindingSubject } from '../../domain/cluster/model/finding';
+import { isOutage, type IncidentRecord } from '../../domain/cluster/incidents/incident';
+import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import type { TrendKind } from '../../domain/cluster/trends/trend';
 import { withLabel } from '../../ui/locale';
 import type { Marker, Period } from '../../ui/time-chart/chart';
@@ -14,9 +14,9 @@ export interface MarkerSources {
   /** A server's name, or the names from the account down, as in the activity: `ORDERS/ORDERS/billing`. */
   readonly path: string;
   readonly activity: readonly ActivityRow[];
-  readonly incidents: readonly Incident[];
+  readonly incidents: readonly IncidentRecord[];
   /** `null`: the activity. */
-  readonly hrefOf: (place: FindingSubject | null) => string;
+  readonly hrefOf: (place: ClusterPart | null) => string;
 }
 
 type Look = Pick<Marker, 'label' | 'icon' | 'tone' | 'rank'>;
@@ -76,7 +76,7 @@ function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
 }
 
 /** The times of incidents. One that goes on lasts beyond any axis. */
-export function bandsOf(incidents: readonly Incident[]): readonly Period[] {
+export function bandsOf(incidents: readonly IncidentRecord[]): readonly Period[] {
   return incidents.map(({ begin, end, unseenSince }) => ({
     from: begin.at,
     to: end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince ?? Infinity),

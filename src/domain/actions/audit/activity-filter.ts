@@ -1,5 +1,5 @@
 import { consumerPlace, streamPlace, type AccountId, type StreamKey } from '../../base/ids';
-import type { FindingSubject } from '../../cluster/model/finding';
+import type { ClusterPart } from '../../cluster/model/cluster-part';
 import type { ActivityRow } from './activity';
 
 /** The stream that an entry is about, or to which its consumer belongs. */
@@ -17,7 +17,7 @@ export function accountOfEntry(row: ActivityRow): AccountId | null {
  * Whether an entry belongs to the history of a thing. A stream's includes its consumers, a consumer's the purges and
  * the end of its stream, and a server's the leaderships that it won and lost.
  */
-export function isAbout(row: ActivityRow, thing: FindingSubject): boolean {
+export function isAbout(row: ActivityRow, thing: ClusterPart): boolean {
   const { kind, place } = row;
   switch (thing.kind) {
     case 'stream':
@@ -37,7 +37,7 @@ export function isAbout(row: ActivityRow, thing: FindingSubject): boolean {
 }
 
 /** The entry that tells how a stream or consumer was deleted; `null` if there is none, or it was created again. */
-export function deletionOf(rows: readonly ActivityRow[], thing: FindingSubject): ActivityRow | null {
+export function deletionOf(rows: readonly ActivityRow[], thing: ClusterPart): ActivityRow | null {
   const kinds: readonly ActivityRow['kind'][] =
     thing.kind === 'consumer'
       ? ['consumerCreated', 'consumerDeleted', 'streamDeleted']

@@ -1,6 +1,6 @@
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { FindingSubject } from '../../cluster/model/finding';
+import type { ClusterPart } from '../../cluster/model/cluster-part';
 import type { EventChannel, EventClient } from '../../replies/client-event';
 import type { AssetEvent, ConnectionState } from '../../replies/observation';
 import type { ActionName } from '../commands/action-name';
@@ -19,7 +19,7 @@ export interface ActivityFacts {
   readonly since: LocalMs;
   readonly subject: string;
   /** The page to link to, if the subject has one. */
-  readonly place: FindingSubject | null;
+  readonly place: ClusterPart | null;
   /** Names, numbers or text from the cluster, shown literally. */
   readonly from: string | null;
   readonly to: string | null;

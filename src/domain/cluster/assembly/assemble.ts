@@ -23,7 +23,7 @@ const blocksOf = new WeakMap<ClusterModel, ReadonlyMap<BlockKey, StreamBlock>>()
 
 /**
  * Builds the model from the facts at `now`. Pure; `previous` only preserves the identity of unchanged objects and the
- * time when a group lost its leader. `findings` are copied from `previous`: see `advanceModel` in `model-state.ts`.
+ * time when a group lost its leader.
  */
 export function assemble(
   facts: ClusterFacts,
@@ -62,7 +62,6 @@ export function assemble(
     streams,
     consumers: assembleConsumers(context, blocks, before, previous?.consumers),
     rounds: assembleRounds(context, previous?.rounds),
-    findings: previous?.findings ?? [],
     summary: keepIdentity(previous?.summary, summarise({ ...parts, reading }, tally, rows)),
   };
   blocksOf.set(model, blocks);
@@ -72,15 +71,6 @@ export function assemble(
 /** A model's streams, grouped by domain and account. */
 export function blocksIn(model: ClusterModel): ReadonlyMap<BlockKey, StreamBlock> {
   return blocksOf.get(model) ?? new Map<BlockKey, StreamBlock>();
-}
-
-/** The same model with different findings, keeping its cached blocks. */
-export function withFindings(model: ClusterModel, findings: ClusterModel['findings']): ClusterModel {
-  if (findings === model.findings) return model;
-  const next = { ...model, findings };
-  const blocks = blocksOf.get(model);
-  if (blocks) blocksOf.set(next, blocks);
-  return next;
 }
 
 type Views = ReadonlyMap<DomainName, MembershipView>;

@@ -50,7 +50,7 @@ describe('a server in lame duck mode that keeps responding', () => {
       unresponsive: [],
       resilience: { survives: 0 },
     });
-    expect(replay.model.findings.map(({ id }) => id)).toContain('serverLeaving:n3');
+    expect(replay.findings.map(({ code }) => code)).toContain('serverLeaving');
   });
 
   it('does not make a group unavailable until it exits', () => {

@@ -11,10 +11,9 @@ const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n
 
 describe('the model', () => {
   it('is empty and unknown before any data arrives', () => {
-    const { model, inventory, diagnosis } = advanceModel(initialModelState(emptyInventory()), emptyFacts(), at(0));
-    expect(model).toMatchObject({ link: 'connecting', findings: [], summary: { mark: 'unknown', servers: 0 } });
+    const { model, inventory } = advanceModel(initialModelState(emptyInventory()), emptyFacts(), at(0));
+    expect(model).toMatchObject({ link: 'connecting', summary: { mark: 'unknown', servers: 0 } });
     expect(inventory).toEqual(emptyInventory());
-    expect(diagnosis.findings).toBe(model.findings);
   });
 
   it('records what it saw in its inventory for later models', () => {
@@ -25,29 +24,6 @@ describe('the model', () => {
       ['S', 'remembered'],
       ['L', 'remembered'],
     ]);
-  });
-
-  it('includes the findings of its diagnosis, keeping their identity while unchanged', () => {
-    const replay = new Replay();
-    replay.then(100, three.poll(0));
-    replay.then(2_100, three.kill('n3').poll(2_000));
-    replay.then(4_100, three.kill('n3').poll(4_000));
-    expect(replay.model.findings).not.toEqual([]);
-    expect(replay.model.findings).toBe(replay.picture.diagnosis.findings);
-    const before = replay.model.findings;
-    replay.then(4_200);
-    expect(replay.model.findings).toBe(before);
-  });
-
-  it('keeps its cached rows when findings are added', () => {
-    const replay = new Replay();
-    replay.then(100, three.poll(0));
-    replay.then(2_100, three.kill('n3').liveness(2_000));
-    const { streams, consumers } = replay.then(4_100, three.kill('n3').liveness(4_000));
-    expect(replay.model.findings.length).toBeGreaterThan(0);
-    replay.then(4_200);
-    expect(replay.model.streams).toBe(streams);
-    expect(replay.model.consumers).toBe(consumers);
   });
 
   it('advances its time without new data', () => {

@@ -1,5 +1,50 @@
-import type { ClusterModel } from '../model/cluster-model';
-import type { RuleResult } from './hysteresis';
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { Finding } from './finding';
+import type { RuleInput } from './rule-input';
 
-/** Evaluates one model, statelessly. Called only while Conclave's connection is live. */
-export type FindingRule = (model: ClusterModel) => readonly RuleResult[];
+/** Judges the cluster at one moment. A rule that needs earlier moments keeps them itself, and is made by a function. */
+export type FindingRule = (input: RuleInput) => readonly RuleResult[];
+
+/** A rule's result for one subject. Subjects without a result are good. */
+export type RuleResult =
+  | { readonly kind: 'bad'; readonly candidate: FindingCandidate }
+  /** The data is missing, or comes from servers that are not responding: neither good nor bad. */
+  | { readonly kind: 'unknown'; readonly id: string };
+
+export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subjects' | 'values'> {
+  /** Default: the number of `subjects`, of which a finding keeps the first few. */
+  readonly count?: number;
+  readonly causedBy?: readonly string[];
+  /** When the problem began, if the data shows it. */
+  readonly since?: LocalMs | null;
+  /** Consecutive bad results before it is raised. Default: 2. */
+  readonly raiseAfter?: number;
+  /** For how long the results must have been bad before it is raised. */
+  readonly holdFor?: DurationMs;
+  /** When the evidence was received, if it is polled less often than the rule runs. `holdFor` is counted in this time. */
+  readonly asOf?: LocalMs;
+}
+
+export function bad(candidate: FindingCandidate): readonly RuleResult[] {
+  return [{ kind: 'bad', candidate }];
+}
+
+export function unknown(id: string): readonly RuleResult[] {
+  return [{ kind: 'unknown', id }];
+}
+
+export interface ScheduledRule {
+  readonly rule: FindingRule;
+  /** The least time between two runs. Rules run after a liveness poll, and only while the connection is live. */
+  readonly period: DurationMs;
+}
+
+/** For failures that must show within seconds. */
+export function everyPoll(rule: FindingRule): ScheduledRule {
+  return { rule, period: 0 };
+}
+
+/** For everything else, above all for rules that visit each stream or consumer. Every fifth poll. */
+export function slowly(rule: FindingRule): ScheduledRule {
+  return { rule, period: 9000 };
+}

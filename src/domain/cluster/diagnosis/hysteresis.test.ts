@@ -2,25 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../testing/builders';
 import { fc, test } from '../../../testing/property';
 import { domainName } from '../../base/ids';
-import {
-  advanceTracks,
-  bad,
-  clearAfter,
-  findingOf,
-  raiseAfter,
-  unknown,
-  type FindingCandidate,
-  type FindingTracks,
-} from './hysteresis';
+import { bad, unknown, type FindingCandidate } from './finding-rule';
+import { advanceTracks, clearAfter, findingOf, raiseAfter, type FindingTracks } from './hysteresis';
+import { metaSubject } from './subjects';
 
 const candidate: FindingCandidate = {
   id: 'x',
   code: 'metaNoQuorum',
   severity: 'P1',
-  subject: { kind: 'meta', domain: domainName('') },
+  subjects: [metaSubject(domainName(''))],
   values: {},
-  raiseAfter,
-  since: null,
 };
 
 type Round = 'bad' | 'good' | 'unknown';
@@ -76,6 +67,15 @@ describe('a finding', () => {
       advanceTracks(advanceTracks(new Map(), bad(first), at(1)), bad(first), at(2)).get('x');
     expect(twice(candidate)).toMatchObject({ firstSeen: at(1), lastSeen: at(2) });
     expect(twice({ ...candidate, since: at(-9) })).toMatchObject({ firstSeen: at(-9), lastSeen: at(2) });
+  });
+
+  it('is raised only once the evidence itself has been bad for long enough', () => {
+    let tracks: FindingTracks = new Map();
+    const raised = [0, 0, 0, 15, 15, 30].map((polledAt, index) => {
+      tracks = advanceTracks(tracks, bad({ ...candidate, holdFor: 30, asOf: at(polledAt) }), at(index * 100));
+      return tracks.get('x')?.raised;
+    });
+    expect(raised).toEqual([false, false, false, false, false, true]);
   });
 
   test.prop([fc.array(fc.constantFrom<Round>('bad', 'good', 'unknown'), { maxLength: 30 })])(

@@ -1,52 +1,36 @@
 import type { LocalMs } from '../../base/time';
-import type { Finding } from '../model/finding';
-
-/** What a rule found in one evaluation. `raiseAfter`: consecutive bad polls before it is shown. */
-export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subject' | 'values'> {
-  readonly raiseAfter: number;
-  /** When the problem began, if the data shows it. */
-  readonly since: LocalMs | null;
-}
-
-/** A rule's result for one subject. Subjects without a result are good. */
-export type RuleResult =
-  | { readonly kind: 'bad'; readonly candidate: FindingCandidate }
-  /** The relevant data comes from servers that are not responding: neither good nor bad. */
-  | { readonly kind: 'unknown'; readonly id: string };
-
-export function bad(candidate: FindingCandidate): readonly RuleResult[] {
-  return [{ kind: 'bad', candidate }];
-}
-
-export function unknown(id: string): readonly RuleResult[] {
-  return [{ kind: 'unknown', id }];
-}
+import type { Finding } from './finding';
+import type { FindingCandidate, RuleResult } from './finding-rule';
 
 /** The tracked state of one finding. */
 export interface FindingTrack {
   readonly candidate: FindingCandidate;
   readonly raised: boolean;
-  /** Consecutive polls. */
+  /** Consecutive results. */
   readonly bad: number;
   readonly good: number;
+  /** When the evidence of the first bad result was received. */
+  readonly badSince: LocalMs;
   readonly firstSeen: LocalMs;
   readonly lastSeen: LocalMs;
 }
 
 export type FindingTracks = ReadonlyMap<string, FindingTrack>;
 
-/** By default two bad polls raise a finding and three good ones clear it. */
+/** By default two bad results raise a finding and three good ones clear it. */
 export const raiseAfter = 2;
 export const clearAfter = 3;
 
-/** Advances by one poll. Unknown subjects are unchanged. */
-export function advanceTracks(tracks: FindingTracks, verdicts: readonly RuleResult[], now: LocalMs): FindingTracks {
+const maxNamedSubjects = 12;
+
+/** Advances by one run of a rule. Unknown subjects are unchanged. */
+export function advanceTracks(tracks: FindingTracks, results: readonly RuleResult[], now: LocalMs): FindingTracks {
   const next = new Map<string, FindingTrack>();
   const unknown = new Set<string>();
-  for (const verdict of verdicts) {
-    if (verdict.kind === 'bad')
-      next.set(verdict.candidate.id, worse(tracks.get(verdict.candidate.id), verdict.candidate, now));
-    else unknown.add(verdict.id);
+  for (const result of results) {
+    if (result.kind === 'bad')
+      next.set(result.candidate.id, worse(tracks.get(result.candidate.id), result.candidate, now));
+    else if (tracks.has(result.id)) unknown.add(result.id);
   }
   for (const [id, track] of tracks) {
     if (next.has(id)) continue;
@@ -58,12 +42,17 @@ export function advanceTracks(tracks: FindingTracks, verdicts: readonly RuleResu
 
 function worse(known: FindingTrack | undefined, candidate: FindingCandidate, now: LocalMs): FindingTrack {
   const bad = (known?.bad ?? 0) + 1;
+  const asOf = candidate.asOf ?? now;
+  const badSince = known?.badSince ?? asOf;
+  const hasLasted =
+    bad >= (candidate.raiseAfter ?? raiseAfter) && Math.abs(asOf - badSince) >= (candidate.holdFor ?? 0);
   return {
     candidate,
-    raised: known?.raised === true || bad >= candidate.raiseAfter,
+    raised: known?.raised === true || hasLasted,
     bad,
     good: 0,
-    firstSeen: known?.firstSeen ?? candidate.since ?? now,
+    badSince,
+    firstSeen: known?.firstSeen ?? candidate.since ?? asOf,
     lastSeen: now,
   };
 }
@@ -74,6 +63,9 @@ function better(track: FindingTrack): FindingTrack | null {
 }
 
 export function findingOf({ candidate, firstSeen, lastSeen, good }: FindingTrack): Finding {
-  const { id, code, severity, subject, values } = candidate;
-  return { id, code, severity, subject, values, firstSeen, lastSeen, phase: good > 0 ? 'quiet' : 'open' };
+  const { id, code, severity, values, causedBy = [], count = candidate.subjects.length } = candidate;
+  const [first, ...others] = candidate.subjects;
+  const subjects = [first, ...others.slice(0, maxNamedSubjects - 1)] as const;
+  const phase = good > 0 ? 'quiet' : 'open';
+  return { id, code, severity, subjects, count, causedBy, values, firstSeen, lastSeen, phase };
 }

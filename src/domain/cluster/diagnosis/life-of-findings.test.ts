@@ -28,11 +28,11 @@ class Watch {
   }
 
   get ids(): readonly string[] {
-    return this.replay.model.findings.map(({ id }) => id).sort();
+    return this.replay.findings.map(({ id }) => id).sort();
   }
 
   finding(id: string) {
-    return this.replay.model.findings.find((finding) => finding.id === id);
+    return this.replay.findings.find((finding) => finding.id === id);
   }
 }
 
@@ -44,7 +44,7 @@ interface Life {
 }
 
 const lives: readonly Life[] = [
-  { id: 'serverSilent:n3', bad: five.kill('n3'), after: 2 },
+  { id: 'serverDown:n3', bad: five.kill('n3'), after: 2 },
   { id: 'streamUnreachable::n3', bad: five.kill('n3'), after: 2 },
   { id: 'streamReduced::n3', bad: five.kill('n3'), after: 2 },
   { id: 'metaOneShort:', bad: five.kill('n4', 'n5'), after: 2 },
@@ -107,7 +107,7 @@ describe.each(lives)('the finding $id', ({ id, bad, after }) => {
 describe('the list of findings', () => {
   it('is sorted by severity, then oldest first', () => {
     const watch = new Watch().poll(five, 2).poll(five.kill('n3'), 4).poll(five.kill('n3', 'n4'), 4);
-    const order = watch.replay.model.findings.map(({ severity, firstSeen }) => [severity, firstSeen] as const);
+    const order = watch.replay.findings.map(({ severity, firstSeen }) => [severity, firstSeen] as const);
     expect(order.length).toBeGreaterThan(3);
     expect(order).toEqual([...order].sort(([a, x], [b, y]) => (a === b ? x - y : a < b ? -1 : 1)));
   });
@@ -117,14 +117,14 @@ describe('the list of findings', () => {
     expect(watch.ids).toContain('streamReduced::n3');
     watch.poll(five.kill('n3', 'n4'), 2);
     expect(watch.ids).toContain('streamReduced::n3,n4');
-    expect(watch.finding('streamReduced::n3')).toMatchObject({ values: { streams: 1, stream: 'S' } });
+    expect(watch.finding('streamReduced::n3')).toMatchObject({ subjects: [{ name: 'APP / S' }] });
   });
 
   it('has one finding per kind of loss for a dead server, not one per stream', () => {
     const names = Array.from({ length: 300 }, (_, index) => `S${index}`);
     const cluster = names.reduce((built, name) => built.withStream(name, ['n3']), five);
     const watch = new Watch().poll(cluster, 2).poll(cluster.kill('n3'), 2);
-    expect(watch.ids).toEqual(['serverSilent:n3', 'streamReduced::n3', 'streamUnreachable::n3']);
-    expect(watch.finding('streamUnreachable::n3')).toMatchObject({ values: { streams: 301 } });
+    expect(watch.ids).toEqual(['serverDown:n3', 'streamReduced::n3', 'streamUnreachable::n3']);
+    expect(watch.finding('streamUnreachable::n3')).toMatchObject({ count: 301 });
   });
 });

@@ -5,7 +5,7 @@ import type { LocalMs } from '../../base/time';
  * One period of trouble: from the moment that a server stopped responding, or a meta group or a stream became
  * unavailable, until all of them had recovered.
  */
-export interface Incident {
+export interface IncidentRecord {
   /** Counts up. */
   readonly id: number;
   readonly begin: IncidentTime;
@@ -53,11 +53,11 @@ export interface AffectedStream {
 }
 
 /** Whether something was unavailable. Otherwise the cluster only had less redundancy. */
-export function isOutage({ unavailable, metas }: Pick<Incident, 'unavailable' | 'metas'>): boolean {
+export function isOutage({ unavailable, metas }: Pick<IncidentRecord, 'unavailable' | 'metas'>): boolean {
   return unavailable.count > 0 || metas.some(({ loss }) => loss !== 'election');
 }
 
 /** The incident once it is no longer updated. */
-export function toStaleIncident(incident: Incident, lastSeen: LocalMs): Incident {
+export function toStaleIncident(incident: IncidentRecord, lastSeen: LocalMs): IncidentRecord {
   return incident.end === null ? { ...incident, unseenSince: incident.unseenSince ?? lastSeen } : incident;
 }

@@ -3,12 +3,12 @@ import type { ClusterModel } from '../model/cluster-model';
 import { isConfirmedDown } from '../model/presence';
 import { beginOf, type UnwatchedPeriod } from './begin';
 import { addImpact, hasRecovered, hasTrouble, impactOf, noImpact, type IncidentImpact } from './impact';
-import type { AffectedStream, AffectedStreams, Incident, IncidentTime } from './incident';
+import type { AffectedStream, AffectedStreams, IncidentRecord, IncidentTime } from './incident';
 
 /** The incidents seen so far, and what is needed to recognise the next. */
 export interface IncidentLog {
   /** Oldest first. */
-  readonly ended: readonly Incident[];
+  readonly ended: readonly IncidentRecord[];
   readonly open: OpenIncident | null;
   /** When a model was last evidence of the cluster's state. */
   readonly watchedAt: LocalMs | null;
@@ -19,7 +19,7 @@ export interface IncidentLog {
   readonly gap: UnwatchedPeriod | null;
 }
 
-export interface OpenIncident extends Pick<Incident, 'begin' | 'unseenSince' | 'hasGap'> {
+export interface OpenIncident extends Pick<IncidentRecord, 'begin' | 'unseenSince' | 'hasGap'> {
   readonly impact: IncidentImpact;
   /** When it was noticed, as long as it may be no more than one slow response. Then `null`. */
   readonly suspectedAt: LocalMs | null;
@@ -116,11 +116,14 @@ export function withEnded(log: IncidentLog, open: OpenIncident, end: IncidentTim
 }
 
 /** All incidents, oldest first. */
-export function incidentsOf({ ended, open }: Pick<IncidentLog, 'ended' | 'open'>): readonly Incident[] {
+export function incidentsOf({ ended, open }: Pick<IncidentLog, 'ended' | 'open'>): readonly IncidentRecord[] {
   return open?.suspectedAt === null ? [...ended, incidentOf(open, ended)].slice(-maxIncidents) : ended;
 }
 
-function incidentOf({ begin, unseenSince, hasGap, impact }: OpenIncident, earlier: readonly Incident[]): Incident {
+function incidentOf(
+  { begin, unseenSince, hasGap, impact }: OpenIncident,
+  earlier: readonly IncidentRecord[],
+): IncidentRecord {
   const streams = [...impact.streams.values()];
   const unavailable = firstOf(
     streams.filter(({ wasUnavailable }) => wasUnavailable),

@@ -1,6 +1,6 @@
 import type { LocalMs } from '../../base/time';
 import { addImpact } from './impact';
-import type { Incident, IncidentTime } from './incident';
+import type { IncidentRecord, IncidentTime } from './incident';
 import { emptyIncidentLog, maxIncidents, outOfSight, withEnded, type IncidentLog, type OpenIncident } from './log';
 
 /** What an earlier run knew, up to `watchedAt`. */
@@ -40,6 +40,10 @@ function joined(carried: OpenIncident, { impact, unseenSince }: OpenIncident): O
   return { ...carried, impact: addImpact(carried.impact, impact), unseenSince, hasGap: true };
 }
 
-function endedBy(ended: readonly Incident[], carried: OpenIncident, { at }: IncidentTime): readonly Incident[] {
+function endedBy(
+  ended: readonly IncidentRecord[],
+  carried: OpenIncident,
+  { at }: IncidentTime,
+): readonly IncidentRecord[] {
   return withEnded({ ...emptyIncidentLog, ended }, carried, { kind: 'unseen', from: carried.unseenSince, at }).ended;
 }

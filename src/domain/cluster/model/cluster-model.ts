@@ -29,7 +29,6 @@ import type { Quorum } from '../raft/quorum';
 import type { ContactStatus, LogStatus } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
 import type { DeliveryStatus } from './delivery';
-import type { Finding } from './finding';
 import type { IntakeStatus, StreamHealth } from './health';
 import type { Summary } from './summary';
 
@@ -44,7 +43,6 @@ export interface ClusterModel {
   readonly streams: ReadonlyMap<StreamKey, StreamModel>;
   readonly consumers: ReadonlyMap<ConsumerKey, ConsumerModel>;
   readonly rounds: ReadonlyMap<RequestKind, RoundModel>;
-  readonly findings: readonly Finding[];
   readonly summary: Summary;
 }
 

@@ -1,0 +1,51 @@
+export default {
+  serverSilent: {
+    title: '{{subject}} 无响应',
+    evidence: '未通告关闭。',
+    risk: '其副本无法提供服务，其客户端必须重新连接。',
+    steps: '请检查进程及其日志。\n请使用相同的服务器名称和数据目录重启。',
+    avoid: '不要将其从集群移除，也不要清空其磁盘。',
+  },
+  serverStopped: {
+    title: '{{subject}} 已停止',
+    evidence: '已通告关闭。',
+    risk: '其副本无法提供服务。',
+    steps: '请使用相同的服务器名称和数据目录启动。',
+    avoid: '此服务器恢复前，不要停止其他服务器。',
+  },
+  serverUnheard: {
+    title: '{{subject}} 无响应',
+    evidence: '仍在运行，且与元组领导者 {{leader}} 保持连接。',
+    risk: 'Conclave 看不到其上的流，部分客户端可能也无法访问。',
+    steps: '请检查到此服务器的路由。',
+    avoid: '不要重启或移除它。',
+  },
+  serverLeaving: {
+    title: '{{subject}} 处于跛脚鸭模式',
+    evidence: '退出前仍会响应。',
+    risk: '其副本即将停止服务。',
+    steps: '请等待其退出，然后重新启动。',
+    avoid: '此服务器恢复前，不要停止其他服务器。',
+  },
+  serverUnhealthy: {
+    title: '{{subject}} 未通过健康检查',
+    evidence: '错误数：{{errors}}。第一个：{{reason}}',
+    risk: '其副本可能无法存储新消息。',
+    steps: '请检查其日志和磁盘。\n若问题持续，请在其他部分均健康时重启它。',
+    avoid: '不要把领导者迁到它上面。',
+  },
+  storageFull: {
+    title: '{{subject}} 的存储即将耗尽',
+    evidence: '已用 {{used}}，共 {{limit}}。',
+    risk: '达到上限后，其上的流会拒绝消息。',
+    steps: '请提高其存储上限、迁出副本或清除流。',
+    avoid: '不要向它添加流或副本。',
+  },
+  outOfStorage: {
+    title: '{{subject}} 的磁盘已满',
+    evidence: '服务器已停用 JetStream。',
+    risk: '其副本无法提供服务。JetStream 不会自动恢复。',
+    steps: '请释放磁盘空间，然后重启服务器。',
+    avoid: '不要删除其数据目录中的文件。',
+  },
+} as const;

@@ -1,0 +1,66 @@
+import { keepIdentity } from '../../base/equality';
+import type { LocalMs } from '../../base/time';
+import { compareSeverity, type Finding } from './finding';
+import type { ScheduledRule } from './finding-rule';
+import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
+import type { RuleSources } from './rule-input';
+
+/** The worst and oldest are listed. The others are only counted. */
+export const maxFindingsPerRule = 50;
+
+interface RunningRule extends ScheduledRule {
+  tracks: FindingTracks;
+  findings: readonly Finding[];
+  unlisted: number;
+  ranAt: LocalMs | null;
+}
+
+/** Runs the rules, and raises and clears their findings. */
+export class Diagnosis {
+  /** Worst first, then oldest first. Keeps its identity while nothing changes. */
+  findings: readonly Finding[] = [];
+  /** Findings beyond {@link maxFindingsPerRule}. */
+  unlisted = 0;
+  readonly #rules: readonly RunningRule[];
+  readonly #onError: (error: unknown) => void;
+  /** The end of the last liveness poll evaluated. Each poll counts once, however often the model is assembled. */
+  #judged: LocalMs | null = null;
+
+  /** A rule that throws keeps its findings, and does not stop the others. */
+  constructor(rules: readonly ScheduledRule[], onError: (error: unknown) => void) {
+    this.#rules = rules.map((rule) => ({ ...rule, tracks: new Map(), findings: [], unlisted: 0, ranAt: null }));
+    this.#onError = onError;
+  }
+
+  /** Call with every model. While Conclave's connection is down, nothing is raised or cleared. */
+  observe(sources: RuleSources): void {
+    const { link, rounds, now } = sources.model;
+    const round = rounds.get('liveness');
+    if (link !== 'live' || !round || round.interrupted || round.answered.length === 0) return;
+    if (round.endedAt === this.#judged) return;
+    this.#judged = round.endedAt;
+    for (const running of this.#rules)
+      if (running.ranAt === null || Math.abs(now - running.ranAt) >= running.period) this.#run(running, sources);
+    this.findings = keepIdentity(this.findings, this.#rules.flatMap(({ findings }) => findings).sort(worstFirst));
+    this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
+  }
+
+  #run(running: RunningRule, sources: RuleSources): void {
+    const { rule, tracks } = running;
+    const { now } = sources.model;
+    running.ranAt = now;
+    try {
+      const results = rule({ ...sources, isRaised: (id) => tracks.get(id)?.raised === true });
+      running.tracks = advanceTracks(tracks, results, now);
+    } catch (error) {
+      this.#onError(error);
+    }
+    const raised = [...running.tracks.values()].filter((track) => track.raised).map(findingOf);
+    running.findings = raised.sort(worstFirst).slice(0, maxFindingsPerRule);
+    running.unlisted = raised.length - running.findings.length;
+  }
+}
+
+function worstFirst(a: Finding, b: Finding): number {
+  return compareSeverity(a.severity, b.severity) || a.firstSeen - b.firstSeen || (a.id < b.id ? -1 : 1);
+}

@@ -1,0 +1,1 @@
+export const metaCodes = ['metaLeaderless', 'metaNoQuorum', 'metaOneShort', 'metaRescue', 'apiLimitReached'] as const;

@@ -1,0 +1,24 @@
+import { isNotResponding } from '../../model/presence';
+import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
+import { metaSubject, serverDownId } from '../subjects';
+
+/** Too few meta peers respond to elect a leader, so nothing can be created or changed. */
+export const metaNoQuorum: FindingRule = ({ model: { metas } }) =>
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers }) => {
+    const id = `metaNoQuorum:${domain}`;
+    const { have, need, of } = quorum;
+    if (have === null) return unknown(id);
+    if (leadership.kind !== 'noQuorum') return [];
+    const missing = peers.flatMap(({ server, presence }) =>
+      server !== null && isNotResponding(presence) ? [server] : [],
+    );
+    return bad({
+      id,
+      code: 'metaNoQuorum',
+      severity: 'P1',
+      subjects: [metaSubject(domain)],
+      causedBy: missing.map(serverDownId),
+      values: { have, need, of, short: need - have, servers: missing },
+      since: leadership.since,
+    });
+  });

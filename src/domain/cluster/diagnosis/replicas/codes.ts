@@ -1,0 +1,7 @@
+export const replicaCodes = [
+  'streamUnreachable',
+  'streamOffline',
+  'streamNoQuorum',
+  'streamLeaderless',
+  'streamReduced',
+] as const;

@@ -1,0 +1,24 @@
+import type { LocalMs } from '../../base/time';
+import type { Thresholds } from '../../session/installation/thresholds';
+import type { ClusterModel } from '../model/cluster-model';
+import type { TrendHistory } from '../trends/history';
+
+/** What the engine knows, for the rules. */
+export interface RuleSources {
+  readonly model: ClusterModel;
+  /** The installation's. Read those of a stream or consumer with `thresholdFor`. */
+  readonly thresholds: Thresholds;
+  /** `null` until its code is loaded. */
+  readonly trends: TrendHistory | null;
+}
+
+/** The result of a poll that only the rules need. */
+export interface Surveyed<Value> {
+  readonly value: Value;
+  readonly asOf: LocalMs;
+}
+
+export interface RuleInput extends RuleSources {
+  /** Whether one of this rule's findings is raised. It should then clear at a lower threshold, so as not to flap. */
+  readonly isRaised: (id: string) => boolean;
+}

@@ -1,0 +1,9 @@
+export const serverCodes = [
+  'serverSilent',
+  'serverStopped',
+  'serverUnheard',
+  'serverLeaving',
+  'serverUnhealthy',
+  'storageFull',
+  'outOfStorage',
+] as const;

@@ -1,0 +1,26 @@
+import { streamPlace, type DomainName, type ServerName } from '../../base/ids';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
+import type { FindingSubject } from './finding';
+
+export function serverSubject(server: ServerName): FindingSubject {
+  return { kind: 'server', server, name: server };
+}
+
+export function metaSubject(domain: DomainName): FindingSubject {
+  return { kind: 'meta', domain, name: domain };
+}
+
+export function streamSubject({ key, accountName, name }: StreamModel): FindingSubject {
+  return { kind: 'stream', stream: key, name: `${accountName} / ${name}` };
+}
+
+export function consumerSubject({ accounts }: ClusterModel, { key, stream, name }: ConsumerModel): FindingSubject {
+  const place = streamPlace(stream);
+  const account = accounts.get(place.account)?.name ?? place.account;
+  return { kind: 'consumer', consumer: key, name: `${account} / ${place.name} / ${name}` };
+}
+
+/** The id of the finding that a server is down or leaving. For `causedBy`. */
+export function serverDownId(server: ServerName): string {
+  return `serverDown:${server}`;
+}

@@ -1,0 +1,1 @@
+export const workCodes = ['streamFull', 'streamStalled', 'consumerStalled', 'consumerUnbound'] as const;

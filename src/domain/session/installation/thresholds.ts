@@ -1,0 +1,72 @@
+import type { DurationMs } from '../../base/time';
+
+const second = 1000;
+const units = { ms: 1, s: second, m: 60 * second, h: 3600 * second, d: 86_400 * second } as const;
+
+interface Threshold {
+  readonly unit: 'count' | 'share' | 'duration';
+  /** Shares run from 0 to 1, and durations are in ms. */
+  readonly value: number;
+}
+
+const percent = (value: number): Threshold => ({ unit: 'share', value: value / 100 });
+
+/**
+ * Every threshold of the diagnosis rules, with its default. `thresholds` in `config.json` changes one for an
+ * installation, and the metadata `io.nats.monitor.<name>` for one stream or consumer.
+ */
+export const thresholdTable = {
+  // Servers
+  'storage-critical': percent(95),
+  // Meta group and links
+  // Replicas
+  // Streams and consumers
+  // Accounts
+} as const satisfies Record<string, Threshold>;
+
+export type ThresholdName = keyof typeof thresholdTable;
+
+/** The thresholds that an installation changes. */
+export type Thresholds = Readonly<Partial<Record<ThresholdName, number>>>;
+
+/** A stream's or consumer's configuration. */
+interface WithMetadata {
+  readonly other: Readonly<Record<string, unknown>>;
+}
+
+/** The first of `configs` whose metadata sets a valid value wins, then the installation, then the default. */
+export function thresholdFor(
+  thresholds: Thresholds,
+  name: ThresholdName,
+  ...configs: readonly (WithMetadata | null | undefined)[]
+): number {
+  for (const config of configs) {
+    const metadata = config?.other['metadata'];
+    if (typeof metadata !== 'object' || metadata === null) continue;
+    const own = readThreshold(name, Reflect.get(metadata, `io.nats.monitor.${name}`));
+    if (own !== null) return own;
+  }
+  return thresholds[name] ?? thresholdTable[name].value;
+}
+
+/** Reads `1000`, `"1000"`, `"90%"` or `"1h30m"`, as the unit requires. `null`: invalid. */
+export function readThreshold(name: ThresholdName, written: unknown): number | null {
+  if (typeof written !== 'string' && typeof written !== 'number') return null;
+  const text = String(written).trim();
+  switch (thresholdTable[name].unit) {
+    case 'count':
+      return /^\d+$/.test(text) ? Number(text) : null;
+    case 'share':
+      return /^\d+(\.\d+)?%$/.test(text) ? Number.parseFloat(text) / 100 : null;
+    case 'duration':
+      return readDuration(text);
+  }
+}
+
+function readDuration(text: string): DurationMs | null {
+  if (!/^(\d+(\.\d+)?(ms|s|m|h|d))+$/.test(text)) return null;
+  return Object.entries(units).reduce(
+    (sum, [unit, size]) => sum + size * Number(new RegExp(`([\\d.]+)${unit}(?![a-z])`).exec(text)?.[1] ?? 0),
+    0,
+  );
+}

@@ -1,0 +1,37 @@
+import type { AccountsPollDeps } from '../collect/accounts-poll';
+import type { ClientsPollDeps } from '../collect/clients-poll';
+import type { Collector } from '../collect/collector';
+import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { ModelHost } from './model-host';
+import type { ConnectRequest } from './protocol';
+import type { SessionHistory } from './session-history';
+
+export interface RuleSourcesDeps {
+  /** For requests beyond the model's. */
+  readonly polls: AccountsPollDeps & ClientsPollDeps;
+  readonly request: ConnectRequest;
+  readonly collector: Collector;
+  readonly host: ModelHost;
+  readonly history: SessionHistory;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Gathers what the rules need beside the model. */
+export class RuleSourcesReader {
+  readonly #deps: RuleSourcesDeps;
+
+  constructor(deps: RuleSourcesDeps) {
+    this.#deps = deps;
+  }
+
+  /** Called for every model, so anything costly has to be a function. */
+  read(model: ClusterModel): RuleSources {
+    const { request, history } = this.#deps;
+    return {
+      model,
+      thresholds: request.thresholds ?? {},
+      trends: history.trends.get()?.history ?? null,
+    };
+  }
+}

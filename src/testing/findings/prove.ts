@@ -1,0 +1,72 @@
+import '../engine/websocket';
+import { appendFileSync, mkdirSync } from 'node:fs';
+import { expect } from 'vitest';
+import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
+import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
+import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import type { EngineDeps } from '../../engine/deps';
+import type { ConnectRequest } from '../../engine/protocol';
+import { startTestPage } from '../engine/test-page';
+import { statedTime } from '../stated-times';
+
+/** One failure on real servers. */
+export interface Failure {
+  readonly code: FindingCode;
+  readonly severity: Severity;
+  /** Part of the subject's name, so that several failures can share a cluster at the same time. */
+  readonly subject?: string;
+  /** The stated time runs from when this has resolved. */
+  readonly cause: () => Promise<unknown>;
+  readonly repair: () => Promise<unknown>;
+  /** In ms. Default: two minutes. */
+  readonly clearsWithin?: number;
+}
+
+/** Connects an engine to a cluster as its system account user. */
+export async function watchFindings(
+  cluster: Cluster,
+  request: Partial<ConnectRequest> = {},
+  deps: Partial<EngineDeps> = {},
+) {
+  const page = startTestPage(deps);
+  const connected = await page.call('connect', {
+    urls: cluster.servers.filter(({ kind }) => kind !== 'leaf').map(({ wsUrl }) => wsUrl),
+    credentials: request.credentials ?? { kind: 'password', ...cluster.logins.admin },
+    inboxPrefix: null,
+    accountPrefix: '{account}.$JS.API',
+    ...request,
+  });
+  expect(connected).toMatchObject({ ok: true });
+  const incidents = page.watch('incidents');
+  await incidents.until(() => true, 'the rules');
+
+  /** Causes a failure, waits for its finding for the stated time, repairs it and waits for it to clear. */
+  async function prove({ code, severity, subject = '', cause, repair, clearsWithin = 120_000 }: Failure) {
+    const find = (rows: readonly Incident[]): Finding | undefined =>
+      rows
+        .flatMap(({ findings, phase }) => (phase === 'resolved' ? [] : findings))
+        .find(
+          (one) => one.code === code && one.phase === 'open' && one.subjects.some(({ name }) => name.includes(subject)),
+        );
+    expect(find(incidents.rows()), 'a finding before the failure').toBeUndefined();
+    await cause();
+    const caused = Date.now();
+    const stated = statedTime(code);
+    const finding = find(await incidents.until((rows) => find(rows)?.severity === severity, code, stated))!;
+    const raisedAfter = Date.now() - caused;
+    await repair();
+    const repaired = Date.now();
+    await incidents.until((rows) => find(rows) === undefined, `the end of ${code}`, clearsWithin);
+    const result = { code, severity, raisedAfter, stated, clearedAfter: Date.now() - repaired };
+    console.log(
+      `${code} ${severity}: raised after ${raisedAfter} ms of ${stated}, cleared after ${result.clearedAfter} ms`,
+    );
+    mkdirSync('.cache', { recursive: true });
+    appendFileSync('.cache/findings.jsonl', `${JSON.stringify(result)}\n`);
+    expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
+    return finding;
+  }
+
+  return { page, incidents, prove };
+}

@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest';
+import type { FindingCode } from '../domain/cluster/diagnosis/codes';
+import type { Severity } from '../domain/cluster/diagnosis/finding';
+import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
+import type { Observation } from '../domain/replies/observation';
+import { describeFinding } from '../widgets/findings/finding-text';
+import { TestCluster } from './builders';
+import { englishTranslator } from './messages';
+import { Replay } from './replay';
+import { statedTime } from './stated-times';
+
+/** One poll, and what the rules know beside the model at that time. */
+export interface Moment {
+  readonly observations: readonly Observation[];
+  readonly sources?: Partial<RuleSources>;
+}
+
+/** A state of the cluster. `ms`: the time of the poll. `elapsed`: since this state began. */
+export type ClusterState = TestCluster | ((ms: number, elapsed: number) => TestCluster | Moment);
+
+export interface RuleCase {
+  readonly code: FindingCode;
+  readonly severity: Severity;
+  /** Tells several cases of one code apart. */
+  readonly when?: string;
+  /** Title and evidence in English, joined by ` | `. */
+  readonly says: string | RegExp;
+  readonly good: ClusterState;
+  readonly bad: ClusterState;
+  /** Follows `bad`. Default: `good`. */
+  readonly repaired?: ClusterState;
+  /** The evidence cannot be had, usually because a server is not responding. */
+  readonly unknown: ClusterState;
+  /** States that resemble `bad` and must raise nothing, by description. */
+  readonly harmless?: Readonly<Record<string, ClusterState>>;
+  /** In ms. Default: a minute. */
+  readonly clearsWithin?: number;
+}
+
+/** Polls every 2 s on a running clock, with all rules. */
+export class Watch {
+  readonly replay = new Replay();
+  ms = 0;
+
+  /** Keeps a state for `duration` ms, or until `stop` says so. */
+  keep(state: ClusterState, duration: number, stop = () => false): this {
+    for (let elapsed = 0; elapsed < duration && !stop(); elapsed += 2000) {
+      const now = state instanceof TestCluster ? state : state(this.ms, elapsed);
+      const { observations, sources = {} } = now instanceof TestCluster ? { observations: now.poll(this.ms) } : now;
+      this.replay.sources = sources;
+      this.replay.then(this.ms + 100, observations);
+      this.ms += 2000;
+    }
+    return this;
+  }
+
+  find(code: FindingCode) {
+    return [...this.replay.findings, ...this.replay.advice].find((finding) => finding.code === code);
+  }
+}
+
+/** Tests that each finding is raised within its stated time, holds, clears, and is left alone while unknown. */
+export function ruleTable(cases: readonly RuleCase[]): void {
+  for (const { code, severity, when, says, good, bad, repaired = good, unknown, harmless = {}, ...rest } of cases) {
+    const { clearsWithin = 60_000 } = rest;
+    const raised = () => {
+      const watch = new Watch().keep(good, 20_000);
+      expect(watch.find(code)).toBeUndefined();
+      return watch.keep(bad, statedTime(code), () => watch.find(code)?.severity === severity);
+    };
+    const isEverRaised = (state: ClusterState) => {
+      const watch = new Watch().keep(good, 20_000);
+      return watch.keep(state, statedTime(code) + 20_000, () => watch.find(code) !== undefined).find(code);
+    };
+
+    describe(when === undefined ? code : `${code}, ${when}`, () => {
+      it('is raised within the stated time, with complete texts', async () => {
+        const finding = raised().find(code);
+        expect(finding).toMatchObject({ severity, phase: 'open' });
+        const text = describeFinding(await englishTranslator(), finding!);
+        expect(`${text.title} | ${text.evidence}`).toEqual(
+          typeof says === 'string' ? says : expect.stringMatching(says),
+        );
+        for (const part of Object.values(text).flat()) expect(part).not.toMatch(/^$|\{\{|undefined|NaN|^\w+\.\w+$/);
+      });
+
+      it('holds with the same id and start', () => {
+        const watch = new Watch().keep(good, 20_000);
+        let first: object | undefined;
+        watch.keep(bad, statedTime(code) + 60_000, () => {
+          const finding = watch.find(code);
+          first ??= finding && { id: finding.id, firstSeen: finding.firstSeen, phase: 'open' };
+          if (first) expect(finding).toMatchObject(first);
+          return false;
+        });
+        expect(first).toBeDefined();
+      });
+
+      it('clears after the repair', () => {
+        const watch = raised();
+        expect(watch.keep(repaired, clearsWithin, () => !watch.find(code)).find(code)).toBeUndefined();
+      });
+
+      it('is neither raised nor cleared while unknown', () => {
+        expect(isEverRaised(unknown)).toBeUndefined();
+        expect(raised().keep(unknown, clearsWithin).find(code)).toMatchObject({ phase: 'open' });
+      });
+
+      for (const [what, state] of Object.entries(harmless))
+        it(`is not raised by ${what}`, () => expect(isEverRaised(state)).toBeUndefined());
+    });
+  }
+}

@@ -1,0 +1,66 @@
+import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
+import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
+import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
+import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
+import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
+import { formatList, formatMoment } from '../../ui/locale';
+import type { MessageKey, Translate } from '../../ui/translate';
+import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
+import { literal, shorten } from '../literal';
+
+/** The texts of a finding. */
+export interface FindingText {
+  /** What is wrong, and where. */
+  readonly title: string;
+  readonly evidence: string;
+  /** What is at risk. */
+  readonly risk: string;
+  /** What to do, in order. The first step is safe in any case. */
+  readonly steps: readonly string[];
+  /** What not to do. */
+  readonly avoid: string;
+}
+
+/**
+ * Builds a finding's texts. Each may use the finding's values and `subject`, which is a name such as `APP / ORDERS` or
+ * a number such as `3 streams`. The number of subjects selects the plural form.
+ */
+export function describeFinding(t: Translate, finding: Finding): FindingText {
+  const { code, count } = finding;
+  const formatted = Object.entries(finding.values).map(([name, value]) => [name, formatValue(value)] as const);
+  const values = { ...Object.fromEntries(formatted), subject: subjectText(t, finding), count };
+  const text = (part: keyof FindingText) => t(messageOf(code, part), values);
+  return {
+    title: text('title'),
+    evidence: text('evidence'),
+    risk: text('risk'),
+    steps: text('steps').split('\n'),
+    avoid: text('avoid'),
+  };
+}
+
+function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {
+  if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
+  if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;
+  if (isIn(replicaCodes, code)) return `findings-replicas:${code}.${part}`;
+  return `findings-work:${code}.${part}`;
+}
+
+function isIn<Code extends FindingCode>(codes: readonly Code[], code: FindingCode): code is Code {
+  return codes.some((one) => one === code);
+}
+
+export function subjectText(t: Translate, { subjects: [{ kind, name }], count }: Finding): string {
+  return count === 1 ? shorten(literal(name), 120) : t(`incidents:several.${kind}`, { count });
+}
+
+function formatValue(value: FindingValue): string | number {
+  if (typeof value === 'number') return value;
+  if (typeof value === 'string') return shorten(literal(value), 60);
+  if ('bytes' in value) return formatBytes(Math.round(value.bytes));
+  if ('duration' in value) return formatDuration(value.duration);
+  if ('share' in value) return formatShare(value.share);
+  if ('time' in value) return formatMoment(value.time);
+  if ('text' in value) return shorten(literal(value.text), 200);
+  return value.length === 0 ? unknownText : shorten(formatList(value.map(literal), 'comma'), 120);
+}
