@@ -9,6 +9,7 @@ import { Audit } from './audit';
 import { memoryAuditStore } from './audit-store';
 import { ClusterStorage } from './cluster-storage';
 import type { HistoryStore } from './history-store';
+import { memoryDocumentStore } from './document-store';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
 import { SessionHistory } from './session-history';
@@ -26,6 +27,7 @@ type Observations = ReturnType<TestCluster['poll']>;
 const browser = () => ({
   clusters: memoryKnownClusterStore(),
   inventory: memoryInventoryStore(),
+  documents: memoryDocumentStore(),
   audit: memoryAuditStore(),
 });
 

@@ -7,12 +7,13 @@ import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
 import { ClusterIdentifier } from './cluster-identifier';
 import type { EngineDeps } from './deps';
+import type { ClusterDocuments } from './document-store';
 import type { HistoryKeeper } from './history-store';
 import { InventorySaver } from './inventory-saver';
 import type { SessionHistory } from './session-history';
 
 export interface ClusterStorageDeps {
-  readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory' | 'history'>;
+  readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory' | 'documents' | 'history'>;
   readonly history: SessionHistory;
   /** Key under which earlier builds stored the data of all clusters with this name. */
   readonly shared: string;
@@ -32,6 +33,7 @@ export class ClusterStorage {
   #store: string | null = null;
   /** Key of the audit log and the inventory. The same as `#store`, unless the browser's database responded too late. */
   #cluster: string | null = null;
+  #documents: ClusterDocuments | null = null;
   #keeper: InventorySaver | null = null;
   #historyKeeper: HistoryKeeper | null = null;
   /** Something has arrived on a connection whose cluster is not identified, so the history may be of two clusters. */
@@ -65,6 +67,11 @@ export class ClusterStorage {
   /** The page has its key, but the audit log's key is unknown. */
   get isUnread(): boolean {
     return this.#store !== null && this.#cluster === null;
+  }
+
+  /** `null` while it is uncertain which cluster the model is of. Otherwise always the same object. */
+  get documents(): ClusterDocuments | null {
+    return this.#recognition.isCertain ? this.#documents : null;
   }
 
   see(model: ClusterModel): void {
@@ -111,6 +118,10 @@ export class ClusterStorage {
     if (this.#latest) this.#keeper?.keep(this.#latest);
     if (this.#cluster !== null) return;
     this.#cluster = store;
+    this.#documents = {
+      read: (kind) => engine.documents.read(store, kind),
+      write: (kind, value) => engine.documents.write(store, kind, value),
+    };
     this.#named(store);
     this.#recall(store, inherited).catch(this.#deps.onError);
   }

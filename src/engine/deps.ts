@@ -11,6 +11,7 @@ import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';
+import type { DocumentStore } from './document-store';
 import type { HistoryStore } from './history-store';
 import type { InventoryStore } from './inventory-store';
 import type { KeyStore } from './key-store';
@@ -34,6 +35,7 @@ export interface EngineDeps {
   readonly clusters: KnownClusterStore;
   readonly inventory: InventoryStore;
   readonly audit: AuditStore;
+  readonly documents: DocumentStore;
   /** `null` in the browser, where history lasts as long as the page. */
   readonly history: HistoryStore | null;
   /** `null` if the browser has no key store, in which case credentials cannot be sealed. */

@@ -3,6 +3,7 @@ import type { ClientsPollDeps } from '../collect/clients-poll';
 import type { Collector } from '../collect/collector';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { ClusterDocuments } from './document-store';
 import type { ModelHost } from './model-host';
 import type { ConnectRequest } from './protocol';
 import type { SessionHistory } from './session-history';
@@ -14,6 +15,8 @@ export interface RuleSourcesDeps {
   readonly collector: Collector;
   readonly host: ModelHost;
   readonly history: SessionHistory;
+  /** `null` while it is uncertain which cluster the model is of. */
+  readonly documents: () => ClusterDocuments | null;
   readonly onError: (error: unknown) => void;
 }
 

@@ -6,6 +6,7 @@ import { startScriptedServer } from '../testing/scripted-server/scripted-server'
 import { connectTransport } from '../transport/connect';
 import { memoryAuditStore } from './audit-store';
 import type { EngineDeps } from './deps';
+import { memoryDocumentStore } from './document-store';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
 import type { FromEngine, TopicFilter, TopicName } from './protocol';
@@ -21,6 +22,7 @@ async function signedIn(owner: SessionOwner | null = null) {
   const engine: EngineDeps = {
     ...{ entry: 'full', build: 'test', clock: systemClock(), connectTransport },
     ...{ clusters: memoryKnownClusterStore(), inventory: memoryInventoryStore(), audit: memoryAuditStore() },
+    documents: memoryDocumentStore(),
     ...{ history: null, keys: null, locks: null, commands: null },
   };
   const holder = new SessionHolder(engine, owner);

@@ -1,6 +1,7 @@
 import { connectTransport } from '../transport/connect';
 import { indexedDbAuditStore, memoryAuditStore } from './audit-store';
 import type { EngineDeps, WorkerPort } from './deps';
+import { indexedDbDocumentStore, memoryDocumentStore } from './document-store';
 import { indexedDbInventoryStore, memoryInventoryStore } from './inventory-store';
 import { indexedDbKeyStore } from './key-store';
 import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './known-cluster-store';
@@ -27,6 +28,7 @@ export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: En
     clusters: typeof indexedDB === 'undefined' ? memoryKnownClusterStore() : indexedDbKnownClusterStore(),
     inventory: typeof indexedDB === 'undefined' ? memoryInventoryStore() : indexedDbInventoryStore(),
     audit: typeof indexedDB === 'undefined' ? memoryAuditStore() : indexedDbAuditStore(),
+    documents: typeof indexedDB === 'undefined' ? memoryDocumentStore() : indexedDbDocumentStore(),
     history: null,
     keys: indexedDbKeyStore(),
     // Missing in an insecure context, despite what the types say.

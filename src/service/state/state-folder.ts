@@ -6,6 +6,7 @@ import { systemClock } from '../../engine/system-clock';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
 import { FileAuditStore } from './audit-store';
+import { FileDocumentStore } from './document-store';
 import { inUse, unusable } from './failures';
 import { createFolder, folderMode, unlessMissing } from './files';
 import { checkFormat, writeFormat } from './format';
@@ -18,7 +19,7 @@ import { safeName } from './safe-name';
 /** The folder in which one service keeps what outlives it. */
 export interface StateFolder {
   readonly path: string;
-  readonly stores: Pick<EngineDeps, 'clusters' | 'inventory' | 'audit'>;
+  readonly stores: Pick<EngineDeps, 'clusters' | 'inventory' | 'audit' | 'documents'>;
   /** Says where this service listens, for other processes that find the folder in use. */
   announce(url: string): void;
   /** Waits for pending writes and releases the lock. The stores refuse later calls. */
@@ -63,6 +64,7 @@ export async function openStateFolder(
       announce: (url) => void (announced = url),
       async close() {
         await Promise.all([stores.audit.close(), stores.clusters.close().then(() => stores.inventory.close())]);
+        await stores.documents.close();
         await replacementsDone(folder);
         await release();
       },
@@ -84,12 +86,12 @@ async function openStores(folder: string, warn: (text: string) => void) {
   const inventory = new FileInventoryStore({ folder: await writableFolder(join(folder, 'inventory')), clock, warn });
   const clusters = new FileKnownClusterStore({
     path: join(folder, 'clusters.json'),
-    // The audit log is kept, because it records what people did.
+    // The audit log and the documents are kept, because they record what people did.
     evict: (cluster) => inventory.remove(cluster).then(() => removeHistory(folder, cluster)),
     warn,
   });
   await audit.prune();
-  return { clusters, inventory, audit };
+  return { clusters, inventory, audit, documents: new FileDocumentStore(join(folder, 'documents'), warn) };
 }
 
 async function removeHistory(folder: string, cluster: string): Promise<void> {

@@ -2,6 +2,7 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { OpError } from '../../domain/session/access/errors';
 import { memoryAuditStore } from '../../engine/audit-store';
 import type { EngineDeps, WorkerPort } from '../../engine/deps';
+import { memoryDocumentStore } from '../../engine/document-store';
 import { memoryInventoryStore } from '../../engine/inventory-store';
 import { memoryKnownClusterStore } from '../../engine/known-cluster-store';
 import type {
@@ -55,6 +56,7 @@ export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
     connectTransport,
     clusters: memoryKnownClusterStore(),
     inventory: memoryInventoryStore(),
+    documents: memoryDocumentStore(),
     audit: memoryAuditStore(),
     history: null,
     keys: memoryKeyStore(),

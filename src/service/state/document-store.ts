@@ -1,0 +1,38 @@
+import { join } from 'node:path';
+import * as v from 'valibot';
+import type { DocumentKind, DocumentStore } from '../../engine/document-store';
+import { readJsonFile } from './json-file';
+import { replaceFile } from './replace-file';
+import { safeName } from './safe-name';
+import { Serial } from './serial';
+
+/** Keeps each document in a file of its own, in a folder for each cluster. */
+export class FileDocumentStore implements DocumentStore {
+  readonly #folder: string;
+  readonly #warn: (text: string) => void;
+  readonly #serial = new Serial();
+
+  constructor(folder: string, warn: (text: string) => void) {
+    this.#folder = folder;
+    this.#warn = warn;
+  }
+
+  read(cluster: string, kind: DocumentKind): Promise<unknown> {
+    const document = v.object({ value: v.unknown() });
+    return this.#serial.run(
+      async () => (await readJsonFile(this.#path(cluster, kind), document, this.#warn))?.value ?? null,
+    );
+  }
+
+  write(cluster: string, kind: DocumentKind, value: unknown): Promise<void> {
+    return this.#serial.run(() => replaceFile(this.#path(cluster, kind), `${JSON.stringify({ value })}\n`));
+  }
+
+  close(): Promise<void> {
+    return this.#serial.close();
+  }
+
+  #path(cluster: string, { name, version }: DocumentKind): string {
+    return join(this.#folder, safeName(cluster), `${name}.${version}.json`);
+  }
+}
