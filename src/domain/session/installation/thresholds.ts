@@ -10,6 +10,11 @@ interface Threshold {
 }
 
 const percent = (value: number): Threshold => ({ unit: 'share', value: value / 100 });
+const count = (value: number): Threshold => ({ unit: 'count', value });
+const duration = (value: number, unit: keyof typeof units): Threshold => ({
+  unit: 'duration',
+  value: value * units[unit],
+});
 
 /**
  * Every threshold of the diagnosis rules, with its default. `thresholds` in `config.json` changes one for an
@@ -20,6 +25,16 @@ export const thresholdTable = {
   'storage-critical': percent(95),
   // Meta group and links
   // Replicas
+  'restart-grace': duration(5, 'm'),
+  'replicas-differ-for': duration(30, 's'),
+  'peer-lag-critical': count(1000),
+  'peer-lag-for': duration(1, 'm'),
+  'catch-up-stuck-for': duration(5, 'm'),
+  'reconfiguration-stuck-for': duration(10, 'm'),
+  'leader-changes': count(4),
+  'leader-changes-window': duration(10, 'm'),
+  'leaders-above-even': percent(50),
+  'ha-assets': count(1000),
   // Streams and consumers
   // Accounts
 } as const satisfies Record<string, Threshold>;

@@ -1,0 +1,27 @@
+import type { ServerName } from '../../base/ids';
+import { thresholdFor } from '../../session/installation/thresholds';
+import { quorumOf } from '../raft/quorum';
+import type { RuleSources } from './rule-input';
+
+/** The responding servers that started less than `restart-grace` ago. */
+export function restartedServers({ model, thresholds }: Pick<RuleSources, 'model' | 'thresholds'>): Set<ServerName> {
+  const grace = thresholdFor(thresholds, 'restart-grace');
+  const restarted = new Set<ServerName>();
+  for (const { name, presence, upSince } of model.servers.values())
+    if (presence.kind === 'answering' && upSince !== null && model.now - upSince < grace) restarted.add(name);
+  return restarted;
+}
+
+/**
+ * The reports that count in a group of `size` peers: without those of restarted servers if the others are a majority,
+ * and otherwise all. For judging agreement only: a lost quorum is never excused.
+ */
+export function countingReports<Report extends { readonly server: ServerName | null }>(
+  reports: readonly Report[],
+  size: number,
+  restarted: ReadonlySet<ServerName>,
+): readonly Report[] {
+  if (restarted.size === 0) return reports;
+  const others = reports.filter(({ server }) => server === null || !restarted.has(server));
+  return others.length >= quorumOf(size) ? others : reports;
+}
