@@ -7,6 +7,14 @@ export default {
     steps: 'Check the process and its log.\nRestart it with the same server name and data directory.',
     avoid: 'Do not remove it from the cluster or wipe its disk.',
   },
+  serverAbsent: {
+    title: '{{subject}} is not responding',
+    evidence: 'It is a peer of the meta group, and has not responded since Conclave connected.',
+    risk: 'Its replicas are out of service. Streams that exist only there may be missing from the lists.',
+    steps:
+      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is gone for good, remove it on the Decommission page.',
+    avoid: 'Do not remove it while its disk may still hold the only replica of a stream.',
+  },
   serverStopped: {
     title: '{{subject}} is stopped',
     evidence: 'It announced its shutdown.',

@@ -6,6 +6,13 @@ export default {
     steps: '请检查进程及其日志。\n请使用相同的服务器名称和数据目录重启。',
     avoid: '不要将其从集群移除，也不要清空其磁盘。',
   },
+  serverAbsent: {
+    title: '{{subject}} 无响应',
+    evidence: '它是元组的对等节点，但自 Conclave 连接以来从未响应。',
+    risk: '其副本无法提供服务。仅存在于其上的流可能不会出现在列表中。',
+    steps: '请检查进程及其日志。\n请使用相同的服务器名称和数据目录启动。\n若它不会再恢复，请在“退役”页面将其移除。',
+    avoid: '若其磁盘上可能还存有某个流的唯一副本，不要移除它。',
+  },
   serverStopped: {
     title: '{{subject}} 已停止',
     evidence: '已通告关闭。',

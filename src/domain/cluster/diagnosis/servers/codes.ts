@@ -1,5 +1,6 @@
 export const serverCodes = [
   'serverSilent',
+  'serverAbsent',
   'serverStopped',
   'serverUnheard',
   'serverLeaving',
