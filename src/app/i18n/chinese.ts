@@ -17,6 +17,7 @@ import consumerFields from './zh-CN/consumer-fields';
 import consumerRules from './zh-CN/consumer-rules';
 import effects from './zh-CN/effects';
 import evacuate from './zh-CN/evacuate';
+import findingsConclave from './zh-CN/findings-conclave';
 import findingsMeta from './zh-CN/findings-meta';
 import findingsReplicas from './zh-CN/findings-replicas';
 import findingsServers from './zh-CN/findings-servers';
@@ -65,6 +66,7 @@ export const chinese = {
   'consumer-rules': consumerRules,
   effects,
   evacuate,
+  'findings-conclave': findingsConclave,
   'findings-meta': findingsMeta,
   'findings-replicas': findingsReplicas,
   'findings-servers': findingsServers,

@@ -12,6 +12,7 @@ import clients from './en/clients';
 import consumer from './en/consumer';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
+import findingsConclave from './en/findings-conclave';
 import findingsMeta from './en/findings-meta';
 import findingsReplicas from './en/findings-replicas';
 import findingsServers from './en/findings-servers';
@@ -46,6 +47,7 @@ export const pageMessages = {
   consumer,
   effects,
   evacuate,
+  'findings-conclave': findingsConclave,
   'findings-meta': findingsMeta,
   'findings-replicas': findingsReplicas,
   'findings-servers': findingsServers,

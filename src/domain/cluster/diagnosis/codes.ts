@@ -1,3 +1,4 @@
+import type { conclaveCodes } from './conclave/codes';
 import type { metaCodes } from './meta/codes';
 import type { replicaCodes } from './replicas/codes';
 import type { serverCodes } from './servers/codes';
@@ -8,4 +9,5 @@ export type FindingCode =
   | (typeof serverCodes)[number]
   | (typeof metaCodes)[number]
   | (typeof replicaCodes)[number]
-  | (typeof workCodes)[number];
+  | (typeof workCodes)[number]
+  | (typeof conclaveCodes)[number];

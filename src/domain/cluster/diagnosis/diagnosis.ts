@@ -3,7 +3,7 @@ import type { LocalMs } from '../../base/time';
 import { compareSeverity, type Finding } from './finding';
 import type { ScheduledRule } from './finding-rule';
 import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
-import type { RuleSources } from './rule-input';
+import type { RuleInput, RuleSources } from './rule-input';
 
 /** The worst and oldest are listed. The others are only counted. */
 export const maxFindingsPerRule = 50;
@@ -13,6 +13,8 @@ interface RunningRule extends ScheduledRule {
   findings: readonly Finding[];
   unlisted: number;
   ranAt: LocalMs | null;
+  /** What its latest run threw. */
+  error?: string | null;
 }
 
 /** Runs the rules, and raises and clears their findings. */
@@ -32,27 +34,34 @@ export class Diagnosis {
     this.#onError = onError;
   }
 
-  /** Call with every model. While Conclave's connection is down, nothing is raised or cleared. */
+  /** Call with every model. While Conclave's connection is down, only the rules about that raise or clear anything. */
   observe(sources: RuleSources): void {
     const { link, rounds, now } = sources.model;
     const round = rounds.get('liveness');
-    if (link !== 'live' || !round || round.interrupted || round.answered.length === 0) return;
-    if (round.endedAt === this.#judged) return;
-    this.#judged = round.endedAt;
-    for (const running of this.#rules)
-      if (running.ranAt === null || Math.abs(now - running.ranAt) >= running.period) this.#run(running, sources);
+    const isAnswered = link === 'live' && round !== undefined && !round.interrupted && round.answered.length > 0;
+    const isNewPoll = isAnswered && round.endedAt !== this.#judged;
+    if (isNewPoll) this.#judged = round.endedAt;
+    const due = this.#rules.filter(
+      ({ whileDisconnected = false, ranAt, period }) =>
+        (isNewPoll || whileDisconnected) && (ranAt === null || Math.abs(now - ranAt) >= period),
+    );
+    if (due.length === 0) return;
+    const ruleErrors = this.#rules.flatMap(({ error }) => error ?? []);
+    for (const running of due) this.#run(running, { ...sources, ruleErrors });
     this.findings = keepIdentity(this.findings, this.#rules.flatMap(({ findings }) => findings).sort(worstFirst));
     this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
   }
 
-  #run(running: RunningRule, sources: RuleSources): void {
+  #run(running: RunningRule, sources: Omit<RuleInput, 'isRaised'>): void {
     const { rule, tracks } = running;
     const { now } = sources.model;
     running.ranAt = now;
     try {
       const results = rule({ ...sources, isRaised: (id) => tracks.get(id)?.raised === true });
       running.tracks = advanceTracks(tracks, results, now);
+      running.error = null;
     } catch (error) {
+      running.error = String(error);
       this.#onError(error);
     }
     const raised = [...running.tracks.values()].filter((track) => track.raised).map(findingOf);

@@ -35,8 +35,10 @@ export function unknown(id: string): readonly RuleResult[] {
 
 export interface ScheduledRule {
   readonly rule: FindingRule;
-  /** The least time between two runs. Rules run after a liveness poll, and only while the connection is live. */
+  /** The least time between two runs. */
   readonly period: DurationMs;
+  /** Runs by the clock. Other rules run only after a liveness poll to which a server has responded. */
+  readonly whileDisconnected?: true;
 }
 
 /** For failures that must show within seconds. */
@@ -47,4 +49,9 @@ export function everyPoll(rule: FindingRule): ScheduledRule {
 /** For everything else, above all for rules that visit each stream or consumer. Every fifth poll. */
 export function slowly(rule: FindingRule): ScheduledRule {
   return { rule, period: 9000 };
+}
+
+/** For rules about the connection itself. */
+export function evenDisconnected(rule: FindingRule): ScheduledRule {
+  return { rule, period: 1500, whileDisconnected: true };
 }

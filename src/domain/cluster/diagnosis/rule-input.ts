@@ -21,4 +21,6 @@ export interface Surveyed<Value> {
 export interface RuleInput extends RuleSources {
   /** Whether one of this rule's findings is raised. It should then clear at a lower threshold, so as not to flap. */
   readonly isRaised: (id: string) => boolean;
+  /** The error of each rule whose latest run threw. */
+  readonly ruleErrors: readonly string[];
 }

@@ -1,3 +1,4 @@
+import { conclaveRules } from './conclave/rules';
 import type { ScheduledRule } from './finding-rule';
 import { metaRules } from './meta/rules';
 import { replicaRules } from './replicas/rules';
@@ -6,5 +7,5 @@ import { workRules } from './work/rules';
 
 /** All rules, with empty memories. */
 export function createRules(): readonly ScheduledRule[] {
-  return [...serverRules(), ...metaRules(), ...replicaRules(), ...workRules()];
+  return [...serverRules(), ...metaRules(), ...replicaRules(), ...workRules(), ...conclaveRules()];
 }

@@ -37,6 +37,8 @@ export const thresholdTable = {
   'ha-assets': count(1000),
   // Streams and consumers
   // Accounts
+  // Conclave itself
+  'unreachable-critical': { unit: 'duration', value: 30 * second },
 } as const satisfies Record<string, Threshold>;
 
 export type ThresholdName = keyof typeof thresholdTable;

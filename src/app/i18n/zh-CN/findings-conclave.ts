@@ -1,0 +1,25 @@
+export default {
+  clusterUnreachable: {
+    title: 'Conclave 无法连接 {{subject}}',
+    evidence: '自 {{last}} 起没有任何服务器响应。已知的服务器：{{servers}}。',
+    risk: '可能是所有服务器都已停止，也可能是 Conclave 与它们断开了。在有服务器响应之前，无法发现其他问题。',
+    steps:
+      '请确认应用是否仍能发布消息，或在另一台机器上运行 nats rtt。\n如果可以，请检查 Conclave 与服务器之间的网络、DNS、代理和证书。\n如果不行，请查看服务器日志，并用原有的名称和数据启动服务器。Conclave 会自动重连。',
+    avoid: '在确认服务器已停止之前，不要清空或替换它。',
+  },
+  conclaveRefused: {
+    title: '{{subject}} 拒绝了 Conclave 的凭据',
+    evidence: '服务器接受连接，但拒绝登录。轮询最后一次得到响应是在 {{last}}。',
+    risk: '在 Conclave 重新登录之前，无法发现其他问题。',
+    steps:
+      '请在服务器日志中查找认证错误。\n请检查该用户是否已过期、被吊销或更换了密码。如果由 auth callout 验证，请确认其服务正在运行。\n请重新登录，或用有效的凭据重启 Conclave 服务。',
+    avoid: '不要重启服务器：仍在连接的客户端也可能被拒绝。',
+  },
+  ruleFailed: {
+    title: 'Conclave 无法运行全部检查',
+    evidence: '出错的规则数：{{rules}}。第一个错误：{{error}}',
+    risk: '这些规则负责的问题既不会被报告，也不会被解除。',
+    steps: '请将此错误连同服务器版本作为 Conclave 的缺陷报告。\n请重新加载页面，或重启 Conclave 服务。',
+    avoid: '不要因此更改集群：问题出在 Conclave。',
+  },
+} as const;

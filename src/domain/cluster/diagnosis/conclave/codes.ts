@@ -1,0 +1,1 @@
+export const conclaveCodes = ['clusterUnreachable', 'conclaveRefused', 'ruleFailed'] as const;

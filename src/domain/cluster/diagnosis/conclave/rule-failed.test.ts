@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { aCluster, at } from '../../../../testing/builders';
+import { englishTranslator } from '../../../../testing/messages';
+import { Replay } from '../../../../testing/replay';
+import { sourcesOf } from '../../../../testing/rule-sources';
+import { statedTime } from '../../../../testing/stated-times';
+import { describeFinding } from '../../../../widgets/findings/finding-text';
+import { Diagnosis } from '../diagnosis';
+import { slowly } from '../finding-rule';
+import { conclaveRules } from './rules';
+
+it('ruleFailed is raised while a rule throws, holds while disconnected, and clears when the rule works', async () => {
+  const cluster = aCluster().withServers('n1');
+  const replay = new Replay();
+  let isBroken = true;
+  const rule = slowly(() => {
+    if (isBroken) throw new TypeError('x is not iterable');
+    return [];
+  });
+  const diagnosis = new Diagnosis([rule, ...conclaveRules()], () => undefined);
+  let ms = 0;
+  const keep = (duration: number, link: 'live' | 'reconnecting' = 'live') => {
+    for (const end = ms + duration; ms < end; ms += 2000) {
+      replay.then(ms + 100, [{ kind: 'link', at: at(ms), link }], link === 'live' ? cluster.poll(ms) : []);
+      diagnosis.observe(sourcesOf(replay.model, replay.facts));
+    }
+    return diagnosis.findings.find(({ code }) => code === 'ruleFailed');
+  };
+  const finding = keep(statedTime('ruleFailed'))!;
+  expect(describeFinding(await englishTranslator(), finding).evidence).toBe(
+    'Rules that fail: 1. The first error: TypeError: x is not iterable',
+  );
+  expect(keep(60_000)).toMatchObject({ phase: 'open', firstSeen: finding.firstSeen });
+  isBroken = false;
+  expect(keep(60_000, 'reconnecting')).toMatchObject({ phase: 'open' });
+  expect(keep(40_000)).toBeUndefined();
+});
