@@ -82,7 +82,6 @@ async function withWorker(engineUrl: string): Promise<PreparedEngine> {
 /** The connect screen, configured for this installation. */
 function Connect({ offer }: { readonly offer: ReactNode }) {
   const { servers } = useInstallation().config;
-  const { accountPrefix, audit = null, readOnly = false } = installationSettings();
   return (
     <>
       <ConfigBanner />
@@ -90,9 +89,7 @@ function Connect({ offer }: { readonly offer: ReactNode }) {
         mark={<Brand />}
         settings={<LanguageSwitch />}
         servers={servers}
-        accountPrefix={accountPrefix}
-        audit={audit}
-        readOnly={readOnly}
+        installation={installationSettings()}
         offer={offer}
       />
     </>

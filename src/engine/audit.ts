@@ -1,4 +1,5 @@
 import { auditIdsToEvict, type AuditEntry } from '../domain/actions/audit/entry';
+import type { Identity } from '../domain/session/access/identity';
 import type { AuditStore } from './audit-store';
 
 export interface AuditDeps {
@@ -95,4 +96,10 @@ export class Audit {
     this.#entries = new Map([...[...older, ...own].map((entry) => [entry.id, entry] as const), ...this.#entries]);
     onChange();
   }
+}
+
+/** Who an audit entry names. */
+export function actorOf(identity: Identity | null) {
+  const { user = null, account = null, userName } = identity ?? {};
+  return { user, account, ...(userName === undefined ? {} : { userName }) };
 }

@@ -1,29 +1,46 @@
 import { keepIdentity } from '../domain/base/equality';
 import { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
-import { compareSeverity } from '../domain/cluster/diagnosis/finding';
-import { isProblem, type Incident, type ProblemCount } from '../domain/cluster/diagnosis/incident';
-import { advanceIncidents } from '../domain/cluster/diagnosis/incident-board';
+import { countProblems, type ProblemCount, type TriageRequest } from '../domain/cluster/diagnosis/incident';
+import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
 import { createRules } from '../domain/cluster/diagnosis/rules';
+import { withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { RuleSourcesReader, type RuleSourcesDeps } from './rule-sources';
+import { TriageBook, type TriageBookDeps } from './triage-book';
+
+type DiagnosisViewDeps = RuleSourcesDeps & TriageBookDeps;
 
 /** Runs the rules on each model, and groups their findings into incidents. */
 export class DiagnosisView {
-  incidents: ReadonlyMap<string, Incident> = new Map();
-  problems: ProblemCount = { count: 0, worst: null };
+  incidents: Incidents = new Map();
+  problems: ProblemCount = countProblems([], 0);
+  readonly #deps: DiagnosisViewDeps;
+  readonly #triage: TriageBook;
   readonly #sources: RuleSourcesReader;
   readonly #diagnosis: Diagnosis;
 
-  constructor(deps: RuleSourcesDeps) {
+  constructor(deps: DiagnosisViewDeps) {
+    this.#deps = deps;
+    this.#triage = new TriageBook(deps);
     this.#sources = new RuleSourcesReader(deps);
     this.#diagnosis = new Diagnosis(createRules(), deps.onError);
   }
 
   observe(model: ClusterModel): void {
     this.#diagnosis.observe(this.#sources.read(model));
-    this.incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model.now);
-    const severities = [...this.incidents.values()].filter(isProblem).map(({ severity }) => severity);
-    const problems = { count: severities.length, worst: severities.sort(compareSeverity)[0] ?? null };
-    this.problems = keepIdentity(this.problems, problems);
+    const { findings, unlisted } = this.#diagnosis;
+    const incidents = advanceIncidents(this.incidents, findings, model);
+    this.incidents = withTriage(incidents, this.#triage.current(incidents, model.now));
+    this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], unlisted));
+  }
+
+  /** Resolves with whether the decision was stored. */
+  async triage({ incident: id, decision }: TriageRequest, by: string | null): Promise<boolean> {
+    const { clock, host } = this.#deps;
+    const severity = this.incidents.get(id)?.severity;
+    if (severity === undefined) return false;
+    const isStored = await this.#triage.decide(id, decision && { ...decision, by, at: clock.now(), severity });
+    host.flush();
+    return isStored;
   }
 }

@@ -4,17 +4,17 @@ import { unreadStreams } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
-import type { AccountId, StreamKey } from '../domain/base/ids';
+import type { AccountId } from '../domain/base/ids';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentName } from '../domain/cluster/model/deployment-name';
-import { supportsRaftz } from '../domain/cluster/raft-log/raftz-support';
 import type { AccessReport } from '../domain/session/access/account-route';
 import type { ConnectProblem } from '../domain/session/access/errors';
 import type { Identity } from '../domain/session/access/identity';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
-import { Audit } from './audit';
+import { accessReport } from './account-access';
+import { actorOf, Audit } from './audit';
 import type { ClientActivity } from './client-activity';
 import type { ClusterStorage } from './cluster-storage';
 import type { Commands, EngineDeps } from './deps';
@@ -29,6 +29,7 @@ import { SessionHistory } from './session-history';
 import { clusterKey, clusterRow, type EngineView } from './topics';
 import type { UsageView } from './usage-view';
 import type { WatchedData } from './watch-board';
+import { pollWatched } from './watched-polls';
 
 export interface SessionDeps {
   readonly engine: EngineDeps;
@@ -130,6 +131,11 @@ export class EngineSession {
     return this.#kept?.isUnread ?? false;
   }
 
+  /** `null` until its code is loaded. */
+  get diagnosis(): DiagnosisView | null {
+    return this.#diagnosis?.get() ?? null;
+  }
+
   async start(): Promise<Result<Identity, ConnectProblem>> {
     const greeted = await this.#collector.start();
     if (!greeted.ok) {
@@ -165,9 +171,7 @@ export class EngineSession {
   /** Sets what is on screen and therefore has to be polled. */
   setWatched(watched: WatchedData): void {
     this.#watched = watched;
-    this.#collector.setConsumerList(watched.consumerList);
-    this.#collector.setTopology(watched.topology);
-    this.#applyWatched(this.#host.model);
+    pollWatched(this.#collector, watched, this.#host.model);
   }
 
   refresh(): Promise<void> {
@@ -215,12 +219,7 @@ export class EngineSession {
 
   /** How each account's API is reached. */
   accountAccess(): AccessReport {
-    const connections = this.#commands?.connections() ?? [];
-    const accounts = this.#collector.reaches(connections).map((reach) => ({
-      ...reach,
-      own: connections.find(({ account }) => account === reach.id) ?? null,
-    }));
-    return { pattern: this.request.accountPrefix, accounts };
+    return accessReport(this.#collector, this.request.accountPrefix, this.#commands?.connections() ?? []);
   }
 
   #commandDeps(): CommandDeps {
@@ -244,10 +243,7 @@ export class EngineSession {
       audit: {
         target: request.audit ?? null,
         cluster: () => this.#name ?? '',
-        actor: () => {
-          const { user = null, account = null, userName } = this.#identity ?? {};
-          return { user, account, ...(userName === undefined ? {} : { userName }) };
-        },
+        actor: () => actorOf(this.#identity),
         keep: async (entry) => this.#audit?.keep(entry),
       },
       model: () => this.#host.model,
@@ -282,12 +278,12 @@ export class EngineSession {
     this.#history.compare(next, previous);
     const clientActivity = this.#clientActivity?.get() ?? null;
     clientActivity?.see(next, this.#ownConnections);
-    const diagnosis = this.#diagnosis?.get();
+    const { diagnosis } = this;
     diagnosis?.observe(next);
     this.#kept?.see(next);
     const name = this.#name ?? deploymentName(next.servers.values()) ?? '';
     this.#row = clusterRow(next, name, this.#kept?.store ?? null, diagnosis?.problems ?? null, this.#row);
-    this.#applyWatched(next);
+    pollWatched(this.#collector, this.#watched, next);
     this.#collector.setUnread(unreadStreams(next));
     // Until sign-in completes, not even the cluster name is known, so the view would be misleading.
     if (this.#identity === null) return;
@@ -301,17 +297,6 @@ export class EngineSession {
       raftLog: (stream) => this.#host.raftLog(next, stream),
       ...this.#history.topics(next),
     });
-  }
-
-  #applyWatched(model: ClusterModel | null): void {
-    const rowsOf = (keys: readonly StreamKey[]) => keys.flatMap((key) => model?.streams.get(key) ?? []);
-    const detailed = this.#watched.consumers ? [...(model?.streams.values() ?? [])] : rowsOf(this.#watched.streams);
-    this.#collector.setDetails(new Set(detailed.map(({ account }) => account)));
-    // A server that does not support RAFTZ would not respond.
-    const rows = model && supportsRaftz(model) ? rowsOf(this.#watched.raftLogs) : [];
-    this.#collector.setRaftGroups(
-      rows.flatMap(({ account, group }) => (group.name === null ? [] : [{ account, group: group.name }])),
-    );
   }
 
   /** The stored data for this cluster. `null` until sign-in completes and the code is loaded. */

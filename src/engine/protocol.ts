@@ -9,7 +9,7 @@ import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { AccountList } from '../domain/cluster/model/account-usage';
 import type { ClientList, ClientQuery } from '../domain/cluster/model/client-list';
-import type { Incident, ProblemCount } from '../domain/cluster/diagnosis/incident';
+import type { Incident, ProblemCount, TriageRequest } from '../domain/cluster/diagnosis/incident';
 import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
@@ -239,6 +239,8 @@ export interface Ops {
   readonly accounts: { readonly args: null; readonly value: Result<AccountList, PollFailure> };
   /** Runs one of the `AccountQueries`, which read the content of an account's streams. */
   readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
+  /** Acknowledges, mutes or accepts an incident. */
+  readonly triage: { readonly args: TriageRequest; readonly value: null };
   /** `null`: success. */
   readonly evacuate: { readonly args: EvacuationRequest; readonly value: EvacuationRefusal | null };
 }

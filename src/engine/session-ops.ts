@@ -1,4 +1,5 @@
 import type { QueryingPage } from '../domain/account/queries/querying-page';
+import { isReadOnlyUser } from '../domain/session/access/rights';
 import { err, ok } from '../lib/result';
 import type { OpHandlers } from './op-server';
 import type { SessionHolder } from './session-holder';
@@ -16,6 +17,13 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
     },
     recording: () => Promise.resolve(holder.session ? ok(holder.session.recording()) : notAvailable),
     accountAccess: () => Promise.resolve(holder.session ? ok(holder.session.accountAccess()) : notAvailable),
+    triage: async (request) => {
+      const { identity } = holder.status;
+      if (holder.engine.commands === null || !identity || identity.readOnly === true || isReadOnlyUser(identity))
+        return notAvailable;
+      const isStored = await holder.session?.diagnosis?.triage(request, identity.userName ?? identity.user);
+      return isStored === true ? ok(null) : notAvailable;
+    },
     evacuate: async (request) => {
       const port = await commands();
       return port ? ok(await port.evacuate(request)) : notAvailable;

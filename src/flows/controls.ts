@@ -10,4 +10,5 @@ export const ReplicaActions = lazyComponent(async () => (await import('./replica
 export const MetaActions = lazyComponent(async () => (await import('./actions')).MetaActions);
 export const ServerActions = lazyComponent(async () => (await import('./actions')).ServerActions);
 export const StreamActions = lazyComponent(async () => (await import('./actions')).StreamActions);
+export const TriageActions = lazyComponent(async () => (await import('./triage-actions')).TriageActions);
 export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);

@@ -25,7 +25,11 @@ describe('--config', () => {
     const file = fileWith('{ "accountPrefix": "JS.{account}", "audit": { "policy": "required" }, "colour": "red" }');
     expect(readSettings(file, warn)).toEqual({
       ok: true,
-      value: { accountPrefix: 'JS.{account}', audit: { policy: 'required', subject: 'audit.console.{user}' } },
+      value: {
+        accountPrefix: 'JS.{account}',
+        audit: { policy: 'required', subject: 'audit.console.{user}' },
+        thresholds: {},
+      },
     });
     expect(warn.mock.calls).toEqual([[`${file}: "colour" is ignored.`]]);
   });

@@ -25,7 +25,8 @@ export function readSettings(
       next: 'Correct it. The settings are listed in docs/deploy.md.',
     });
   for (const fault of parsed.faults) warn(`${file}: ${describe(fault)}.`);
-  return ok({ accountPrefix: parsed.config.accountPrefix, audit: parsed.config.audit });
+  const { accountPrefix, audit, thresholds } = parsed.config;
+  return ok({ accountPrefix, audit, thresholds });
 }
 
 /** Reads the code of an address that opens any number of times. `null` without a file. */

@@ -1,6 +1,7 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
+import type { Incident } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/base/bucket-names';
@@ -25,6 +26,8 @@ export interface Flows {
   readonly ConsumerControls?: ComponentType<{ readonly consumer: ConsumerModel; readonly isPaused: boolean }>;
   readonly UnpinAction?: ComponentType<{ readonly consumer: ConsumerKey; readonly group: string }>;
   readonly ServerActions?: ComponentType<{ readonly server: ServerModel }>;
+  /** Acknowledges, mutes or accepts an incident. */
+  readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
   readonly ClientActions?: ComponentType<{ readonly client: Client }>;
   /** Publishes to a stream over its account's own connection. */
   readonly StreamPublish?: ComponentType<{ readonly stream: StreamKey }>;

@@ -27,8 +27,13 @@ export function useInstallation(): ParsedInstallationConfig {
 /** The settings that a session takes from `config.json`. */
 export function installationSettings(): InstallationSettings {
   const reading = store.getState();
-  const { accountPrefix, audit, allowWriting } = reading.config;
-  return { accountPrefix, audit, readOnly: mayHideAudit(reading) || !(window.isSecureContext || allowWriting) };
+  const { accountPrefix, audit, allowWriting, thresholds } = reading.config;
+  return {
+    accountPrefix,
+    audit,
+    thresholds,
+    readOnly: mayHideAudit(reading) || !(window.isSecureContext || allowWriting),
+  };
 }
 
 /**

@@ -73,7 +73,7 @@ function reported(summary: Partial<Summary>, rest: Partial<OverviewHeadlineInput
     summary: { ...quiet, mark: markOf({ ...quiet, ...summary }), ...summary },
     metas: [group(led)],
     accounts: [{ id: accountId('ACC123'), name: 'ORDERS' }],
-    problems: { count: 0, worst: null },
+    problems: { count: 0, worst: null, setAside: 0 },
     stale: null,
     now,
     ...rest,
@@ -255,8 +255,8 @@ describe('the overview headline', () => {
 
 describe('the verdict', () => {
   const details = 'See Streams and Meta group for details.';
-  const open = { count: 1, worst: 'P2' } as const;
-  const none = { count: 0, worst: null };
+  const open = { count: 1, worst: 'P2', setAside: 0 } as const;
+  const none = { count: 0, worst: null, setAside: 0 };
   it.each<readonly [string, Partial<Summary>, OverviewHeadlineInput['problems']]>([
     [`Outage. ${details}`, { mark: 'crit' }, none],
     [`Degraded. ${details}`, { mark: 'warn' }, none],
@@ -267,6 +267,8 @@ describe('the verdict', () => {
     ['Degraded. 1 open problem.', {}, open],
     ['Checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, none],
     [healthy, {}, none],
+    [healthy, {}, { ...open, worst: 'P3' }],
+    [`Checking. ${details}`, {}, null],
   ])('is "%s" for %j with problems %j', (head, summary, problems) => {
     expect(reported(summary, { problems }).split(' | ')[0]).toBe(head);
   });

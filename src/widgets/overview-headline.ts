@@ -1,6 +1,6 @@
 import type { LocalMs } from '../domain/base/time';
 import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
-import type { ProblemCount } from '../domain/cluster/diagnosis/incident';
+import { isDegraded, type ProblemCount } from '../domain/cluster/diagnosis/incident';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import { formatList, formatNumber, joinSentences, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
@@ -20,7 +20,7 @@ export interface OverviewHeadlineInput {
   readonly summary: Summary;
   readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
   readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
-  readonly problems: ProblemCount | null;
+  readonly problems: Omit<ProblemCount, 'unlisted'> | null;
   /** Why the data is stale: our connection or the engine. `null` if it is current. */
   readonly stale: 'link' | 'engine' | null;
   readonly now: LocalMs;
@@ -43,13 +43,13 @@ export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): Ov
   const wrong = whatIsWrong(t, input);
   const gaps = [...beingRead(t, summary), ...notKnown(t, summary), ...unseen(t, input)];
   const risks = [...(summary.reading === null ? streamRisks(t, summary) : []), ...metaNextLoss(t, input)];
-  const verdict = verdictOf(summary, wrong.length > 0, gaps.length > 0);
+  const verdict = verdictOf(input, wrong.length > 0, gaps.length > 0);
   const [reasons, notes] = wrong.length > 0 ? [wrong, gaps] : [gaps, []];
   const fallback = verdict === 'healthy' ? allUp(t, summary) : t('overview:sentence.details');
   return {
     ...worded(verdict),
     reason: reasons.length > 0 ? joinSentences(reasons.slice(0, maxHeadSentences)) : fallback,
-    rest: joinSentences([...reasons.slice(maxHeadSentences), ...risks, ...notes]),
+    rest: joinSentences([...reasons.slice(maxHeadSentences), ...quietProblems(t, input), ...risks, ...notes]),
   };
 }
 
@@ -63,11 +63,12 @@ const marks = {
 } as const satisfies Record<string, HealthMark>;
 
 /** "Healthy" needs more than an ok mark: nothing may be wrong, unknown or still loading. */
-function verdictOf({ mark, reading, readingConsumers, uncertain }: Summary, isWrong: boolean, hasGaps: boolean) {
+function verdictOf({ summary, problems }: OverviewHeadlineInput, isWrong: boolean, hasGaps: boolean) {
+  const { mark, reading, readingConsumers, uncertain } = summary;
   if (mark === 'crit') return 'outage';
   if (mark === 'warn' || isWrong) return 'degraded';
   if (mark === 'busy') return 'settling';
-  if (reading !== null || readingConsumers !== null) return 'checking';
+  if (reading !== null || readingConsumers !== null || problems === null) return 'checking';
   return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
 }
 
@@ -85,7 +86,15 @@ function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly strin
     ...waiting(t, summary),
   ];
   const count = problems?.count ?? 0;
-  return wrong.length === 0 && count > 0 ? [t('overview:sentence.problems', { count })] : wrong;
+  return wrong.length === 0 && isDegraded(problems) ? [t('overview:sentence.problems', { count })] : wrong;
+}
+
+function quietProblems(t: Translate, { problems }: OverviewHeadlineInput): readonly string[] {
+  if (problems === null) return [];
+  return [
+    ...(problems.worst === 'P3' ? [t('overview:sentence.warnings', { count: problems.count })] : []),
+    ...(problems.setAside > 0 ? [t('overview:sentence.setAside', { count: problems.setAside })] : []),
+  ];
 }
 
 /** Problems come first, as many as fit on two lines. */

@@ -21,6 +21,7 @@ import {
   ReplicaActions,
   ServerActions,
   StreamActions,
+  TriageActions,
   UnpinAction,
 } from '../../flows/controls';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
@@ -76,6 +77,7 @@ await start(
       StreamMessages,
       StreamSubjects,
       UnfinishedRestores,
+      TriageActions,
       UnpinAction,
     }}
   >

@@ -21,7 +21,10 @@ async function show(link: string, mark: HealthMark, phases: readonly string[], r
   const groups = navGroups.map((group) => group.filter((item) => ['overview', 'streams'].includes(item.screen)));
   const row = {
     metas: [],
-    problems: { count: phases.filter((phase) => phase === 'open').length, worst: 'P2' },
+    problems: {
+      count: phases.filter((phase) => phase === 'open').length,
+      worst: phases.includes('open') ? 'P2' : null,
+    },
     summary: { mark, readingConsumers, streams: 30 },
   };
   engine.rows('cluster').listing.setState({ rows: [row as never], loaded: true });

@@ -137,12 +137,14 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
   );
 }
 
-/** The worst state and the number of open findings. Nothing while all is well. */
+/** The worst state and the number of open problems. Nothing while all is well. */
 function ProblemBadge({ className }: { readonly className?: string }) {
   const { t } = useTranslation();
-  const { mark, problems } = useWorstState();
-  if (mark === 'ok') return null;
+  const { mark: worst, problems } = useWorstState();
   const count = problems === 0 ? null : problems;
+  // Early warnings leave the cluster healthy.
+  const mark = worst === 'ok' && count !== null ? 'busy' : worst;
+  if (mark === 'ok') return null;
   return (
     <span
       role="img"

@@ -1,3 +1,4 @@
+import { isDegraded } from '../../domain/cluster/diagnosis/incident';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { worstMark } from '../../domain/cluster/model/marks';
 import { useStaleness } from '../../state/use-engine-state';
@@ -5,7 +6,7 @@ import { useCluster } from '../../state/use-rows';
 
 export interface WorstState {
   readonly mark: HealthMark;
-  /** The number of open findings. `null`: unknown. */
+  /** The number of open problems. `null`: unknown. */
   readonly problems: number | null;
 }
 
@@ -17,6 +18,7 @@ export function useWorstState(): WorstState {
   const problems = row.problems?.count ?? 0;
   const { mark, readingConsumers } = row.summary;
   // Some problems, such as a full disk, are only known from the findings.
-  if (problems > 0) return { mark: worstMark([mark, 'warn'], 'unknown'), problems };
-  return { mark: mark === 'ok' && readingConsumers !== null ? 'unknown' : mark, problems };
+  if (isDegraded(row.problems)) return { mark: worstMark([mark, 'warn'], 'unknown'), problems };
+  const isChecking = readingConsumers !== null || row.problems === null;
+  return { mark: mark === 'ok' && isChecking ? 'unknown' : mark, problems };
 }

@@ -1,5 +1,5 @@
 import { useState, type SubmitEvent } from 'react';
-import type { AuditTarget } from '../../domain/session/installation/audit-target';
+import type { InstallationSettings } from '../../engine/protocol';
 import { rememberedUrls, rememberUrls } from '../../state/remembered-urls';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
@@ -20,13 +20,11 @@ import { ProblemNotice } from './problem-notice';
 
 export interface ConnectFormProps {
   readonly servers: readonly KnownServer[];
-  readonly accountPrefix: string;
-  readonly audit: AuditTarget | null;
-  readonly readOnly: boolean;
+  readonly installation: InstallationSettings;
 }
 
 /** The input is kept until sign-in succeeds, then discarded with the form. */
-export function ConnectForm({ servers, accountPrefix, audit, readOnly }: ConnectFormProps) {
+export function ConnectForm({ servers, installation }: ConnectFormProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
   const status = useStatus();
@@ -54,9 +52,7 @@ export function ConnectForm({ servers, accountPrefix, audit, readOnly }: Connect
       urls: check.urls,
       credentials,
       inboxPrefix: prefix === '' ? null : prefix,
-      accountPrefix,
-      audit,
-      readOnly,
+      ...installation,
     });
     if (outcome.kind === 'connected') {
       rememberUrls(check.urls);
@@ -134,7 +130,7 @@ export function ConnectForm({ servers, accountPrefix, audit, readOnly }: Connect
         <Notice
           tone="warn"
           title={t('connect:plainPage')}
-          {...(readOnly ? { children: t('connect:plainReadOnly') } : {})}
+          {...(installation.readOnly === true ? { children: t('connect:plainReadOnly') } : {})}
         />
       )}
       <div className="flex flex-wrap items-center gap-3">

@@ -46,7 +46,7 @@ function show(answer: { readonly error: OpError } | null, lost: ConnectProblem |
       <ConnectPage
         mark={null}
         servers={[]}
-        accountPrefix="{account}"
+        installation={{ accountPrefix: '{account}' }}
         offer={null}
         settings={<button type="button">Language</button>}
       />

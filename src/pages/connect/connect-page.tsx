@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { AuditTarget } from '../../domain/session/installation/audit-target';
+import type { InstallationSettings } from '../../engine/protocol';
 import { useTranslation } from '../../ui/translate';
 import { ConnectForm } from './connect-form';
 import { ConnectFrame, type ConnectFrameProps } from './connect-frame';
@@ -7,25 +7,13 @@ import type { KnownServer } from './known-urls';
 
 export interface ConnectPageProps extends Pick<ConnectFrameProps, 'mark' | 'settings'> {
   readonly servers: readonly KnownServer[];
-  /** The prefix pattern of account imports, from the installation's settings. */
-  readonly accountPrefix: string;
-  readonly audit?: AuditTarget | null;
-  /** Changes are disabled because the page was served over plain HTTP. */
-  readonly readOnly?: boolean;
+  readonly installation: InstallationSettings;
   /** Shown above the form for a demo cluster that was started with the page. */
   readonly offer: ReactNode;
 }
 
 /** Asks for the servers and credentials. On failure, explains the cause and the fix. */
-export function ConnectPage({
-  mark,
-  servers,
-  accountPrefix,
-  audit = null,
-  readOnly = false,
-  offer,
-  settings,
-}: ConnectPageProps) {
+export function ConnectPage({ mark, servers, installation, offer, settings }: ConnectPageProps) {
   const { t } = useTranslation();
   const hasOffer = offer !== null;
   return (
@@ -33,7 +21,7 @@ export function ConnectPage({
       {offer}
       <section className="flex flex-col gap-4" aria-label={hasOffer ? t('connect:demo.own') : t('connect:title')}>
         {hasOffer && <h2 className="type-label text-text-3">{t('connect:demo.own')}</h2>}
-        <ConnectForm servers={servers} accountPrefix={accountPrefix} audit={audit} readOnly={readOnly} />
+        <ConnectForm servers={servers} installation={installation} />
       </section>
     </ConnectFrame>
   );

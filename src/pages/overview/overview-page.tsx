@@ -1,7 +1,12 @@
+import { clsx } from 'clsx';
+import * as v from 'valibot';
+import { isDegraded } from '../../domain/cluster/diagnosis/incident';
 import type { ClusterRow } from '../../engine/protocol';
 import { useFlows } from '../../state/flows';
+import { useIncidents } from '../../state/use-incidents';
+import { usePageSearch } from '../../state/use-page-search';
 import { useCluster, useServers } from '../../state/use-rows';
-import { useTrendCharts } from '../../state/use-trend-charts';
+import { defaultRange, useTrendCharts } from '../../state/use-trend-charts';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -9,8 +14,10 @@ import { RangeSwitch } from '../../widgets/trends/range-switch';
 import { RecordingNote } from '../../widgets/trends/trend-chart';
 import { Reasons, Verdict } from './headline';
 import { HistoryPanel } from './history-panel';
+import { IncidentGuide } from './incidents/incident-guide';
+import { ProblemList, QuietLists } from './incidents/incident-lists';
+import type { IncidentRowsProps } from './incidents/incident-rows';
 import { MetaPanel } from './meta-panel';
-import { ProblemList } from './problem-list';
 import { ServersPanel } from './servers-panel';
 import { Tiles } from './tiles';
 
@@ -25,15 +32,47 @@ export function OverviewPage() {
       </Page>
     );
   }
-  return <Overview cluster={cluster} />;
+  return <WithGuide cluster={cluster} />;
 }
 
-function Overview({ cluster }: { readonly cluster: ClusterRow }) {
+const search = v.object({ incident: v.fallback(v.string(), '') });
+
+/** The guide stands beside the page, or takes its place where there is no room for both. */
+function WithGuide({ cluster }: { readonly cluster: ClusterRow }) {
+  const [{ incident: selected }, set] = usePageSearch(search);
+  const { rows, loaded } = useIncidents();
+  const isOpen = selected !== '' && loaded;
+  return (
+    <div className={clsx('@container', isOpen && 'flex h-full')}>
+      <div className={clsx(isOpen && 'hidden min-w-0 flex-1 overflow-y-auto @5xl:block')}>
+        <Overview cluster={cluster} incidents={rows} selected={selected} />
+      </div>
+      {isOpen && (
+        <IncidentGuide
+          incident={rows.find(({ id }) => id === selected)}
+          isLive={cluster.link === 'live'}
+          onClose={() => {
+            // The link is hidden until the page has been rendered without the guide.
+            const link = document.querySelector<HTMLElement>('a[aria-current="true"][href*="incident="]');
+            set({ incident: '' });
+            requestAnimationFrame(() => link?.focus());
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+interface OverviewProps extends Pick<IncidentRowsProps, 'incidents' | 'selected'> {
+  readonly cluster: ClusterRow;
+}
+
+function Overview({ cluster, ...props }: OverviewProps) {
   const servers = useServers();
   const { onRange, ...chart } = useTrendCharts('cluster', '');
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
-  const hasProblems = (cluster.problems?.count ?? 0) > 0;
+  const listed = { ...props, isLive: cluster.link === 'live', range: range === defaultRange ? '' : range };
   // Any other meta group is one line above the servers.
   const troubledMetas = cluster.metas.filter(({ mark }) => mark === 'crit');
   return (
@@ -48,8 +87,8 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       }
     >
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
-      {!hasProblems && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
-      <ProblemList cluster={cluster} />
+      {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
+      <ProblemList {...listed} problems={cluster.problems} />
       {troubledMetas.map((meta) => (
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}
@@ -60,6 +99,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
         metas={cluster.metas.filter((meta) => !troubledMetas.includes(meta))}
         range={range}
       />
+      <QuietLists {...listed} />
     </Page>
   );
 }

@@ -30,6 +30,10 @@ export default {
     serversUp: '{{servers}}/{{servers}} servers responding.',
     problems_one: '{{count}} open problem.',
     problems_other: '{{count}} open problems.',
+    warnings_one: '{{count}} early warning.',
+    warnings_other: '{{count}} early warnings.',
+    setAside_one: '{{count}} problem is muted or accepted.',
+    setAside_other: '{{count}} problems are muted or accepted.',
     details: 'See Streams and Meta group for details.',
     silent: '{{servers}} has not responded for {{age}}.',
     silentSeveral: '{{servers}} have not responded for up to {{age}}.',
@@ -101,12 +105,6 @@ export default {
     unknown_other: '{{count}} streams are in an unknown state.',
     unseen: 'Streams of {{accounts}} on servers that are not responding are not visible.',
     unsure: 'The list of streams in {{accounts}} may be incomplete.',
-  },
-  problems: {
-    title: 'Problems',
-    quiet: 'cleared {{age}} ago',
-    lastSeen: 'last seen {{age}} ago',
-    firstSeen: 'first seen {{time}}',
   },
   latestIncident: 'Latest incident',
 } as const;

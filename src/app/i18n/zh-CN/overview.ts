@@ -27,6 +27,8 @@ export default {
     allUp: '{{servers}}/{{servers}} 台服务器有响应，{{streams}}/{{streams}} 个流可用。',
     serversUp: '{{servers}}/{{servers}} 台服务器有响应。',
     problems_other: '有 {{count}} 个未解决的问题。',
+    warnings_other: '{{count}} 个预警。',
+    setAside_other: '{{count}} 个问题已静默或已接受。',
     details: '详情请查看“流”和“元组”页面。',
     silent: '{{servers}} 已 {{age}}无响应。',
     silentSeveral: '{{servers}} 无响应，最长已达 {{age}}。',
@@ -78,12 +80,6 @@ export default {
     unknown_other: '{{count}} 个流的状态未知。',
     unseen: '无法查看 {{accounts}} 在无响应服务器上的流。',
     unsure: '{{accounts}} 的流列表可能不完整。',
-  },
-  problems: {
-    title: '问题',
-    quiet: '{{age}}前已解除',
-    lastSeen: '最后一次发现于 {{age}}前',
-    firstSeen: '首次发现于 {{time}}',
   },
   latestIncident: '最近一次故障',
 } as const;

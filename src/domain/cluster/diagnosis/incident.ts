@@ -1,11 +1,12 @@
+import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Finding, Severity } from './finding';
+import { compareSeverity, type Finding, type Severity } from './finding';
 
 /** One cause with all its findings, from the first of them until the cluster has recovered. */
 export interface Incident {
   /** The id of the finding that opened it. If the same trouble returns later, only `since` differs. */
   readonly id: string;
-  /** The worst of its open findings; without any, the worst that it had. */
+  /** The worst of its open findings; without any, the last that it had. */
   readonly severity: Severity;
   /** The cause, then its consequences, worst first. Those that have cleared stay, as `quiet`. */
   readonly findings: readonly [Finding, ...Finding[]];
@@ -13,26 +14,69 @@ export interface Incident {
   /** `recovering`: no finding is open, but that is not proven yet. A `resolved` incident is listed for some minutes. */
   readonly phase: 'open' | 'recovering' | 'resolved';
   readonly resolvedAt: LocalMs | null;
+  /** Only if the cause is a server that was down. */
+  readonly replicas?: ReplicaRecovery;
   /** `null` if there is none, it has run out, or the incident has become worse since. */
   readonly triage: Triage | null;
 }
 
-/** What a person has decided about an incident. */
-export type Triage = { readonly by: string | null; readonly at: LocalMs; readonly severity: Severity } &
+/** The stream replicas on a server. */
+export interface ReplicaRecovery {
+  readonly server: ServerName;
+  readonly inSync: number;
+  readonly of: number;
+}
+
+export type TriageDecision =
   /** Someone is on it. Lasts until the incident is resolved. */
-  (
-    | { readonly kind: 'acknowledged' }
-    /** Neither counted nor reported until then. `accepted`: it is meant to be so, and `until` is the review date. */
-    | { readonly kind: 'muted' | 'accepted'; readonly reason: string; readonly until: LocalMs }
-  );
+  | { readonly kind: 'acknowledged' }
+  /** Neither counted nor reported until then. `accepted`: it is meant to be so, and `until` is the review date. */
+  | { readonly kind: 'muted' | 'accepted'; readonly reason: string; readonly until: LocalMs };
+
+/** What a person has decided about an incident, and how severe it was then. */
+export type Triage = TriageDecision & { readonly by: string | null; readonly at: LocalMs; readonly severity: Severity };
+
+export interface TriageRequest {
+  readonly incident: string;
+  /** `null` withdraws the decision. */
+  readonly decision: TriageDecision | null;
+}
+
+/** In characters. */
+export const maxReasonLength = 300;
 
 /** The incidents that need attention. */
 export interface ProblemCount {
   readonly count: number;
   readonly worst: Severity | null;
+  /** Open, but muted or accepted. */
+  readonly setAside: number;
+  /** Findings beyond the limit of their rule, which belong to no incident. */
+  readonly unlisted: number;
+}
+
+export function isSetAside({ triage }: Incident): boolean {
+  return triage !== null && triage.kind !== 'acknowledged';
 }
 
 /** Whether an incident counts as a problem right now. */
-export function isProblem({ phase, severity, triage }: Incident): boolean {
-  return phase === 'open' && severity !== 'advice' && (triage === null || triage.kind === 'acknowledged');
+export function isProblem(incident: Incident): boolean {
+  return incident.phase === 'open' && incident.severity !== 'advice' && !isSetAside(incident);
+}
+
+export function countProblems(incidents: readonly Incident[], unlisted: number): ProblemCount {
+  const severities = incidents.filter(isProblem).map(({ severity }) => severity);
+  const setAside = incidents.filter((one) => one.phase === 'open' && one.severity !== 'advice' && isSetAside(one));
+  const worst = severities.toSorted(compareSeverity)[0] ?? null;
+  return { count: severities.length, worst, setAside: setAside.length, unlisted };
+}
+
+/** Whether something does not work or has lost redundancy. A P3 only warns of trouble to come. */
+export function isDegraded(problems: Pick<ProblemCount, 'worst'> | null): boolean {
+  return problems?.worst === 'P1' || problems?.worst === 'P2';
+}
+
+/** The finding that names an incident: its cause, or what is left once that has cleared. */
+export function leadFinding({ findings }: Incident): Finding {
+  return findings.find(({ phase }) => phase === 'open') ?? findings[0];
 }

@@ -6,6 +6,7 @@ const whole: InstallationConfig = {
   accountPrefix: 'js.{account}',
   audit: { subject: 'audit.{user}', policy: 'required' },
   allowWriting: true,
+  thresholds: {},
 };
 const json = JSON.stringify(whole, null, 2);
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -27,6 +28,17 @@ describe('config.json', () => {
     ['UTF-16 big-endian with a byte order mark', utf16(`\uFEFF${json}`, true)],
   ])('is read in %s', (_what, bytes) => {
     expect(readConfig(bytes)).toEqual({ config: whole, faults: [] });
+  });
+
+  it('reads thresholds in their units, and names each that is wrong or unknown', () => {
+    expect(read({ thresholds: { 'storage-critical': '97.5%' } }).config.thresholds).toEqual({
+      'storage-critical': 0.975,
+    });
+    expect(read({ thresholds: { 'storage-critical': 97, storage: '1%' } }).faults).toEqual([
+      { kind: 'wrong', field: 'thresholds.storage-critical', part: 'thresholds' },
+      { kind: 'unknown', field: 'thresholds.storage' },
+    ]);
+    expect(read({ thresholds: [] }).faults).toMatchObject([{ kind: 'wrong', field: 'thresholds' }]);
   });
 
   it.each([

@@ -3,6 +3,7 @@ import type { AuditPolicy, AuditTarget } from './audit-target';
 import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
 import { maybeAudit } from './maybe-audit';
+import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds';
 
 /** This installation's settings, from the `config.json` next to the page. */
 export interface InstallationConfig {
@@ -14,6 +15,8 @@ export interface InstallationConfig {
   readonly audit: AuditTarget | null;
   /** Allows changes from a page served over plain HTTP. */
   readonly allowWriting: boolean;
+  /** Of the diagnosis rules. */
+  readonly thresholds: Thresholds;
 }
 
 /** The parsed file. Invalid settings are treated as absent. */
@@ -27,6 +30,7 @@ export const defaults: InstallationConfig = {
   accountPrefix: '{account}.$JS.API',
   audit: null,
   allowWriting: false,
+  thresholds: {},
 };
 
 const server = v.object({ name: v.string(), urls: v.pipe(v.array(v.string()), v.minLength(1)) });
@@ -74,8 +78,27 @@ export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
     accountPrefix: setting('accountPrefix', v.string(), defaults.accountPrefix),
     audit: setting<AuditTarget | null>('audit', audit, defaults.audit),
     allowWriting: setting('allowWriting', v.boolean(), defaults.allowWriting),
+    thresholds: Object.hasOwn(file, 'thresholds') ? readThresholds(file['thresholds'], faults) : {},
   };
   return { config, faults: [...faults, ...unknownFields(file, listed)] };
+}
+
+/** Adds a fault for each invalid value. */
+function readThresholds(written: unknown, faults: ConfigFault[]): Thresholds {
+  const part = 'thresholds';
+  if (!isRecord(written)) faults.push({ kind: 'wrong', field: part, part });
+  const thresholds: Partial<Record<ThresholdName, number>> = {};
+  for (const [name, text] of Object.entries(isRecord(written) ? written : {})) {
+    if (!isThresholdName(name)) continue;
+    const value = readThreshold(name, text);
+    if (value === null) faults.push({ kind: 'wrong', field: `${part}.${name}`, part });
+    else thresholds[name] = value;
+  }
+  return thresholds;
+}
+
+function isThresholdName(name: string): name is ThresholdName {
+  return Object.hasOwn(thresholdTable, name);
 }
 
 function faultOf(part: keyof InstallationConfig, issue: v.BaseIssue<unknown>): ConfigFieldFault {
@@ -90,6 +113,7 @@ function faultOf(part: keyof InstallationConfig, issue: v.BaseIssue<unknown>): C
 function unknownFields(file: JsonFields, servers: readonly unknown[]): readonly ConfigFieldFault[] {
   const parts: readonly [string, unknown, object][] = [
     ['', file, defaults],
+    ['thresholds.', file['thresholds'], thresholdTable],
     ['audit.', file['audit'], audit.entries],
     ...servers.map((one, at): [string, unknown, object] => [`servers.${String(at)}.`, one, server.entries]),
   ];

@@ -1,0 +1,45 @@
+import { isSetAside, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
+import { useTranslation } from '../../../ui/translate';
+import { IncidentRows, type IncidentRowsProps } from './incident-rows';
+
+const frame = '@container rounded-panel border border-line bg-panel';
+
+/** What is wrong, one row for each cause. */
+export function ProblemList({ problems, ...props }: IncidentRowsProps & { readonly problems: ProblemCount | null }) {
+  const { t } = useTranslation();
+  const incidents = props.incidents.filter((one) => one.severity !== 'advice' && !isSetAside(one));
+  if (incidents.length === 0) return null;
+  const unlisted = problems?.unlisted ?? 0;
+  return (
+    <section aria-label={t('incidents:problems')} className={frame}>
+      <IncidentRows {...props} incidents={incidents} className="@2xl:max-h-[max(14.5rem,26vh)] @2xl:overflow-y-auto" />
+      {unlisted > 0 && (
+        <p className="border-t border-line px-3 py-1.5 text-text-2">{t('incidents:unlisted', { count: unlisted })}</p>
+      )}
+    </section>
+  );
+}
+
+/** What needs no attention now: muted and accepted incidents, and advice. */
+export function QuietLists(props: IncidentRowsProps) {
+  const { t } = useTranslation();
+  const open = props.incidents.filter(({ phase }) => phase === 'open');
+  const setAside = open.filter(isSetAside);
+  const advice = open.filter((one) => one.severity === 'advice' && !isSetAside(one));
+  return (
+    <>
+      <Folded {...props} incidents={setAside} title={t('incidents:setAside', { count: setAside.length })} />
+      <Folded {...props} incidents={advice} title={t('incidents:advice', { count: advice.length })} />
+    </>
+  );
+}
+
+function Folded({ title, ...props }: IncidentRowsProps & { readonly title: string }) {
+  if (props.incidents.length === 0) return null;
+  return (
+    <details className={frame}>
+      <summary className="type-section cursor-pointer px-3 py-2">{title}</summary>
+      <IncidentRows {...props} className="border-t border-line" />
+    </details>
+  );
+}

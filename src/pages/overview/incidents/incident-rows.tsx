@@ -1,0 +1,109 @@
+import { clsx } from 'clsx';
+import { ChevronRight } from 'lucide-react';
+import { compareSeverity } from '../../../domain/cluster/diagnosis/finding';
+import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { paths } from '../../../state/paths';
+import { useClusterKey } from '../../../state/use-page-search';
+import { formatMoment } from '../../../ui/locale';
+import { Mark } from '../../../ui/mark';
+import { Message } from '../../../ui/message';
+import { useTranslation } from '../../../ui/translate';
+import { Age } from '../../../widgets/age';
+import { incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
+import { formatAge } from '../../../widgets/format';
+
+export interface IncidentRowsProps {
+  readonly incidents: readonly Incident[];
+  readonly isLive: boolean;
+  /** The id of the incident whose guide is open. */
+  readonly selected: string;
+  /** The chart's range, which opening a guide keeps. */
+  readonly range: string;
+}
+
+const phases: readonly Incident['phase'][] = ['open', 'recovering', 'resolved'];
+
+/** More rows would slow the page down, and nobody reads them. */
+const maxRows = 50;
+
+/** Incidents, worst first. Each opens its guide. */
+export function IncidentRows({ incidents, className, ...shown }: IncidentRowsProps & { readonly className?: string }) {
+  const { t } = useTranslation();
+  const sorted = incidents.toSorted(
+    (a, b) =>
+      phases.indexOf(a.phase) - phases.indexOf(b.phase) || compareSeverity(a.severity, b.severity) || a.since - b.since,
+  );
+  return (
+    <ul className={className}>
+      {sorted.slice(0, maxRows).map((incident, index) => (
+        <Row key={incident.id} incident={incident} isFirst={index === 0} {...shown} />
+      ))}
+      {sorted.length > maxRows && (
+        <li className="px-3 py-1.5 text-text-2">{t('incidents:more', { count: sorted.length - maxRows })}</li>
+      )}
+    </ul>
+  );
+}
+
+type RowProps = Omit<IncidentRowsProps, 'incidents'> & { readonly incident: Incident; readonly isFirst: boolean };
+
+function Row({ incident, isFirst, isLive, selected, range }: RowProps) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const { id, phase, severity, triage } = incident;
+  const lead = leadFinding(incident);
+  const { title, detail, firstStep } = summariseIncident(t, incident);
+  const tone = incidentTone(incident, isLive);
+  const isAdvice = severity === 'advice';
+  return (
+    <li
+      data-testid={isAdvice ? 'advice' : phase === 'resolved' ? 'resolved-incident' : 'finding'}
+      data-code={lead.code}
+      data-phase={lead.phase}
+      data-state={tone}
+      data-as-of={lead.lastSeen}
+      className={clsx(
+        'relative flex items-center gap-3 border-b border-line px-3 py-1.5 last:border-b-0 hover:bg-raised',
+        id === selected && 'bg-raised shadow-[inset_2px_0_0_var(--color-accent)]',
+      )}
+    >
+      {!isAdvice && (
+        <Mark
+          tone={tone}
+          label={t(`incidents:${phase === 'open' ? (`severity.${severity}` as const) : (`phase.${phase}` as const)}`)}
+          size={14}
+        />
+      )}
+      <span className="min-w-0 flex-1 wrap-anywhere">
+        <a
+          href={paths.overview(cluster, { incident: id, range })}
+          aria-current={id === selected ? 'true' : undefined}
+          className={clsx('after:absolute after:inset-0', phase === 'open' ? 'type-strong' : 'text-text-2')}
+        >
+          {title}
+        </a>
+        {phase === 'open' && <span className="block text-text-2">{detail}</span>}
+        {phase === 'open' && isFirst && !isAdvice && triage === null && <span className="block">{firstStep}</span>}
+        {triage !== null && <span className="type-small block text-text-2">{triageText(t, triage)}</span>}
+      </span>
+      {!isAdvice && (
+        <span
+          className="type-small text-right text-text-2"
+          title={t('incidents:since', { time: formatMoment(incident.since) })}
+        >
+          <IncidentAge incident={incident} isLive={isLive} />
+        </span>
+      )}
+      <ChevronRight size={14} aria-hidden className="shrink-0 text-text-3" />
+    </li>
+  );
+}
+
+/** For how long an incident has lasted, if it is known to continue. */
+export function IncidentAge({ incident, isLive }: { readonly incident: Incident; readonly isLive: boolean }) {
+  const { t } = useTranslation();
+  const { since, resolvedAt } = incident;
+  if (resolvedAt !== null) return t('incidents:lasted', { duration: formatAge(Math.max(0, resolvedAt - since)) });
+  if (isLive) return <Age at={since} />;
+  return <Message id="incidents:lastSeen" elements={{ age: <Age at={leadFinding(incident).lastSeen} /> }} />;
+}

@@ -1,0 +1,51 @@
+import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
+import type { Finding, FindingSubject } from '../../../domain/cluster/diagnosis/finding';
+import { paths } from '../../../state/paths';
+import { useClusterKey } from '../../../state/use-page-search';
+import { useTranslation } from '../../../ui/translate';
+import { Name } from '../../../widgets/name';
+
+/** The filter of the stream list that shows all streams of a finding. */
+const healths: Readonly<Partial<Record<FindingCode, string>>> = {
+  streamUnreachable: 'unreachable',
+  streamOffline: 'unreachable',
+  streamNoQuorum: 'noQuorum',
+  streamLeaderless: 'leaderless',
+  streamReduced: 'reduced',
+  streamFull: 'full',
+  streamStalled: 'stalled',
+};
+
+const link = 'text-accent underline';
+
+/** Names what a finding is about, with links to the pages on which it can be repaired. */
+export function SubjectLinks({ finding: { code, subjects, count } }: { readonly finding: Finding }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const health = healths[code];
+  const more = t('incidents:more', { count: count - subjects.length });
+  return (
+    <p className="flex flex-wrap gap-x-3 gap-y-1 empty:hidden">
+      {subjects.map(
+        (subject, index) =>
+          subject.kind !== 'cluster' && (
+            <a key={index} href={hrefOf(cluster, subject)} className={link}>
+              {subject.kind === 'meta' ? t('incidents:metaGroup') : <Name text={subject.name} />}
+            </a>
+          ),
+      )}
+      {count > subjects.length &&
+        (health === undefined ? (
+          <span className="text-text-2">{more}</span>
+        ) : (
+          <a href={paths.streams(cluster, { health })} className={link}>
+            {more}
+          </a>
+        ))}
+    </p>
+  );
+}
+
+function hrefOf(cluster: string, subject: Exclude<FindingSubject, { kind: 'cluster' }>): string {
+  return subject.kind === 'account' ? paths.account(cluster, subject.account) : paths.subject(cluster, subject);
+}

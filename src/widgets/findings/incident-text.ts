@@ -1,0 +1,47 @@
+import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
+import { leadFinding, type Incident, type Triage } from '../../domain/cluster/diagnosis/incident';
+import { formatMoment, joinFacts } from '../../ui/locale';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+import { literal } from '../literal';
+import { describeFinding } from './finding-text';
+
+const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
+
+/** Without a live connection, nothing is known to last or to be over. */
+export function incidentTone({ phase, severity }: Incident, isLive: boolean): Tone {
+  if (!isLive) return 'unknown';
+  return phase === 'open' ? tones[severity] : phase === 'resolved' ? 'ok' : 'busy';
+}
+
+export function findingTone({ phase, severity }: Finding, isLive: boolean): Tone {
+  return isLive ? (phase === 'open' ? tones[severity] : 'ok') : 'unknown';
+}
+
+const maxNamedConsequences = 3;
+
+/** An incident in two lines: what it is, and what follows from it or else the evidence. */
+export function summariseIncident(t: Translate, incident: Incident) {
+  const lead = leadFinding(incident);
+  const { title, evidence, steps } = describeFinding(t, lead);
+  const open = incident.findings.filter((one) => one !== lead && one.phase === 'open');
+  const named = open.slice(0, maxNamedConsequences).map((one) => describeFinding(t, one).title);
+  const more = open.length > named.length ? t('incidents:more', { count: open.length - named.length }) : '';
+  const { phase } = incident;
+  return {
+    title: phase === 'open' ? title : t(`incidents:titled.${phase}`, { title }),
+    detail: named.length > 0 ? joinFacts([...named, more]) : evidence,
+    firstStep: steps[0] ?? '',
+  };
+}
+
+export function triageText(t: Translate, triage: Triage): string {
+  const by = triage.by === null ? '' : t('incidents:triage.by', { user: literal(triage.by) });
+  if (triage.kind === 'acknowledged')
+    return joinFacts([t('incidents:triage.acknowledged', { time: formatMoment(triage.at) }), by]);
+  return joinFacts([
+    t(`incidents:triage.${triage.kind}`, { time: formatMoment(triage.until) }),
+    by,
+    literal(triage.reason),
+  ]);
+}
