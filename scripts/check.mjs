@@ -33,6 +33,12 @@ const checks = {
   },
   // Causes and repairs failures on real servers, and times their findings.
   findings: { files: [], kind: 'findings' },
+  // Half an hour of traffic with a rolling restart raises no false finding.
+  quiet: {
+    files: ['quiet.findings'],
+    env: { CONCLAVE_QUIET_MINUTES: process.env['CONCLAVE_QUIET_MINUTES'] ?? '30' },
+    kind: 'findings',
+  },
   // A healthy cluster shows no problems for ten minutes.
   calm: { files: ['calm.check'], kind: 'browser' },
   // Checks what pages show in twenty failure scenarios.

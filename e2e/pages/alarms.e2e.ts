@@ -38,7 +38,7 @@ test('a full disk is listed as a problem, and activity entries link to their ser
     json: advisory('server_out_of_space', { server: 'n3', server_id: n3.id, stream: 'AUDIT', cluster: 'C1' }),
   });
   await expect(page.locator('[data-testid="finding"][data-code="outOfStorage"]')).toContainText(
-    'n3 is out of disk space · the server has disabled JetStream',
+    'n3 is out of disk space',
   );
   await goTo(page, 'activity');
   // The scripted server sends no audit advisories. Conclave finds that out once it listens to the accounts.

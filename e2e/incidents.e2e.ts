@@ -1,0 +1,65 @@
+import type { Page } from '@playwright/test';
+import { expectCleanInBothThemes } from './support/axe';
+import { openDemo, openHealthy } from './support/console';
+import { expect, test } from './support/test';
+import { heal, startWorld, type World } from './support/world';
+
+/** An election after a crash takes up to 8 s, and a restarted server has to catch up. */
+const settled = { timeout: 60_000 };
+
+let world: World;
+test.beforeAll(async () => {
+  world = await startWorld();
+});
+test.afterAll(() => world.dispose());
+
+const problems = (page: Page) => page.getByTestId('finding');
+const badge = (page: Page) => page.getByRole('img', { name: '1 open problem' }).first();
+
+test('a crash is one incident, which can be acknowledged and muted, and ends with proof @journey', async ({
+  page,
+  context,
+}) => {
+  await openHealthy(page, world);
+  // The only replica of RETURNS is there.
+  await world.cluster.kill('n3');
+  await expect(problems(page)).toHaveText([/n3 is not responding.*unavailable.*under-replicated/], settled);
+  await expect(badge(page)).toBeVisible();
+
+  await problems(page).getByRole('link').click();
+  const guide = page.getByTestId('incident-guide');
+  await expect(guide.getByRole('heading', { level: 2 })).toBeFocused();
+  await expect(guide.getByRole('link', { name: 'ORDERS / RETURNS' })).toBeVisible();
+  await expect(guide).toContainText('same server name and data directory');
+  await expect(guide.getByTestId('recovery-check').first()).toHaveAttribute('data-state', 'open');
+  await expectCleanInBothThemes(page);
+
+  await guide.getByRole('button', { name: 'Acknowledge' }).click();
+  await expect(problems(page)).toContainText(/Acknowledged .* by admin/);
+  await guide.getByRole('button', { name: 'Mute…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Mute this incident' });
+  await dialog.getByRole('button', { name: 'Mute', exact: true }).click();
+  await expect(dialog).toContainText('Give a reason');
+  await dialog.getByLabel('Reason').fill('<b>disk</b> swap');
+  await page.keyboard.press('Enter');
+  await expect(problems(page)).toHaveCount(0);
+  await expect(badge(page)).toHaveCount(0);
+  // Muting hides no fact.
+  await expect(page.getByTestId('overview-sentence')).toHaveText('Outage');
+
+  const wall = await context.newPage();
+  await openDemo(wall, world, 'admin', 'wall.html');
+  await wall.getByText('Muted or accepted (1)').click(settled);
+  await problems(wall).getByRole('link').click();
+  await expect(wall.getByTestId('incident-guide')).toContainText('by admin · <b>disk</b> swap');
+  await expect(wall.getByRole('button', { name: 'Unmute' })).toHaveCount(0);
+  await wall.close();
+
+  await guide.getByRole('button', { name: 'Unmute' }).click();
+  await expect(badge(page)).toBeVisible();
+  await heal(world.cluster);
+  await expect(guide).toHaveAttribute('data-phase', 'resolved', settled);
+  await expect(guide.locator('[data-testid="recovery-check"][data-state="done"]')).toHaveCount(3);
+  await guide.getByRole('heading', { level: 2 }).press('Escape');
+  await expect(page.getByTestId('resolved-incident').getByRole('link')).toBeFocused();
+});
