@@ -8,7 +8,7 @@ import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { Observation } from '../domain/replies/observation';
 import type { ServerInfo } from '../domain/replies/server';
 import type { GatewayFacts, LeafFacts, RouteFacts } from '../domain/replies/servers';
-import { at } from './builders';
+import { at, type TestCluster } from './builders';
 
 /** A server in a simulated topology. */
 export interface TestServer {
@@ -36,9 +36,11 @@ export interface TestLink {
   readonly pool: number;
   readonly accounts: readonly string[];
   readonly pendingBytes: number;
+  /** Messages that each connection of a route has received. */
+  readonly inMessages: number;
 }
 
-const plain = { seenBy: 'both', rtt: 0.3, pool: 3, accounts: ['SYS'], pendingBytes: 0 } as const;
+const plain = { seenBy: 'both', rtt: 0.3, pool: 3, accounts: ['SYS'], pendingBytes: 0, inMessages: 0 } as const;
 
 /** Servers and their connections, for tests of the topology view. Immutable. */
 export class TestTopology {
@@ -86,6 +88,15 @@ export class TestTopology {
   /** The observations from every server that has reported. */
   words(): readonly Observation[] {
     return this.servers.flatMap((server) => (server.said === null ? [] : this.#wordsOf(server, server.said)));
+  }
+
+  /** A poll of the links, to which the servers that are up in `cluster` respond. */
+  poll(cluster: TestCluster, ms: number): readonly Observation[] {
+    const up = this.servers.filter(({ name }) => cluster.up.includes(serverName(name)));
+    return [
+      ...up.flatMap((server) => this.#wordsOf(server, ms)),
+      ...(['routes', 'gateways', 'leafs'] as const).flatMap((request) => cluster.liveness(ms, { request })),
+    ];
   }
 
   rows(): ReadonlyMap<ReturnType<typeof serverName>, ServerModel> {
@@ -159,7 +170,7 @@ function routesOf(server: TestServer, link: TestLink, remote: TestServer): reado
     remote: server.names ? serverName(remote.name) : null,
     rtt: link.rtt,
     pendingBytes: link.pendingBytes,
-    inMessages: 0,
+    inMessages: link.inMessages,
     outMessages: 0,
     account: null,
     compression: null,

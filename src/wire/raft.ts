@@ -92,7 +92,8 @@ function desiredStatus(value: unknown): Pick<DesiredFacts, 'status' | 'descripti
 export function metaFacts(value: unknown): MetaFacts {
   const meta = fields(value);
   const rescue = optional(meta, 'rescue', flag, false);
-  const pending = optional(meta, 'pending_requests', size, null) ?? optional(meta, 'pending', size, null);
+  // From 2.14 on, `pending` is the sum of two queues.
+  const pending = optional(meta, 'pending', size, null) ?? optional(meta, 'pending_requests', size, null);
   const groupSize = field(meta, 'cluster_size', size);
   if (groupSize > 1000) throw new Mismatch('cluster_size: not a number of servers');
   return {

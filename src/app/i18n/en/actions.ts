@@ -247,7 +247,7 @@ export default {
     ownConnection: 'This connection belongs, or may belong, to this console.',
     notAMember: 'This server is not a peer of the meta group.',
     heardElsewhere:
-      'This server is not responding to Conclave, but the leader is still in contact with it. The server is running: check the network path to it.',
+      'This server is not responding to Conclave, but another server is still in contact with it. The server is running: check the network path to it.',
     serverAnswers: 'This server is responding. Removing it would disable its JetStream and make its data inaccessible.',
     noQuorum: 'Too few peers are responding for a quorum, either now or after the removal.',
     streamsLost:

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, peerOf, type TestCluster } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
+import { TestTopology } from '../../../testing/topology';
 import { accountId, domainName, peerId, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
@@ -49,6 +50,17 @@ describe('removing a server', () => {
   it('is refused after a single missed poll, since the server may just be slow', () => {
     const slow = [...servers(5).poll(0), ...servers(5).kill('n5').poll(100)];
     expect(plan(slow, remove('n5')).permit).toEqual(refused('dataTooOld'));
+  });
+
+  it('is refused for a server that the meta leader has lost, while another one receives from it', () => {
+    const left = servers(3).kill('n3');
+    const cut = new TestTopology().mesh('C1', ['n1', 'n2', 'n3']).link('n1', 'n3', { seenBy: 'nobody' });
+    const polls = [4000, 6000].flatMap((ms) => [
+      ...left.poll(ms),
+      ...cut.link('n2', 'n3', { inMessages: ms }).poll(left, ms + 30),
+    ]);
+    const model = modelOf([...servers(3).poll(0), ...polls], 6200);
+    expect(planCommand(model, remove('n3'), { ...context, now: at(6200) }).permit).toEqual(refused('heardElsewhere'));
   });
 
   it('is refused for an unresponsive server that the meta leader has contact with, since it is running', () => {

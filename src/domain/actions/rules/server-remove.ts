@@ -65,10 +65,11 @@ function refusal(
   if (meta.asOf === null || isTooOld(meta.asOf, context) || meta.quorum.have === null) return 'dataTooOld';
   const peer = peerOf(meta, target);
   if (!peer) return 'notAMember';
-  const presence = peer.server === null ? undefined : model.servers.get(peer.server)?.presence;
+  const server = peer.server === null ? undefined : model.servers.get(peer.server);
+  const presence = server?.presence;
   if (presence !== undefined && !isNotResponding(presence)) return 'serverAnswers';
   if (presence !== undefined && !isConfirmedDown(presence)) return 'dataTooOld';
-  if (isSeenByLeader(peer, meta.asOf)) return 'heardElsewhere';
+  if (server?.seenBy !== undefined || isSeenByLeader(peer, meta.asOf)) return 'heardElsewhere';
   if (meta.quorum.have < Math.max(effect.before.need, effect.after.need)) return 'noQuorum';
   for (const stream of model.streams.values())
     if (stream.domain === domain && isChanging(stream) && involves(stream, peer)) return 'changing';

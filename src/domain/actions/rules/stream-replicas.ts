@@ -103,7 +103,8 @@ function peerRemoveRefusal(model: ClusterModel, command: PeerRemove, context: Pe
   if (!isNotResponding(replica.presence)) return 'copyAnswers';
   // One slow poll does not mean that the server is dead.
   if (!isConfirmedDown(replica.presence)) return 'dataTooOld';
-  if (isSeenByLeader(replica, stream.asOf)) return 'heardElsewhere';
+  if (isSeenByLeader(replica, stream.asOf) || model.servers.get(command.server)?.seenBy !== undefined)
+    return 'heardElsewhere';
   if (!stream.replicas.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';
   return replacementCandidates(model, stream, command.server).length > 0 ? null : 'noRoomElsewhere';
 }

@@ -4,13 +4,13 @@ import type { LocalMs } from '../../base/time';
 import { lastSeenAt, type ClusterFacts } from '../facts/facts';
 import { holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
 import type { ClusterModel, MetaGroup } from '../model/cluster-model';
-import { isSeenByLeader } from '../model/seen-by-leader';
 import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
 import { assembleConsumers } from './consumers';
 import type { MembershipView } from './forget';
 import { loadProgressOf } from './load-progress';
 import { assembleMeta, hasUnnamedPeer, latestLeaderRecord, metaPeerNames, metaRecords, type MetaRecord } from './meta';
+import { seenByMetaLeaders, seenOverRoutes } from './partitioned';
 import { peerNamesOf, type PeerNames } from './peer-names';
 import { assembleRounds } from './rounds';
 import { snapshotServers, withMetaPeers, type AssemblyContext } from './server-snapshots';
@@ -44,8 +44,9 @@ export function assemble(
     ),
   });
 
-  const metas = keepMapIdentity(previous?.metas, metasOf(named, peerNames, previous));
-  const context = { ...named, partitioned: partitionedServers(metas) };
+  const partitioned = seenOverRoutes(named);
+  const metas = keepMapIdentity(previous?.metas, metasOf({ ...named, partitioned }, peerNames, previous));
+  const context = { ...named, partitioned: new Map([...partitioned, ...seenByMetaLeaders(metas)]) };
   const before = previous ? blocksOf.get(previous) : undefined;
   const blocks = assembleBlocks(context, inventory, peers, before);
   const streams = streamsOf(blocks, before, previous?.streams);
@@ -103,13 +104,6 @@ function removedServers({ facts, snapshots }: AssemblyContext, peers: Views): Re
     if (!view.names.has(name) && (seen === null || view.at > seen) && facts.servers.has(name)) removed.add(name);
   }
   return removed;
-}
-
-function partitionedServers(metas: ReadonlyMap<DomainName, MetaGroup>): ReadonlySet<ServerName> {
-  const seen = [...metas.values()].flatMap(({ leadership, peers, asOf }) =>
-    leadership.kind === 'led' ? peers.filter((peer) => isSeenByLeader(peer, asOf)) : [],
-  );
-  return new Set(seen.flatMap(({ server }) => server ?? []));
 }
 
 function metasOf(

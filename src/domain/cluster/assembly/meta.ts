@@ -9,7 +9,14 @@ import { leadershipOf, strongestClaim, type LeaderClaim } from '../raft/leadersh
 import { quorumOf, type Quorum } from '../raft/quorum';
 import { lastingLogStatus, logStatus } from '../raft/replica-status';
 import { nameOf, type PeerNames } from './peer-names';
-import { lastSeenOf, presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
+import {
+  allowForPartition,
+  hasPartitionedPeer,
+  lastSeenOf,
+  presenceIn,
+  type AssemblyContext,
+  type ServerSnapshot,
+} from './server-snapshots';
 
 /** One server's report on its meta group. */
 export interface MetaRecord extends LeaderClaim {
@@ -74,10 +81,11 @@ export function assembleMeta(
   const claim = strongestClaim(records.filter((record) => isResponding(record) && claimsItself(record)));
   const source = claim ?? latest(records.filter(isResponding)) ?? latestLeaderRecord(records) ?? latest(records);
   const names = metaPeerNames(records, peerNames);
-  const votes = quorumFor(context, source, names, records);
+  const votes = allowForPartition(quorumFor(context, source, names, records), context, [...names]);
+  const mayHaveHiddenLeader = claim === null && hasPartitionedPeer(context, [...names]);
   const leadership = leadershipOf({
     claim,
-    known: context.live && records.some(isResponding),
+    known: context.live && records.some(isResponding) && !mayHaveHiddenLeader,
     quorum: votes,
     reportedLeader: latestLeaderRecord(records)?.server ?? source?.meta.leader ?? null,
     lostAt: (last) => lostAt(context, last, source?.at ?? context.now),

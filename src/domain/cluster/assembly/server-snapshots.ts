@@ -41,10 +41,10 @@ export interface AssemblyContext {
   /** Domains whose meta group has a peer of unknown name. It is not responding and may hold anything. */
   readonly domainsWithUnnamedPeers: ReadonlySet<DomainName>;
   /**
-   * Servers that do not respond to Conclave but are seen by the meta leader. They are running, and may lead or store
-   * what no other server reports.
+   * Servers that do not respond to Conclave but are seen by another server, with the name of that one. They are running,
+   * and may lead or store what no other server reports.
    */
-  readonly partitioned: ReadonlySet<ServerName>;
+  readonly partitioned: ReadonlyMap<ServerName, ServerName>;
 }
 
 export function snapshotServers(facts: ClusterFacts, now: LocalMs): AssemblyContext {
@@ -64,7 +64,7 @@ export function snapshotServers(facts: ClusterFacts, now: LocalMs): AssemblyCont
     snapshots,
     peerNames: new Map(),
     domainsWithUnnamedPeers: new Set(),
-    partitioned: new Set(),
+    partitioned: new Map(),
   };
 }
 

@@ -29,7 +29,7 @@ export function assembleServers(
 }
 
 function serverModel(
-  { facts: { alarms }, now, rounds }: AssemblyContext,
+  { facts: { alarms }, now, rounds, partitioned }: AssemblyContext,
   snapshot: ServerSnapshot,
   meta: MetaGroup | undefined,
   own: ServerTally | undefined,
@@ -40,6 +40,7 @@ function serverModel(
   const statsz = facts?.statsz[0] ?? null;
   const metaRole = metaRoleOf(name, meta);
   const health = serverHealthOf(snapshot, before?.health ?? null, now);
+  const seenBy = partitioned.get(name);
   return {
     name,
     id: info?.id ?? null,
@@ -48,6 +49,7 @@ function serverModel(
     domain,
     tags: info?.tags ?? [],
     presence,
+    ...(seenBy === undefined ? {} : { seenBy }),
     mark: markOf(snapshot, metaRole, health),
     lastSeen,
     responseTime: responseTimeOf(snapshot, rounds),

@@ -61,7 +61,8 @@ export function assembleBlocks(
   previous: ReadonlyMap<BlockKey, StreamBlock> | undefined,
 ): ReadonlyMap<BlockKey, StreamBlock> {
   const snapshots = [...context.snapshots.values()].map(({ name, signature }) => `${name} ${signature}`);
-  const signature = [...snapshots, '', ...context.domainsWithUnnamedPeers, '', ...context.partitioned].join('\n');
+  const partitioned = [...context.partitioned.keys()].sort();
+  const signature = [...snapshots, '', ...context.domainsWithUnnamedPeers, '', ...partitioned].join('\n');
   const blocks = new Map<BlockKey, StreamBlock>();
   for (const [key, input] of blockInputs(context, inventory)) {
     const before = previous?.get(key);

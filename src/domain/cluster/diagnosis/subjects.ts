@@ -1,4 +1,4 @@
-import { streamPlace, type DomainName, type ServerName } from '../../base/ids';
+import { streamPlace, type ClusterName, type DomainName, type ServerName } from '../../base/ids';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
 import type { FindingSubject } from './finding';
 
@@ -23,4 +23,12 @@ export function consumerSubject({ accounts }: ClusterModel, { key, stream, name 
 /** The id of the finding that a server is down or leaving. For `causedBy`. */
 export function serverDownId(server: ServerName): string {
   return `serverDown:${server}`;
+}
+
+/**
+ * The id of the finding that a route of this cluster is broken. For the `causedBy` of anything that this explains: a
+ * server that is running but not responding, replicas out of contact or behind, elections.
+ */
+export function routeBrokenId(cluster: ClusterName | null): string {
+  return `routeBroken:${cluster ?? ''}`;
 }

@@ -9,13 +9,15 @@ import type {
   RouteFacts,
   RoutezReply,
 } from '../../replies/servers';
-import { isNewer, stampOf, type Stamp } from './stamp';
+import { isNewer, newestFew, stampOf, type Stamp } from './stamp';
 
 /** Each server's latest report, by its own clock, on its connections to other servers. */
 export interface LinkReports {
   readonly routes: ReadonlyMap<ServerName, StampedReport<readonly RoutePeer[]>>;
   readonly gateways: ReadonlyMap<ServerName, StampedReport<GatewayReport>>;
   readonly leafs: ReadonlyMap<ServerName, StampedReport<readonly LeafFacts[]>>;
+  /** The latest few, newest first. */
+  readonly traffic: ReadonlyMap<ServerName, readonly RouteTraffic[]>;
   /** Every id seen with a name. 2.9 identifies route peers only by id, and all versions do so for gateways. */
   readonly names: ReadonlyMap<ServerId, ServerName>;
 }
@@ -24,6 +26,15 @@ export interface StampedReport<T> {
   readonly stamp: Stamp;
   readonly value: T;
 }
+
+/** How many messages a server had received from each of its route peers. */
+export interface RouteTraffic {
+  readonly stamp: Stamp;
+  readonly received: ReadonlyMap<ServerId, Count>;
+}
+
+/** Enough to span 10 s, also when the routes are polled every second for a while. */
+const maxTrafficReports = 8;
 
 export interface GatewayReport {
   readonly own: ClusterName | null;
@@ -50,7 +61,13 @@ export interface RoutePeer {
   readonly compression: string | null;
 }
 
-export const noLinks: LinkReports = { routes: new Map(), gateways: new Map(), leafs: new Map(), names: new Map() };
+export const noLinks: LinkReports = {
+  routes: new Map(),
+  gateways: new Map(),
+  leafs: new Map(),
+  traffic: new Map(),
+  names: new Map(),
+};
 
 export function foldRoutes(links: LinkReports, { server, routes }: RoutezReply, at: LocalMs): LinkReports {
   const known = withName(links, server.id, server.name);
@@ -58,8 +75,22 @@ export function foldRoutes(links: LinkReports, { server, routes }: RoutezReply, 
     (next, { remoteId, remote }) => (remote === null ? next : withName(next, remoteId, remote)),
     known,
   );
-  const newest = put(links.routes, server.name, { stamp: stampOf(server, at), value: routePeersOf(routes) });
-  return newest === links.routes ? named : { ...named, routes: newest };
+  const stamp = stampOf(server, at);
+  const counted = withTraffic(named, server.name, { stamp, received: receivedOver(routes) });
+  const newest = put(links.routes, server.name, { stamp, value: routePeersOf(routes) });
+  return newest === links.routes ? counted : { ...counted, routes: newest };
+}
+
+function receivedOver(routes: readonly RouteFacts[]): RouteTraffic['received'] {
+  const received = new Map<ServerId, Count>();
+  for (const { remoteId, inMessages } of routes) received.set(remoteId, add(received.get(remoteId) ?? 0, inMessages));
+  return received;
+}
+
+function withTraffic(links: LinkReports, name: ServerName, report: RouteTraffic): LinkReports {
+  const known = links.traffic.get(name) ?? [];
+  const newest = newestFew(known, report, maxTrafficReports);
+  return newest === known ? links : { ...links, traffic: new Map(links.traffic).set(name, newest) };
 }
 
 export function foldGateways(

@@ -48,9 +48,17 @@ export function isNewer(a: Stamp, b: Stamp | null | undefined): boolean {
 
 /** The latest two of the known and incoming values, regardless of arrival order. */
 export function newestTwo<T extends { readonly stamp: Stamp }>(known: readonly T[], incoming: T): readonly T[] {
+  return newestFew(known, incoming, 2);
+}
+
+export function newestFew<T extends { readonly stamp: Stamp }>(
+  known: readonly T[],
+  incoming: T,
+  kept: number,
+): readonly T[] {
   const at = known.findIndex((entry) => compareStamps(entry.stamp, incoming.stamp) <= 0);
   const place = at < 0 ? known.length : at;
   const holder = known[place];
-  if (place >= 2 || (holder && compareStamps(holder.stamp, incoming.stamp) === 0)) return known;
-  return [...known.slice(0, place), incoming, ...known.slice(place)].slice(0, 2);
+  if (place >= kept || (holder && compareStamps(holder.stamp, incoming.stamp) === 0)) return known;
+  return [...known.slice(0, place), incoming, ...known.slice(place)].slice(0, kept);
 }

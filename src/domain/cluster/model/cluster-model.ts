@@ -100,6 +100,8 @@ export interface ServerModel {
   readonly domain: DomainName;
   readonly tags: readonly string[];
   readonly presence: Presence;
+  /** Set if it does not respond to Conclave although it is running: a server that is in contact with it. */
+  readonly seenBy?: ServerName;
   readonly mark: HealthMark;
   readonly lastSeen: LocalMs | null;
   /** How long it takes to respond to the engine's liveness polls; `null` while it is not responding. */
