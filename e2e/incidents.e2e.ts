@@ -50,7 +50,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   const wall = await context.newPage();
   await openDemo(wall, world, 'admin', 'wall.html');
   await wall.getByText('Muted or accepted (1)').click(settled);
-  await problems(wall).getByRole('link').click();
+  await wall.getByTestId('set-aside-incident').getByRole('link').click();
   await expect(wall.getByTestId('incident-guide')).toContainText('by admin · <b>disk</b> swap');
   await expect(wall.getByRole('button', { name: 'Unmute' })).toHaveCount(0);
   await wall.close();

@@ -20,7 +20,7 @@ export default {
   guide: { evidence: 'Evidence', impact: 'Impact', steps: 'Do now', avoid: 'Avoid', recovery: 'Recovery' },
   recovery: {
     cause: 'The cause has cleared',
-    server: '{{server}} is responding',
+    server: '{{server}} back in service',
     consequences: 'Consequences cleared',
     replicas: 'Replicas on {{server}} in sync',
     done: 'Done',

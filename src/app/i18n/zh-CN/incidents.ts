@@ -18,7 +18,7 @@ export default {
   guide: { evidence: '证据', impact: '影响', steps: '立即处理', avoid: '避免', recovery: '恢复' },
   recovery: {
     cause: '原因已解除',
-    server: '{{server}} 有响应',
+    server: '{{server}} 恢复服务',
     consequences: '后果已解除',
     replicas: '{{server}} 上的副本已同步',
     done: '已完成',

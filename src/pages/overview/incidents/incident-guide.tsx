@@ -140,7 +140,7 @@ function Consequence({ finding, isLive }: { readonly finding: Finding; readonly 
             <p className="text-text-2">
               {evidence} {risk}
             </p>
-            <SubjectLinks finding={finding} />
+            <SubjectLinks finding={finding} limit={finding.severity === 'P1' ? undefined : 3} />
           </>
         )}
       </div>

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { ChevronRight } from 'lucide-react';
 import { compareSeverity } from '../../../domain/cluster/diagnosis/finding';
-import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { isSetAside, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
 import { formatMoment } from '../../../ui/locale';
@@ -57,7 +57,7 @@ function Row({ incident, isFirst, isLive, selected, range }: RowProps) {
   const isAdvice = severity === 'advice';
   return (
     <li
-      data-testid={isAdvice ? 'advice' : phase === 'resolved' ? 'resolved-incident' : 'finding'}
+      data-testid={testIdOf(incident)}
       data-code={lead.code}
       data-phase={lead.phase}
       data-state={tone}
@@ -97,6 +97,12 @@ function Row({ incident, isFirst, isLive, selected, range }: RowProps) {
       <ChevronRight size={14} aria-hidden className="shrink-0 text-text-3" />
     </li>
   );
+}
+
+function testIdOf(incident: Incident): string {
+  if (isSetAside(incident)) return 'set-aside-incident';
+  if (incident.severity === 'advice') return 'advice';
+  return incident.phase === 'resolved' ? 'resolved-incident' : 'finding';
 }
 
 /** For how long an incident has lasted, if it is known to continue. */

@@ -16,10 +16,19 @@ const healths: Readonly<Partial<Record<FindingCode, string>>> = {
   streamStalled: 'stalled',
 };
 
-const link = 'text-accent underline';
+/** The offset keeps the underscores of names visible. */
+const link = 'text-accent underline underline-offset-4';
+
+interface SubjectLinksProps {
+  readonly finding: Finding;
+  /** The number of names. Default: all that the finding has. */
+  readonly limit?: number | undefined;
+}
 
 /** Names what a finding is about, with links to the pages on which it can be repaired. */
-export function SubjectLinks({ finding: { code, subjects, count } }: { readonly finding: Finding }) {
+export function SubjectLinks({ finding, limit }: SubjectLinksProps) {
+  const { code, count } = finding;
+  const subjects = finding.subjects.slice(0, limit);
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const health = healths[code];
