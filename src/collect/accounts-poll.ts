@@ -1,6 +1,6 @@
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
-import type { AccountList } from '../domain/cluster/model/account-usage';
+import { fullestShare, fullnessOf, type AccountList } from '../domain/cluster/model/account-usage';
 import { assembleAccountUsage } from '../domain/cluster/assembly/account-usage';
 import { isResponding } from '../domain/cluster/model/presence';
 import type { PollFailure } from '../domain/cluster/model/server-poll';
@@ -22,8 +22,18 @@ export interface AccountsPollDeps extends ScreenPollDeps {
 
 /** Limits rarely change, and each INFO request counts among the account's own API requests. */
 const limitsPeriod: DurationMs = 30_000;
+/** The same while no page shows them, for accounts that are far from their limits and from the end of their JWT. */
+const relaxedLimitsPeriod: DurationMs = 300_000;
+const nearExpiry: DurationMs = 30 * 86_400_000;
+/** A list that a page has read so recently also serves the rules. */
+const recent: DurationMs = 6000;
 /** Accounts whose limits are read in one poll. The others follow in the next polls. */
 const maxLimitReads = 25;
+
+interface SlowRead<Value> {
+  readonly account: AccountId;
+  readonly read: () => Promise<Value | null>;
+}
 
 /** Values that take one request for each account. */
 class SlowReads<Value> {
@@ -34,14 +44,20 @@ class SlowReads<Value> {
   }
 
   /** Runs the reads that are due, oldest first, and forgets all other keys. A failed read keeps the last value. */
-  async renew(reads: ReadonlyMap<string, () => Promise<Value | null>>, now: LocalMs): Promise<void> {
+  async renew(
+    reads: ReadonlyMap<string, SlowRead<Value>>,
+    now: LocalMs,
+    relaxed: ReadonlySet<AccountId>,
+  ): Promise<void> {
     this.#known = new Map([...this.#known].filter(([key]) => reads.has(key)));
     // In both directions, because the clock may have gone back.
     const age = (key: string) => Math.abs(now - (this.#known.get(key)?.triedAt ?? now - limitsPeriod * 1000));
-    const due = [...reads].filter(([key]) => age(key) >= limitsPeriod);
+    const due = [...reads].filter(
+      ([key, { account }]) => age(key) >= (relaxed.has(account) ? relaxedLimitsPeriod : limitsPeriod),
+    );
     const next = due.sort(([a], [b]) => age(b) - age(a)).slice(0, maxLimitReads);
     await Promise.all(
-      next.map(async ([key, read]) => {
+      next.map(async ([key, { read }]) => {
         const value = (await read()) ?? this.get(key);
         this.#known.set(key, { triedAt: now, value });
       }),
@@ -53,10 +69,24 @@ class SlowReads<Value> {
 export class AccountsPoll {
   readonly #infos = new SlowReads<{ readonly at: LocalMs; readonly tiers: readonly TierInfo[] }>();
   readonly #claims = new SlowReads<AccountClaims>();
+  #latest: AccountList | null = null;
 
   constructor(private readonly deps: AccountsPollDeps) {}
 
-  async poll(): Promise<Result<AccountList, PollFailure>> {
+  /** For the rules, which repeat it without end. `null`: it failed. */
+  async survey(): Promise<AccountList | null> {
+    const now = this.deps.clock.now();
+    if (this.#latest !== null && Math.abs(now - this.#latest.at) < recent) return this.#latest;
+    const relaxed = (this.#latest?.accounts ?? []).filter((account) => {
+      const { expires } = account;
+      return fullnessOf(fullestShare(account)) === null && (typeof expires !== 'number' || expires - now > nearExpiry);
+    });
+    const list = await this.poll(new Set(relaxed.map(({ id }) => id)));
+    return list.ok ? list.value : null;
+  }
+
+  /** `relaxed`: the accounts whose limits may be older than usual. */
+  async poll(relaxed: ReadonlySet<AccountId> = new Set()): Promise<Result<AccountList, PollFailure>> {
     const [jetStream, statz] = await Promise.all([
       this.#askAll(['SERVER', 'PING', 'JSZ'], jszAccountsReply, jszBody({ accounts: true })),
       // In any account but the system account, servers also respond to this with that one account alone.
@@ -66,8 +96,8 @@ export class AccountsPoll {
     const at = this.deps.clock.now();
     const traffic = statz.ok ? statz.value : [];
     await Promise.all([
-      this.#infos.renew(this.#infoReads(jetStream.value), at),
-      this.#claims.renew(this.#claimReads([...traffic, ...jetStream.value]), at),
+      this.#infos.renew(this.#infoReads(jetStream.value), at, relaxed),
+      this.#claims.renew(this.#claimReads([...traffic, ...jetStream.value]), at, relaxed),
     ]);
     const model = this.deps.model();
     const polls: readonly (readonly PerAccountReply<unknown>[])[] = statz.ok
@@ -75,7 +105,7 @@ export class AccountsPoll {
       : [jetStream.value];
     const hasResponded = (name: ServerName) =>
       polls.every((replies) => replies.some(({ server }) => server.name === name));
-    return ok({
+    this.#latest = {
       at,
       unresponsive: [...model.servers.keys()].filter((name) => !hasResponded(name)),
       trafficFailure: statz.ok ? null : statz.error,
@@ -86,7 +116,8 @@ export class AccountsPoll {
         info: (account, domain) => this.#infos.get(infoKey(account, domain)),
         claims: (account) => this.#claims.get(account),
       }),
-    });
+    };
+    return ok(this.#latest);
   }
 
   /** One reply from each server that responds with at least `minAccounts` accounts. */
@@ -131,7 +162,7 @@ export class AccountsPoll {
             ? { at: clock.now(), tiers: info.value.tiers }
             : null;
         };
-        return [[infoKey(id, domain), read] as const];
+        return [[infoKey(id, domain), { account: id, read }] as const];
       }),
     );
     return new Map(reads);
@@ -147,7 +178,7 @@ export class AccountsPoll {
             const reply = await askServer(this.deps, server.name, accountClaimsReply, body({ account: id }));
             return reply.ok ? reply.value : null;
           };
-          return [id, read] as const;
+          return [id, { account: id, read }] as const;
         }),
     );
     return new Map(reads);

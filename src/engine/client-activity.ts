@@ -5,6 +5,7 @@ import type { Clock } from '../domain/base/clock';
 import { keepIdentity } from '../domain/base/equality';
 import type { AccountId } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { RefusedSignIn } from '../domain/cluster/diagnosis/accounts/sources';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { AccountEvent, EventChannel, RefusedLogin } from '../domain/replies/client-event';
 import { subject, tokens } from '../transport/subject';
@@ -18,6 +19,7 @@ import { RecentIds } from './recent-ids';
 import type { SessionHistory } from './session-history';
 
 const deadlineMs: DurationMs = 2000;
+const maxRefusedSignIns = 2000;
 
 export interface ClientActivityDeps {
   readonly transport: Transport;
@@ -32,6 +34,8 @@ export interface ClientActivityDeps {
  * and there may be too many to assemble a model for each.
  */
 export class ClientActivity {
+  /** The latest, oldest first, for the rules. */
+  readonly refusedSignIns: RefusedSignIn[] = [];
   readonly #deps: ClientActivityDeps;
   readonly #changes: AssetChanges;
   readonly #check: AdvisoryCheck;
@@ -139,7 +143,9 @@ export class ClientActivity {
     else this.#happened(account, decoded.value, receivedAt);
   }
 
-  #refused({ server, client, reason }: RefusedLogin, at: LocalMs): void {
+  #refused({ server, client, reason, waited }: RefusedLogin, at: LocalMs): void {
+    const count = this.refusedSignIns.push({ at, user: client.user, address: client.address, waited });
+    if (count > maxRefusedSignIns) this.refusedSignIns.shift();
     const thread = threadOf('loginRefused', client.user, client.address, reason);
     this.#deps.history.activity.log.add(
       { kind: 'loginRefused', at, ...serverSubject(server), client, from: reason },

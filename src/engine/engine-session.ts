@@ -309,7 +309,16 @@ export class EngineSession {
     const deps = { transport, clock: engine.clock, history: this.#history, collector: this.#collector, onError };
     const lazy = <View>(load: () => Promise<View>) => new Lazy(load, () => this.#host.flush(), onError);
     const polls = this.#pollDeps();
-    const own = polls && { ...deps, polls, request, host: this.#host, documents: () => this.#kept?.documents ?? null };
+    const own = polls && {
+      ...deps,
+      identity: () => this.#identity,
+      usage: () => this.usage(),
+      clientActivity: () => this.#clientActivity?.get() ?? null,
+      polls,
+      request,
+      host: this.#host,
+      documents: () => this.#kept?.documents ?? null,
+    };
     this.#clientActivity = lazy(async () => new (await import('./client-activity')).ClientActivity(deps));
     this.#diagnosis = own && lazy(async () => new (await import('./diagnosis-view')).DiagnosisView(own));
   }

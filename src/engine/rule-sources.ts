@@ -1,14 +1,16 @@
 import type { AccountsPollDeps } from '../collect/accounts-poll';
 import type { ClientsPollDeps } from '../collect/clients-poll';
 import type { Collector } from '../collect/collector';
+import type { AccountSources } from '../domain/cluster/diagnosis/accounts/sources';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { createAccountSources, type AccountSourcesDeps } from './account-sources';
 import type { ClusterDocuments } from './document-store';
 import type { ModelHost } from './model-host';
 import type { ConnectRequest } from './protocol';
 import type { SessionHistory } from './session-history';
 
-export interface RuleSourcesDeps {
+export interface RuleSourcesDeps extends AccountSourcesDeps {
   /** For requests beyond the model's. */
   readonly polls: AccountsPollDeps & ClientsPollDeps;
   readonly request: ConnectRequest;
@@ -23,15 +25,18 @@ export interface RuleSourcesDeps {
 /** Gathers what the rules need beside the model. */
 export class RuleSourcesReader {
   readonly #deps: RuleSourcesDeps;
+  readonly #accounts: AccountSources;
 
   constructor(deps: RuleSourcesDeps) {
     this.#deps = deps;
+    this.#accounts = createAccountSources(deps);
   }
 
   /** Called for every model, so anything costly has to be a function. */
   read(model: ClusterModel): RuleSources {
     const { request, history } = this.#deps;
     return {
+      ...this.#accounts,
       model,
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,

@@ -8,6 +8,12 @@ export function sourcesOf(model: ClusterModel, _facts: ClusterFacts, given: Part
     model,
     thresholds: {},
     trends: null,
+    accounts: () => null,
+    userJwts: () => null,
+    refusedSignIns: () => null,
+    hasCalloutService: () => null,
+    ownExpiry: () => null,
+    denied: () => null,
     ...given,
   };
 }

@@ -1,5 +1,6 @@
 import type { Limit } from '../domain/base/count';
 import { accountId, domainName } from '../domain/base/ids';
+import { localMs } from '../domain/base/time';
 import type {
   AccountClaims,
   AccountInfoReply,
@@ -100,7 +101,7 @@ function tierInfo(tier: string | null, value: unknown): TierInfo {
   };
 }
 
-/** `$SYS.REQ.SERVER.*.ACCOUNTZ` for one account. `null`: it has no JWT. Only the limits are taken from it. */
+/** `$SYS.REQ.SERVER.*.ACCOUNTZ` for one account. `null`: it has no JWT. Only the limits and the expiry are taken from it. */
 export const accountClaimsReply = systemFamily<AccountClaims | null>('ACCOUNTZ', (data) =>
   optional(field(data, 'account_detail', fields), 'decoded_jwt', accountClaims, null),
 );
@@ -109,10 +110,12 @@ export const accountClaimsReply = systemFamily<AccountClaims | null>('ACCOUNTZ',
 function accountClaims(value: unknown): AccountClaims {
   const claims = fields(value);
   const limits = optional(field(claims, 'nats', fields), 'limits', fields, {});
+  const expires = optional(claims, 'exp', size, 0);
   const untiered = claimedLimits(null, limits);
   const isTiered = untiered.maxStorage === 0 && untiered.maxMemory === 0;
   return {
     name: optional(claims, 'name', textOrNull, null),
+    expires: expires === 0 ? 'never' : localMs(expires * 1000),
     maxConnections: optional(limits, 'conn', limit, 0),
     maxLeafNodes: optional(limits, 'leaf', limit, 0),
     tiers: isTiered ? optional(limits, 'tiered_limits', entries(claimedLimits), []) : [untiered],

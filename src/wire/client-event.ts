@@ -13,6 +13,7 @@ import {
   optional,
   size,
   text,
+  timeOrNull,
   type ReplyFields,
 } from './decode';
 import { eventClient, shortText } from './event-client';
@@ -25,12 +26,15 @@ import { streamConfig } from './stream';
 export const refusedLoginEvent = family<RefusedLogin>('AUTH.ERR', (value) => {
   const event = fields(value);
   const server = field(event, 'server', serverInfo);
+  const timeOf = (what: string) => optional(field(event, 'client', fields), what, timeOrNull, null);
+  const [start, stop] = [timeOf('start'), timeOf('stop')];
   return {
     kind: 'loginRefused',
     id: field(event, 'id', name),
     server: server.name,
     client: field(event, 'client', (client) => eventClient(client, server.version, 'refused')),
     reason: optional(event, 'reason', shortText, null),
+    waited: start === null || stop === null ? null : stop - start,
   };
 });
 

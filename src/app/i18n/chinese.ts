@@ -17,6 +17,7 @@ import consumerFields from './zh-CN/consumer-fields';
 import consumerRules from './zh-CN/consumer-rules';
 import effects from './zh-CN/effects';
 import evacuate from './zh-CN/evacuate';
+import findingsAccounts from './zh-CN/findings-accounts';
 import findingsConclave from './zh-CN/findings-conclave';
 import findingsMeta from './zh-CN/findings-meta';
 import findingsReplicas from './zh-CN/findings-replicas';
@@ -66,6 +67,7 @@ export const chinese = {
   'consumer-rules': consumerRules,
   effects,
   evacuate,
+  'findings-accounts': findingsAccounts,
   'findings-conclave': findingsConclave,
   'findings-meta': findingsMeta,
   'findings-replicas': findingsReplicas,

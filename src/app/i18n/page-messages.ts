@@ -12,6 +12,7 @@ import clients from './en/clients';
 import consumer from './en/consumer';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
+import findingsAccounts from './en/findings-accounts';
 import findingsConclave from './en/findings-conclave';
 import findingsMeta from './en/findings-meta';
 import findingsReplicas from './en/findings-replicas';
@@ -47,6 +48,7 @@ export const pageMessages = {
   consumer,
   effects,
   evacuate,
+  'findings-accounts': findingsAccounts,
   'findings-conclave': findingsConclave,
   'findings-meta': findingsMeta,
   'findings-replicas': findingsReplicas,

@@ -1,5 +1,6 @@
 import type { Count, Limit } from '../base/count';
 import type { AccountId, DomainName } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { ServerInfo } from './server';
 
 /** One server's response with an entry for each account. */
@@ -68,6 +69,7 @@ export interface AccountInfoReply {
 /** What an account's JWT allows, in operator mode. */
 export interface AccountClaims {
   readonly name: string | null;
+  readonly expires: LocalMs | 'never';
   readonly maxConnections: Limit;
   readonly maxLeafNodes: Limit;
   readonly tiers: readonly TierLimits[];

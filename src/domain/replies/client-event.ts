@@ -1,6 +1,6 @@
 import type { Count } from '../base/count';
 import type { ConsumerName, DomainName, ServerName, StreamName } from '../base/ids';
-import type { ServerMs } from '../base/time';
+import type { DurationMs, ServerMs } from '../base/time';
 import type { ReportedConsumerConfig, ReportedStreamConfig } from './jsz';
 import type { AssetEvent } from './observation';
 
@@ -23,6 +23,8 @@ export interface RefusedLogin {
   readonly server: ServerName;
   readonly client: EventClient;
   readonly reason: string | null;
+  /** From the start of the connection to its refusal. */
+  readonly waited: DurationMs | null;
 }
 
 /** An advisory that only its own account receives. It does not name that account. */

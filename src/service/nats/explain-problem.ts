@@ -1,7 +1,8 @@
 import type { ConnectProblem, ConnectProblemCode, ProblemCause } from '../../domain/session/access/errors';
+import { claimsOf } from '../../domain/session/access/user-keys';
 import type { StartFailure } from '../failure';
 import type { NatsTarget } from './target';
-import { claimsOf, utcTime } from './validity';
+import { utcTime } from './validity';
 
 interface Facts {
   readonly url: string;

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { Clock } from '../../domain/base/clock';
 import type { Credentials } from '../../domain/session/access/credentials';
+import { claimsOf } from '../../domain/session/access/user-keys';
 import type { EngineDeps } from '../../engine/deps';
 import { err, ok } from '../../lib/result';
 import { connectTransport } from '../../transport/connect';
@@ -12,7 +13,7 @@ import { ServerSocket } from './server-socket';
 import { serverAddress, type ServerAddress } from './server-urls';
 import { fault } from './socket-fault';
 import type { NatsTarget, TargetAccess } from './target';
-import { claimsOf, utcTime } from './validity';
+import { utcTime } from './validity';
 
 /** Keeps the servers of the main target from one run to the next. The list includes the configured ones. */
 export interface AdvertisedServers {

@@ -1,3 +1,4 @@
+import { accountCodes } from '../../domain/cluster/diagnosis/accounts/codes';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import { conclaveCodes } from '../../domain/cluster/diagnosis/conclave/codes';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
@@ -45,6 +46,7 @@ function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;
   if (isIn(replicaCodes, code)) return `findings-replicas:${code}.${part}`;
   if (isIn(conclaveCodes, code)) return `findings-conclave:${code}.${part}`;
+  if (isIn(accountCodes, code)) return `findings-accounts:${code}.${part}`;
   return `findings-work:${code}.${part}`;
 }
 

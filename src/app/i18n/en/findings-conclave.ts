@@ -16,6 +16,38 @@ export default {
       'Look for an authentication error in the servers’ logs.\nCheck whether the user has expired, was revoked or has a new password. If an auth callout checks it, make sure that its service is running.\nSign in again, or restart the Conclave service with valid credentials.',
     avoid: 'Do not restart the servers: clients that are still connected may be refused too.',
   },
+  conclaveJwtExpiring: {
+    title: 'Conclave’s own credentials expire soon',
+    evidence: 'Expiry of its user JWT: {{expires}}.',
+    risk: 'Servers will then disconnect Conclave, and no problem will be detected.',
+    steps:
+      'Set a later expiry with nsc edit user --expiry, and generate new credentials.\nSign in with them, or replace the file and restart the Conclave service.',
+    avoid: 'Do not revoke the user before Conclave has the new credentials.',
+  },
+  pollsFailing: {
+    title: 'Some of Conclave’s polls keep failing',
+    evidence: 'Running, but not responding in time to {{requests}}: {{servers}}.',
+    risk: 'What Conclave shows of these servers is out of date, and their problems may be missed.',
+    steps:
+      'Open Servers and check their CPU and response time.\nIf Conclave’s user is not in the system account, check that these requests are imported, and exported with response_type: stream.\nCheck the bandwidth between Conclave and the cluster.',
+    avoid: 'Do not restart a server for this alone.',
+  },
+  repliesUnreadable: {
+    title: 'Conclave cannot read some responses',
+    evidence: 'Request: {{request}}. Servers: {{servers}}. Reason: {{reason}}',
+    risk: 'What these responses contain is missing or out of date, and problems may be missed.',
+    steps:
+      'Check whether a newer Conclave supports the version of your servers.\nIf not, report the reason as a bug in Conclave, with that version.',
+    avoid: 'Do not change the cluster because of this.',
+  },
+  requestsDenied: {
+    title: 'Conclave’s user may not see everything',
+    evidence: 'Denied, or without a response at sign-in: {{requests}}.',
+    risk: 'Problems that only these show are not detected.',
+    steps:
+      'Open Account access to see the user’s permissions.\nAllow or import these subjects, then sign in again or restart the Conclave service.',
+    avoid: 'Do not give a wall display the credentials of an administrator.',
+  },
   ruleFailed: {
     title: 'Conclave cannot run all of its checks',
     evidence: 'Rules that fail: {{rules}}. The first error: {{error}}',

@@ -15,6 +15,36 @@ export default {
       '请在服务器日志中查找认证错误。\n请检查该用户是否已过期、被吊销或更换了密码。如果由 auth callout 验证，请确认其服务正在运行。\n请重新登录，或用有效的凭据重启 Conclave 服务。',
     avoid: '不要重启服务器：仍在连接的客户端也可能被拒绝。',
   },
+  conclaveJwtExpiring: {
+    title: 'Conclave 自己的凭据即将过期',
+    evidence: '其用户 JWT 的过期时间：{{expires}}。',
+    risk: '届时服务器会断开 Conclave，任何问题都无法被发现。',
+    steps:
+      '请用 nsc edit user --expiry 延后过期时间，并生成新的凭据。\n请用新凭据登录，或替换文件并重启 Conclave 服务。',
+    avoid: '在 Conclave 拿到新凭据之前，不要吊销该用户。',
+  },
+  pollsFailing: {
+    title: 'Conclave 的部分轮询持续失败',
+    evidence: '正在运行但未及时响应 {{requests}} 的服务器：{{servers}}。',
+    risk: 'Conclave 显示的这些服务器的数据已过时，可能漏掉它们的问题。',
+    steps:
+      '请打开“服务器”，检查它们的 CPU 和响应时间。\n如果 Conclave 的用户不在系统账户中，请确认这些请求已导入，且导出时设置了 response_type: stream。\n请检查 Conclave 与集群之间的带宽。',
+    avoid: '不要仅因此重启服务器。',
+  },
+  repliesUnreadable: {
+    title: 'Conclave 无法读取部分响应',
+    evidence: '请求：{{request}}。服务器：{{servers}}。原因：{{reason}}',
+    risk: '这些响应中的数据缺失或已过时，可能漏掉问题。',
+    steps: '请确认是否有更新的 Conclave 支持你的服务器版本。\n如果没有，请将此原因连同该版本作为 Conclave 的缺陷报告。',
+    avoid: '不要因此更改集群。',
+  },
+  requestsDenied: {
+    title: 'Conclave 的用户无权查看全部信息',
+    evidence: '被拒绝，或在登录时没有响应：{{requests}}。',
+    risk: '只有通过它们才能看到的问题无法被发现。',
+    steps: '请打开“账户访问”，查看该用户的权限。\n请允许或导入这些主题，然后重新登录或重启 Conclave 服务。',
+    avoid: '不要把管理员的凭据交给监控大屏。',
+  },
   ruleFailed: {
     title: 'Conclave 无法运行全部检查',
     evidence: '出错的规则数：{{rules}}。第一个错误：{{error}}',

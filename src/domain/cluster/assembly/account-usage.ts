@@ -52,6 +52,7 @@ export function assembleAccountUsage(reports: AccountReports): readonly AccountU
         traffic: reports.traffic.length === 0 ? null : sumTraffic(traffic.get(id) ?? []),
         maxConnections: claims?.maxConnections ?? null,
         maxLeafNodes: claims?.maxLeafNodes ?? null,
+        expires: claims?.expires ?? null,
         jetStream: domains.length === 0 && !streams.has(id) ? null : jetStreamUsage(reports, domains, known),
       };
     })

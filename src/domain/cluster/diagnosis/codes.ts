@@ -1,3 +1,4 @@
+import type { accountCodes } from './accounts/codes';
 import type { conclaveCodes } from './conclave/codes';
 import type { metaCodes } from './meta/codes';
 import type { replicaCodes } from './replicas/codes';
@@ -10,4 +11,5 @@ export type FindingCode =
   | (typeof metaCodes)[number]
   | (typeof replicaCodes)[number]
   | (typeof workCodes)[number]
+  | (typeof accountCodes)[number]
   | (typeof conclaveCodes)[number];

@@ -2,9 +2,10 @@ import type { LocalMs } from '../../base/time';
 import type { Thresholds } from '../../session/installation/thresholds';
 import type { ClusterModel } from '../model/cluster-model';
 import type { TrendHistory } from '../trends/history';
+import type { AccountSources } from './accounts/sources';
 
 /** What the engine knows, for the rules. */
-export interface RuleSources {
+export interface RuleSources extends AccountSources {
   readonly model: ClusterModel;
   /** The installation's. Read those of a stream or consumer with `thresholdFor`. */
   readonly thresholds: Thresholds;

@@ -1,3 +1,4 @@
+import { accountRules } from './accounts/rules';
 import { conclaveRules } from './conclave/rules';
 import type { ScheduledRule } from './finding-rule';
 import { metaRules } from './meta/rules';
@@ -7,5 +8,5 @@ import { workRules } from './work/rules';
 
 /** All rules, with empty memories. */
 export function createRules(): readonly ScheduledRule[] {
-  return [...serverRules(), ...metaRules(), ...replicaRules(), ...workRules(), ...conclaveRules()];
+  return [...serverRules(), ...metaRules(), ...replicaRules(), ...workRules(), ...accountRules(), ...conclaveRules()];
 }

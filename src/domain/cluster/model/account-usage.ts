@@ -46,6 +46,8 @@ export interface AccountUsage {
   /** `null`: unknown. Servers report these two only as part of a JWT. */
   readonly maxConnections: Limit | null;
   readonly maxLeafNodes: Limit | null;
+  /** Of its JWT. `null`: it has none, or it is unknown. */
+  readonly expires: LocalMs | 'never' | null;
   /** `null`: no responding server has JetStream enabled for the account, and it has no known streams. */
   readonly jetStream: JetStreamUsage | null;
 }

@@ -31,7 +31,12 @@ describe('a user JWT and seed', () => {
   });
 
   it('yield the user, account and expiry', () => {
-    expect(userClaims(ada.jwt)).toEqual({ user: 'ada', account: ada.account, expires: null });
+    expect(userClaims(ada.jwt)).toEqual({
+      user: 'ada',
+      account: ada.account,
+      expires: null,
+      issued: expect.any(Number),
+    });
     for (const none of ['', 'a.b', 'a.b.c', `a.${btoa('[]')}.c`]) expect(userClaims(none)).toBeNull();
   });
 });

@@ -1,4 +1,6 @@
 import { isRecord } from '../../../lib/is-record';
+import type { DurationMs } from '../../base/time';
+import type { Credentials } from './credentials';
 
 /** The credentials of a user in a JWT-based account. */
 export interface UserKeys {
@@ -29,6 +31,8 @@ export interface UserClaims {
   readonly expires: number | null;
   /** Unix time in seconds. Omitted if the JWT is valid from the start. */
   readonly notBefore?: number;
+  /** Unix time in seconds. */
+  readonly issued?: number;
 }
 
 /** Returns `null` if the text is not a JWT. */
@@ -40,17 +44,28 @@ export function userClaims(jwt: string): UserClaims | null {
     const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
     const claims: unknown = JSON.parse(new TextDecoder().decode(bytes));
     if (!isRecord(claims)) return null;
-    const { name, sub, iss, exp, nbf, nats } = claims;
+    const { name, sub, iss, exp, nbf, iat, nats } = claims;
     return {
       user: [name, sub].find(isText) ?? '',
       // A JWT issued by a signing key names the account separately.
       account: [isRecord(nats) ? nats['issuer_account'] : null, iss].find(isText) ?? null,
       expires: typeof exp === 'number' && exp > 0 ? exp : null,
       ...(typeof nbf === 'number' && { notBefore: nbf }),
+      ...(typeof iat === 'number' && { issued: iat }),
     };
   } catch {
     return null;
   }
+}
+
+/** `null` unless the credentials have a JWT. */
+export function claimsOf(credentials: Credentials): UserClaims | null {
+  if (credentials.kind === 'jwt') return userClaims(credentials.jwt);
+  return credentials.kind === 'creds' ? userClaims(userKeys(credentials.text).jwt ?? '') : null;
+}
+
+export function isShortLived({ issued, expires }: UserClaims, limit: DurationMs): boolean {
+  return issued !== undefined && expires !== null && (expires - issued) * 1000 < limit;
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';

@@ -37,8 +37,18 @@ export const thresholdTable = {
   'ha-assets': count(1000),
   // Streams and consumers
   // Accounts
+  'account-warning': percent(90),
+  'account-full-within': duration(6, 'h'),
+  'account-growth-window': duration(30, 'm'),
+  'jwt-expiry-warning': duration(14, 'd'),
+  'jwt-expiry-critical': duration(3, 'd'),
+  'jwt-short-lived': duration(2, 'd'),
+  'refused-sign-ins': count(15),
+  'refused-sign-ins-window': duration(15, 'm'),
+  'refused-sign-ins-critical': count(60),
   // Conclave itself
-  'unreachable-critical': { unit: 'duration', value: 30 * second },
+  'unreachable-critical': duration(30, 's'),
+  'poll-failing-for': duration(2, 'm'),
 } as const satisfies Record<string, Threshold>;
 
 export type ThresholdName = keyof typeof thresholdTable;

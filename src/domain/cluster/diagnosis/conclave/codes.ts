@@ -1,1 +1,9 @@
-export const conclaveCodes = ['clusterUnreachable', 'conclaveRefused', 'ruleFailed'] as const;
+export const conclaveCodes = [
+  'clusterUnreachable',
+  'conclaveRefused',
+  'conclaveJwtExpiring',
+  'pollsFailing',
+  'repliesUnreadable',
+  'requestsDenied',
+  'ruleFailed',
+] as const;

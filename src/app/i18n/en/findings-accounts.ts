@@ -1,0 +1,116 @@
+/** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
+export default {
+  accountFull: {
+    title: 'Account {{subject}} is full and rejecting messages',
+    evidence: '{{used}} of {{limit}} is used ({{setting}}), counting every replica. Another message does not fit.',
+    risk: 'Every stream and bucket under this limit rejects writes, however much room it has itself.',
+    steps:
+      'Open the account’s page, then sort its streams by size.\nIf the servers have room, raise the limit in the account’s JWT, or in the configuration of every server and reload it.\nOtherwise purge or delete what is no longer needed, or lower the largest streams’ limits.',
+    avoid: 'Do not add replicas: each counts against the limit. Do not purge messages that consumers still need.',
+  },
+  accountFullSoon: {
+    title: 'Account {{subject}} will be full in about {{left}}',
+    evidence: '{{used}} of {{limit}} is used ({{setting}}), and that grows by {{hourly}} an hour.',
+    risk: 'At the limit, every stream and bucket under it rejects writes.',
+    steps:
+      'Open the account’s page, and find the streams that grow.\nGive them a maximum size or age, or get their consumers working again.\nIf the growth is intended, raise the account’s limit.',
+    avoid: 'Do not raise the limit beyond what the servers can store.',
+  },
+  accountNearlyFull: {
+    title: 'Account {{subject}} is {{share}} full',
+    evidence: '{{used}} of {{limit}} is used ({{setting}}), counting every replica.',
+    risk: 'At the limit, every stream and bucket under it rejects writes.',
+    steps:
+      'Open the account’s page, then sort its streams by size.\nRaise the account’s limit, or lower the largest streams’ limits.',
+    avoid: 'Do not add replicas: each counts against the limit.',
+  },
+  accountConnections: {
+    title: 'Account {{subject}} uses {{share}} of its connections',
+    evidence: 'Connections: {{used}} of {{limit}}.',
+    risk: 'At the limit, servers refuse new clients, including those that only reconnect.',
+    steps:
+      'Open Clients and look for an application of this account with more connections than it needs.\nFix or stop it, or raise the limit with nsc edit account --conns and push the account.',
+    avoid: 'Do not kick clients that are needed: another may take their place.',
+  },
+  accountLeafNodes: {
+    title: 'Account {{subject}} uses {{share}} of its leaf node connections',
+    evidence: 'Leaf node connections: {{used}} of {{limit}}.',
+    risk: 'At the limit, servers refuse further leaf nodes of this account.',
+    steps:
+      'Open Clients and check the account’s leaf nodes.\nRemove those that are not needed, or raise the limit with nsc edit account --leaf-conns and push the account.',
+    avoid: 'Do not kick a leaf node: its clients lose the rest of the cluster.',
+  },
+  accountStreams: {
+    title: 'Account {{subject}} uses {{share}} of its streams',
+    evidence: 'Streams: {{used}} of {{limit}} ({{setting}}). Buckets count as streams.',
+    risk: 'At the limit, no stream or bucket can be created or restored. Existing ones keep working.',
+    steps:
+      'Open the account’s streams and look for those that are no longer used.\nDelete them, or raise the account’s limit.',
+    avoid: 'Do not delete a stream in order to create it again: another client may take its place.',
+  },
+  accountConsumers: {
+    title: 'A stream of account {{subject}} uses {{share}} of its consumers',
+    evidence: 'Consumers on {{streams}}: {{used}} of {{limit}} ({{setting}}). The limit applies to each stream.',
+    risk: 'At the limit, no consumer can be created there. Ordered consumers and key watchers fail too.',
+    steps:
+      'Open the stream and look for consumers that are no longer used.\nDelete them, and have their application set an inactive threshold. Or raise the account’s limit.',
+    avoid: 'Do not delete a durable consumer that is in use: its position is lost.',
+  },
+  accountJwtExpiring: {
+    title: 'The JWT of account {{subject}} expires soon',
+    evidence: 'Expiry: {{expires}}.',
+    risk: 'Servers will then disconnect all of the account’s clients and refuse new ones.',
+    steps:
+      'Check the expiry with nsc describe account.\nSet a later one with nsc edit account --expiry, then run nsc push. With a memory resolver, update the configuration and reload it.',
+    avoid: 'Do not create a new account instead: streams belong to the account’s key.',
+  },
+  accountJwtExpired: {
+    title: 'The JWT of account {{subject}} has expired',
+    evidence: 'Expiry: {{expires}}.',
+    risk: 'None of the account’s clients can connect.',
+    steps:
+      'Check the expiry with nsc describe account.\nSet a later one with nsc edit account --expiry, then run nsc push. With a memory resolver, update the configuration and reload it.\nRestart the clients that have stopped reconnecting.',
+    avoid: 'Do not create a new account instead: streams belong to the account’s key.',
+  },
+  userJwtExpiring: {
+    title: 'User JWTs in account {{subject}} expire soon',
+    evidence: 'Connected users: {{users}} ({{number}} in all). First expiry: {{expires}}.',
+    risk: 'Servers will then disconnect these users and refuse their credentials.',
+    steps:
+      'Open Clients to see which applications sign in as these users.\nSet a later expiry with nsc edit user --expiry, and deploy the new credentials.\nReconnect the clients: a connection keeps the JWT that it signed in with.',
+    avoid: 'Do not revoke the users before their clients have the new credentials.',
+  },
+  userJwtExpired: {
+    title: 'User JWTs in account {{subject}} have expired',
+    evidence: 'Users not seen with a new JWT since: {{users}} ({{number}} in all). First expiry: {{expires}}.',
+    risk: 'Servers have disconnected these users and refuse their old credentials.',
+    steps:
+      'Open Clients and check the closed connections of these users.\nSet a later expiry with nsc edit user --expiry, deploy the new credentials and restart the clients.',
+    avoid: 'Do not hand out another user’s credentials instead.',
+  },
+  authCalloutDown: {
+    title: 'Sign-ins time out, and no auth callout service is connected',
+    evidence:
+      'Sign-ins refused after waiting about {{waited}}: {{refused}}. No client subscribes to $SYS.REQ.USER.AUTH.',
+    risk: 'Clients that the auth callout checks cannot connect or reconnect. Open connections keep working.',
+    steps:
+      'Check whether the auth callout service is running, and read its log.\nStart it, and make sure that its own user can sign in.\nIf you use no auth callout, check the servers’ CPU and network: sign-ins are too slow.',
+    avoid: 'Do not restart servers or kick clients: they could not sign in again.',
+  },
+  signInsFailing: {
+    title: '{{subject}} is refusing the sign-ins of many users',
+    evidence: 'At least {{refused}} refused in the last minute. Users: {{users}}. Addresses: {{addresses}}.',
+    risk: 'If these are your applications, they cannot connect or reconnect. If not, someone is trying credentials.',
+    steps:
+      'Open Activity to see the refused clients.\nIf they are yours, check the latest change to users, passwords or account JWTs, and the auth callout service if there is one.\nIf they are not, block their addresses in the firewall.',
+    avoid: 'Do not restart servers or kick clients: they may not be able to sign in again.',
+  },
+  signInsRefused: {
+    title: 'Sign-ins of {{user}} keep being refused',
+    evidence: 'At least {{refused}} refused in the last {{window}}. Latest: {{last}}. Addresses: {{addresses}}.',
+    risk: 'An application cannot connect, or someone is guessing credentials.',
+    steps:
+      'Open Activity to see the client’s name and library.\nIf it is yours, give it valid credentials. If not, block its address in the firewall.',
+    avoid: 'Do not change the user’s password before you know which other applications use it.',
+  },
+} as const;

@@ -1,0 +1,59 @@
+import { approximate } from '../../../base/count';
+import { connectionGauge, leafNodeGauge, shareOf, type AccountUsage, type Gauge } from '../../model/account-usage';
+import type { StreamModel } from '../../model/cluster-model';
+import type { FindingCode } from '../codes';
+import type { Finding } from '../finding';
+import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
+import type { RuleInput } from '../rule-input';
+import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas';
+import { accountSubject, surveyRule } from './survey-rule';
+
+/** An account is near or at its limit of connections, leaf nodes, streams, or consumers of one stream. */
+export function accountLimits(): FindingRule {
+  return surveyRule(
+    ({ accounts }) => accounts(),
+    ({ value }, input) => {
+      const streamsOf = streamFinder(input.model);
+      return value.accounts.flatMap((account) => {
+        const judge = judgeFor(account, input);
+        return [
+          ...judge('accountConnections', account.id, connectionGauge(account)),
+          ...judge('accountLeafNodes', account.id, leafNodeGauge(account)),
+          ...(account.jetStream?.quotas ?? []).flatMap((quota) => [
+            ...judge('accountStreams', quotaKey(account, quota), quota.streams, () => ({
+              setting: limitName('max_streams', quota),
+            })),
+            ...judge('accountConsumers', quotaKey(account, quota), quota.consumers, () => ({
+              setting: limitName('max_consumers', quota),
+              streams: withMostConsumers(streamsOf(account, quota)),
+            })),
+          ]),
+        ];
+      });
+    },
+  );
+}
+
+function judgeFor(account: AccountUsage, input: RuleInput) {
+  return (code: FindingCode, key: string, gauge: Gauge, more?: () => Finding['values']): readonly RuleResult[] => {
+    const id = `${code}:${key}`;
+    const { used, limit } = gauge;
+    if (limit === 'unlimited') return [];
+    if (used === null || limit === null) return input.isRaised(id) ? unknown(id) : [];
+    const share = shareOf(gauge) ?? 0;
+    if (!isNearLimit(share, id, input)) return [];
+    return bad({
+      id,
+      code,
+      severity: share >= 1 ? 'P2' : 'P3',
+      subjects: [accountSubject(account)],
+      values: { used: approximate(used), limit: approximate(limit), share: { share }, ...more?.() },
+      raiseAfter: 1,
+    });
+  };
+}
+
+function withMostConsumers(streams: readonly StreamModel[]): readonly string[] {
+  const most = streams.reduce((largest, { consumers }) => Math.max(largest, consumers?.count ?? 0), 0);
+  return streams.flatMap(({ name, consumers }) => (consumers?.count === most ? [name] : [])).slice(0, 12);
+}

@@ -1,0 +1,97 @@
+import { approximate } from '../../../base/count';
+import { thresholdFor } from '../../../session/installation/thresholds';
+import type { AccountUsage, Quota } from '../../model/account-usage';
+import type { StreamModel } from '../../model/cluster-model';
+import { bad, unknown, type FindingCandidate, type FindingRule, type RuleResult } from '../finding-rule';
+import type { RuleInput } from '../rule-input';
+import { lastingGrowth, messageSize, roomOf, withSample, type Sample } from './growth';
+import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas';
+import { accountSubject, surveyRule } from './survey-rule';
+
+const stores = [
+  { resource: 'storage', storage: 'file', setting: 'max_file' },
+  { resource: 'memory', storage: 'memory', setting: 'max_mem' },
+] as const;
+
+/** A little more than the stored size of a message without a body (bytes). */
+const smallMessage = 64;
+
+/** One byte limit of an account, and what counts against it. */
+interface Store {
+  readonly id: string;
+  readonly used: number;
+  readonly limit: number;
+  readonly streams: readonly StreamModel[];
+  readonly samples: readonly Sample[];
+}
+
+/** An account's file or memory storage is full, will be soon, or nearly is. */
+export function accountStorage(): FindingRule {
+  let history = new Map<string, readonly Sample[]>();
+  return surveyRule(
+    ({ accounts }) => accounts(),
+    ({ value, asOf }, input) => {
+      const streamsOf = streamFinder(input.model);
+      const window = thresholdFor(input.thresholds, 'account-growth-window');
+      const earlier = history;
+      history = new Map();
+      const judgeQuota = (account: AccountUsage, quota: Quota) =>
+        stores.flatMap<RuleResult>(({ resource, storage, setting }) => {
+          const id = `accountFull:${quotaKey(account, quota)}:${resource}`;
+          const gauge = quota[resource];
+          if (gauge.limit === 'unlimited') return [];
+          if (gauge.limit === null) return unknown(id);
+          const streams = streamsOf(account, quota).filter(({ config }) => (config?.storage ?? 'file') === storage);
+          // A tier's usage is reported only by the account's API, which is read rarely, if at all.
+          const used = quota.tier !== null && quota.streams.used !== null ? storedIn(streams) : gauge.used;
+          if (used === null) return unknown(id);
+          if (used === 0) return [];
+          const [bytes, limit] = [approximate(used), approximate(gauge.limit)];
+          const samples = withSample(earlier.get(id) ?? [], { at: asOf, bytes }, window);
+          history.set(id, samples);
+          const found = judge({ id, used: bytes, limit, streams, samples }, input);
+          if (found === null) return [];
+          const values = {
+            ...{ setting: limitName(setting, quota), used: { bytes }, limit: { bytes: limit } },
+            ...{ share: { share: limit === 0 ? 1 : bytes / limit }, ...found.values },
+          };
+          return bad({ ...found, id, subjects: [accountSubject(account)], values, raiseAfter: 1 });
+        });
+      return value.accounts.flatMap((account) =>
+        (account.jetStream?.quotas ?? []).flatMap((quota) => judgeQuota(account, quota)),
+      );
+    },
+  );
+}
+
+function storedIn(streams: readonly StreamModel[]): number | null {
+  if (streams.some(({ state, config }) => state === null || config === null)) return null;
+  return streams.reduce((sum, { state, replicas }) => sum + approximate(state?.bytes ?? 0) * replicas.length, 0);
+}
+
+function judge(store: Store, input: RuleInput): Pick<FindingCandidate, 'code' | 'severity' | 'values'> | null {
+  const { id, used, limit, streams, samples } = store;
+  const { thresholds, model, isRaised } = input;
+  const free = limit - used;
+  const isNear = isNearLimit(used / limit, id, input);
+  // Servers refuse the message that would exceed the limit, so the usage stops just short of it.
+  if (free <= 0 || (isNear && free < largestMessage(streams)))
+    return { code: 'accountFull', severity: 'P1', values: {} };
+  const window = thresholdFor(thresholds, 'account-growth-window');
+  const growth = lastingGrowth(samples, window) ?? 0;
+  const horizon = thresholdFor(thresholds, 'account-full-within') * (isRaised(id) ? 1.5 : 1);
+  if (growth * horizon >= free && streams.reduce((sum, one) => sum + roomOf(one, model.now, window), 0) >= free) {
+    const values = { left: { duration: free / growth }, hourly: { bytes: growth * 3_600_000 } };
+    return { code: 'accountFullSoon', severity: 'P3', values };
+  }
+  return isNear ? { code: 'accountNearlyFull', severity: 'P3', values: {} } : null;
+}
+
+/** The most that one more message of a stream's average size takes, on all its replicas. */
+function largestMessage(streams: readonly StreamModel[]): number {
+  return streams.reduce(
+    (largest, { state, replicas }) =>
+      Math.max(largest, Math.max(smallMessage, state === null ? 0 : messageSize(state)) * replicas.length),
+    smallMessage,
+  );
+}

@@ -1,0 +1,16 @@
+export const accountCodes = [
+  'accountFull',
+  'accountFullSoon',
+  'accountNearlyFull',
+  'accountConnections',
+  'accountLeafNodes',
+  'accountStreams',
+  'accountConsumers',
+  'accountJwtExpiring',
+  'accountJwtExpired',
+  'userJwtExpiring',
+  'userJwtExpired',
+  'authCalloutDown',
+  'signInsFailing',
+  'signInsRefused',
+] as const;

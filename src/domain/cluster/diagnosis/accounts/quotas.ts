@@ -1,0 +1,38 @@
+import type { AccountId } from '../../../base/ids';
+import { thresholdFor } from '../../../session/installation/thresholds';
+import type { AccountUsage, Quota } from '../../model/account-usage';
+import type { ClusterModel, StreamModel } from '../../model/cluster-model';
+import type { RuleInput } from '../rule-input';
+
+/** Returns a function that finds the streams that count against a quota. They are grouped at its first call. */
+export function streamFinder({ streams }: ClusterModel) {
+  let byAccount: Map<AccountId, StreamModel[]> | undefined;
+  return ({ id }: AccountUsage, { domain, tier }: Quota): readonly StreamModel[] => {
+    if (byAccount === undefined) {
+      byAccount = new Map();
+      for (const stream of streams.values()) {
+        const own = byAccount.get(stream.account);
+        if (own) own.push(stream);
+        else byAccount.set(stream.account, [stream]);
+      }
+    }
+    return (byAccount.get(id) ?? []).filter(
+      (stream) => stream.domain === domain && (tier === null || tier === `R${stream.configuredReplicas ?? 0}`),
+    );
+  };
+}
+
+export function quotaKey({ id }: AccountUsage, { domain, tier }: Quota): string {
+  return `${id}:${domain}:${tier ?? ''}`;
+}
+
+/** Such as `max_file`, or `max_file (R3, edge)` for the limit of one tier in one domain. */
+export function limitName(setting: string, { domain, tier }: Quota): string {
+  const scope = [tier ?? '', domain].filter((part) => part !== '');
+  return scope.length === 0 ? setting : `${setting} (${scope.join(', ')})`;
+}
+
+/** Once raised, a finding stays down to nine tenths of the threshold. */
+export function isNearLimit(share: number, id: string, { thresholds, isRaised }: RuleInput): boolean {
+  return share >= thresholdFor(thresholds, 'account-warning') * (isRaised(id) ? 0.9 : 1);
+}

@@ -1,0 +1,77 @@
+import { localMs, type DurationMs } from '../../../base/time';
+import type { RequestKind } from '../../../replies/observation';
+import { thresholdFor } from '../../../session/installation/thresholds';
+import type { ClusterModel, RoundModel } from '../../model/cluster-model';
+import { isInService } from '../../model/presence';
+import { bad, type FindingRule } from '../finding-rule';
+import { restartedServers } from '../restart-grace';
+import { clusterSubject } from './cluster-subject';
+
+/** The polls that are repeated whatever is on screen, and to which every server responds. */
+const regularPolls: Partial<Record<RequestKind, string>> = {
+  summary: 'JSZ',
+  placement: 'JSZ',
+  configuration: 'JSZ',
+  account: 'JSZ',
+  health: 'HEALTHZ',
+};
+
+/** A poll that is older is no longer made, for example because its page was closed. */
+const maxAge: DurationMs = 600_000;
+
+function currentRounds({ rounds, now }: ClusterModel): readonly RoundModel[] {
+  return [...rounds.values()].filter(({ endedAt }) => now - endedAt < maxAge);
+}
+
+const latestOf = (rounds: readonly RoundModel[]) => localMs(Math.max(...rounds.map(({ endedAt }) => endedAt)));
+
+/** Servers that respond to the liveness poll keep missing another. */
+export const pollsFailing: FindingRule = (input) => {
+  const { model, thresholds } = input;
+  const denied = input.denied() ?? [];
+  const restarted = restartedServers(input);
+  const awaited = [...model.servers.values()].flatMap(({ name, presence }) =>
+    isInService(presence) && !restarted.has(name) ? [name] : [],
+  );
+  const failures = currentRounds(model).flatMap((round) => {
+    const request = regularPolls[round.request];
+    // An unreadable response may not show which server sent it.
+    if (request === undefined || denied.includes(request) || round.undecodable.length > 0) return [];
+    const servers = awaited.filter((name) => !round.answered.includes(name));
+    return servers.length === 0 ? [] : [{ round, request, servers }];
+  });
+  if (failures.length === 0) return [];
+  return bad({
+    id: 'pollsFailing',
+    code: 'pollsFailing',
+    severity: 'P3',
+    subjects: [clusterSubject(model)],
+    values: {
+      requests: [...new Set(failures.map(({ request }) => request))],
+      servers: [...new Set(failures.flatMap(({ servers }) => servers))],
+    },
+    asOf: latestOf(failures.map(({ round }) => round)),
+    holdFor: thresholdFor(thresholds, 'poll-failing-for'),
+  });
+};
+
+/** Responses to a poll keep being undecodable. */
+export const repliesUnreadable: FindingRule = ({ model, thresholds }) => {
+  const rounds = currentRounds(model).filter(({ undecodable }) => undecodable.length > 0);
+  const all = rounds.flatMap(({ undecodable }) => undecodable);
+  const [first] = all;
+  if (first === undefined) return [];
+  return bad({
+    id: 'repliesUnreadable',
+    code: 'repliesUnreadable',
+    severity: 'P3',
+    subjects: [clusterSubject(model)],
+    values: {
+      request: first.what,
+      reason: { text: first.reason },
+      servers: [...new Set(all.flatMap(({ server }) => server ?? []))],
+    },
+    asOf: latestOf(rounds),
+    holdFor: thresholdFor(thresholds, 'poll-failing-for'),
+  });
+};

@@ -1,0 +1,26 @@
+import { expirySeverity } from '../accounts/jwt-expiry';
+import { surveyRule } from '../accounts/survey-rule';
+import { bad, unknown, type FindingRule } from '../finding-rule';
+import { clusterSubject } from './cluster-subject';
+
+export function ownJwtExpiry(): FindingRule {
+  return surveyRule(
+    ({ ownExpiry }) => ownExpiry(),
+    ({ value: expires }, { model, thresholds }) => {
+      if (expires === 'never') return [];
+      const severity = expirySeverity(expires - model.now, thresholds);
+      if (severity === null) return [];
+      const code = 'conclaveJwtExpiring';
+      const values = { expires: { time: expires } };
+      return bad({ id: code, code, severity, subjects: [clusterSubject(model)], values, raiseAfter: 1 });
+    },
+  );
+}
+
+export const requestsDenied: FindingRule = ({ model, denied }) => {
+  const code = 'requestsDenied';
+  const requests = denied();
+  if (requests === null) return unknown(code);
+  if (requests.length === 0) return [];
+  return bad({ id: code, code, severity: 'advice', subjects: [clusterSubject(model)], values: { requests } });
+};

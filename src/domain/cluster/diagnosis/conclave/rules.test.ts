@@ -1,0 +1,70 @@
+import { aCluster, at } from '../../../../testing/builders';
+import { ruleTable, type ClusterState } from '../../../../testing/rule-table';
+import { serverName } from '../../../base/ids';
+import type { PollRound } from '../../../replies/observation';
+import type { RuleSources } from '../rule-input';
+
+const day = 86_400_000;
+const three = aCluster().withServers('n1', 'n2', 'n3');
+const disconnected: ClusterState = (ms) => ({ observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }] });
+
+const given =
+  (sources: (ms: number) => Partial<RuleSources>): ClusterState =>
+  (ms) => ({ observations: three.poll(ms), sources: sources(ms) });
+const expiring = (left: number) => given((ms) => ({ ownExpiry: () => ({ asOf: at(ms), value: at(left) }) }));
+
+/** A poll of HEALTHZ with every liveness poll, or only with the first. */
+const polled =
+  (change: Partial<PollRound>, { cluster = three, isRepeated = true, denied = [] as string[] } = {}): ClusterState =>
+  (ms, elapsed) => {
+    const round: PollRound = {
+      ...{ id: 1_000_000 + ms, request: 'health', startedAt: at(ms), endedAt: at(ms + 50), responseTimes: new Map() },
+      ...{ answered: ['n1', 'n2', 'n3'].map(serverName), undecodable: [], interrupted: false, ...change },
+    };
+    const own = isRepeated || elapsed === 0 ? [{ kind: 'round', round } as const] : [];
+    return { observations: [...cluster.poll(ms), ...own], sources: { denied: () => denied } };
+  };
+const withoutN3 = { answered: ['n1', 'n2'].map(serverName) };
+const unreadable = { undecodable: [{ what: 'HEALTHZ', reason: 'data.status: not a text', server: serverName('n2') }] };
+
+ruleTable([
+  {
+    code: 'conclaveJwtExpiring',
+    severity: 'P2',
+    says: /^Conclave’s own credentials expire soon \| Expiry of its user JWT: /,
+    good: expiring(15 * day),
+    bad: expiring(2 * day),
+    unknown: three,
+  },
+  {
+    code: 'pollsFailing',
+    severity: 'P3',
+    says: 'Some of Conclave’s polls keep failing | Running, but not responding in time to HEALTHZ: n3.',
+    good: polled({}),
+    bad: polled(withoutN3),
+    unknown: disconnected,
+    harmless: {
+      'a server that is down': polled(withoutN3, { cluster: three.kill('n3') }),
+      'a server that has just started': polled(withoutN3, { cluster: three.restart('n3', 19_000) }),
+      'a single poll': polled(withoutN3, { isRepeated: false }),
+      'a request that is denied': polled({ answered: [], interrupted: true }, { denied: ['HEALTHZ'] }),
+    },
+  },
+  {
+    code: 'repliesUnreadable',
+    severity: 'P3',
+    says: 'Conclave cannot read some responses | Request: HEALTHZ. Servers: n2. Reason: data.status: not a text',
+    good: polled({}),
+    bad: polled(unreadable),
+    unknown: disconnected,
+    harmless: { 'a single poll': polled(unreadable, { isRepeated: false }) },
+  },
+  {
+    code: 'requestsDenied',
+    severity: 'advice',
+    says: 'Conclave’s user may not see everything | Denied, or without a response at sign-in: HEALTHZ.',
+    good: polled({}),
+    bad: polled({}, { denied: ['HEALTHZ'] }),
+    unknown: three,
+  },
+]);
