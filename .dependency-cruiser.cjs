@@ -55,7 +55,7 @@ const domainFolders = [
   ...within('cluster', 'facts raft model inventory assembly'),
   ...within('cluster', 'known-clusters meta placement topology lag raft-log failure-impact incidents trends diagnosis'),
   ...within('config', 'schema stream consumer form'),
-  ...within('actions', 'commands preconditions audit evacuation balance rules checklists'),
+  ...within('actions', 'commands preconditions audit evacuation balance rules checklists expected'),
   ...within('account', 'bodies backup queries'),
 ].map((folder) => `${root}/domain/${folder}/`);
 

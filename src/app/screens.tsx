@@ -23,6 +23,7 @@ export const StreamContentPage = screen(
 );
 export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
+export const ExpectedPage = screen(async () => (await import('../pages/expected/expected-page')).ExpectedPage);
 export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
 
 /** Loads the screen translations for screens that flows provide. */

@@ -5,6 +5,7 @@ import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/in
 import { createRules } from '../domain/cluster/diagnosis/rules';
 import { withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { ExpectedView } from './expected-view';
 import { RuleSourcesReader, type RuleSourcesDeps } from './rule-sources';
 import { TriageBook, type TriageBookDeps } from './triage-book';
 
@@ -14,6 +15,7 @@ type DiagnosisViewDeps = RuleSourcesDeps & TriageBookDeps;
 export class DiagnosisView {
   incidents: Incidents = new Map();
   problems: ProblemCount = countProblems([], 0);
+  readonly expected: ExpectedView;
   readonly #deps: DiagnosisViewDeps;
   readonly #triage: TriageBook;
   readonly #sources: RuleSourcesReader;
@@ -21,13 +23,25 @@ export class DiagnosisView {
 
   constructor(deps: DiagnosisViewDeps) {
     this.#deps = deps;
+    const { collector, history, host } = deps;
+    this.expected = new ExpectedView({
+      ...deps,
+      activity: () => history.activity.rows,
+      freshModel: async (accounts) => {
+        for (const account of accounts) await collector.freshAccount(account);
+        host.flush();
+        return host.model;
+      },
+      onChange: () => host.flush(),
+    });
     this.#triage = new TriageBook(deps);
     this.#sources = new RuleSourcesReader(deps);
     this.#diagnosis = new Diagnosis(createRules(), deps.onError);
   }
 
   observe(model: ClusterModel): void {
-    this.#diagnosis.observe(this.#sources.read(model));
+    this.expected.observe(model);
+    this.#diagnosis.observe({ ...this.#sources.read(model), deviations: this.expected.deviations });
     const { findings, unlisted } = this.#diagnosis;
     const incidents = advanceIncidents(this.incidents, findings, model);
     this.incidents = withTriage(incidents, this.#triage.current(incidents, model.now));

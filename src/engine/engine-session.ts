@@ -293,6 +293,7 @@ export class EngineSession {
       audit: this.#audit?.entries ?? noEntries,
       clientActivity,
       incidents: diagnosis?.incidents ?? null,
+      expected: diagnosis?.expected ?? null,
       topology: () => this.#host.topology(next),
       raftLog: (stream) => this.#host.raftLog(next, stream),
       ...this.#history.topics(next),

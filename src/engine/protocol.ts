@@ -5,6 +5,8 @@ import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
+import type { EditRefusal, ListEdit } from '../domain/actions/expected/edit';
+import type { ExpectedAsset, ExpectedStatus } from '../domain/actions/expected/rows';
 import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { AccountList } from '../domain/cluster/model/account-usage';
@@ -137,6 +139,10 @@ export interface Topics {
   readonly incidents: Incident;
   /** The latest outages, and times in which a server was down. */
   readonly incidentRecords: IncidentRecord;
+  /** One row. */
+  readonly expectedStatus: ExpectedStatus;
+  /** The expected assets, and those that exist beside them. Empty without a list. */
+  readonly expectedAssets: ExpectedAsset;
   /** Actions requested from this browser or through this service, and their outcomes. */
   readonly audit: AuditEntry;
   /** The leader history of each meta group. */
@@ -241,6 +247,8 @@ export interface Ops {
   readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
   /** Acknowledges, mutes or accepts an incident. */
   readonly triage: { readonly args: TriageRequest; readonly value: null };
+  /** Changes the list of expected assets. `null`: success. */
+  readonly editExpected: { readonly args: ListEdit; readonly value: EditRefusal | null };
   /** `null`: success. */
   readonly evacuate: { readonly args: EvacuationRequest; readonly value: EvacuationRefusal | null };
 }

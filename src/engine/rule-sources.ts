@@ -33,7 +33,7 @@ export class RuleSourcesReader {
   }
 
   /** Called for every model, so anything costly has to be a function. */
-  read(model: ClusterModel): RuleSources {
+  read(model: ClusterModel): Omit<RuleSources, 'deviations'> {
     const { request, history } = this.#deps;
     return {
       ...this.#accounts,

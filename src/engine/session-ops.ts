@@ -7,6 +7,12 @@ import type { SignInOp } from './sign-in-ops';
 
 const notAvailable = err({ code: 'notAvailable' } as const);
 
+/** Who changes what Conclave itself stores; `null` if this engine or this user is read-only. */
+function editorOf({ engine, status: { identity } }: SessionHolder): { readonly name: string | null } | null {
+  if (engine.commands === null || !identity || identity.readOnly === true || isReadOnlyUser(identity)) return null;
+  return { name: identity.userName ?? identity.user };
+}
+
 /** The operations within a session. Call once for each page. */
 export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHandlers, SignInOp> {
   const commands = () => holder.session?.commands();
@@ -18,11 +24,14 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
     recording: () => Promise.resolve(holder.session ? ok(holder.session.recording()) : notAvailable),
     accountAccess: () => Promise.resolve(holder.session ? ok(holder.session.accountAccess()) : notAvailable),
     triage: async (request) => {
-      const { identity } = holder.status;
-      if (holder.engine.commands === null || !identity || identity.readOnly === true || isReadOnlyUser(identity))
-        return notAvailable;
-      const isStored = await holder.session?.diagnosis?.triage(request, identity.userName ?? identity.user);
+      const editor = editorOf(holder);
+      if (editor === null) return notAvailable;
+      const isStored = await holder.session?.diagnosis?.triage(request, editor.name);
       return isStored === true ? ok(null) : notAvailable;
+    },
+    editExpected: async (edit) => {
+      const [editor, expected] = [editorOf(holder), holder.session?.diagnosis?.expected];
+      return editor && expected ? ok(await expected.edit(edit, editor.name)) : notAvailable;
     },
     evacuate: async (request) => {
       const port = await commands();

@@ -12,6 +12,7 @@ import { firstStreams } from '../domain/cluster/model/stream-order';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClientActivity } from './client-activity';
+import type { ExpectedView } from './expected-view';
 import type { FailedMessages } from './failed-messages';
 import type { ClusterRow, TopicFilter, TopicName } from './protocol';
 import type { TrendView } from './trend-view';
@@ -26,6 +27,7 @@ export interface EngineView {
   readonly clientActivity: ClientActivity | null;
   /** `null` until the rules are loaded. */
   readonly incidents: ReadonlyMap<string, Incident> | null;
+  readonly expected: ExpectedView | null;
   readonly incidentRecords: ReadonlyMap<string, IncidentRecord>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
@@ -56,6 +58,10 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
     case 'leaderships':
     case 'evacuation':
       return view[topic];
+    case 'expectedStatus':
+      return view.expected?.status ? atMostOne(view.expected.status) : null;
+    case 'expectedAssets':
+      return view.expected?.rows() ?? null;
     case 'advisoryCoverage':
       return view.clientActivity?.coverage() ?? null;
     case 'failedMessages':

@@ -26,6 +26,7 @@ const order: readonly TopicName[] = [
   'lagHistory',
   'streams',
   'consumerList',
+  'expectedAssets',
   'rowTrends',
 ];
 /** Topics that are still sent to a hidden page. */

@@ -6,6 +6,10 @@ export const BalanceActions = lazyComponent(async () => (await import('./actions
 export const ClientActions = lazyComponent(async () => (await import('./client-actions')).ClientActions);
 export const ConsumerActions = lazyComponent(async () => (await import('./actions')).ConsumerActions);
 export const ConsumerControls = lazyComponent(async () => (await import('./consumer-controls')).ConsumerControls);
+export const ExpectedAssetActions = lazyComponent(
+  async () => (await import('./expected/asset-actions')).ExpectedAssetActions,
+);
+export const SaveExpected = lazyComponent(async () => (await import('./expected/save-expected')).SaveExpected);
 export const ReplicaActions = lazyComponent(async () => (await import('./replica-actions')).ReplicaActions);
 export const MetaActions = lazyComponent(async () => (await import('./actions')).MetaActions);
 export const ServerActions = lazyComponent(async () => (await import('./actions')).ServerActions);

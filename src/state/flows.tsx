@@ -1,5 +1,6 @@
 import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
+import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { Incident } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
@@ -28,6 +29,11 @@ export interface Flows {
   readonly ServerActions?: ComponentType<{ readonly server: ServerModel }>;
   /** Acknowledges, mutes or accepts an incident. */
   readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
+  /** Saves the list of expected assets. `replaces`: how many entries that changes; `null` for the first list. */
+  readonly SaveExpected?: ComponentType<{
+    readonly replaces: Readonly<Record<'gone' | 'changed' | 'added', number>> | null;
+  }>;
+  readonly ExpectedAssetActions?: ComponentType<{ readonly asset: ExpectedAsset }>;
   readonly ClientActions?: ComponentType<{ readonly client: Client }>;
   /** Publishes to a stream over its account's own connection. */
   readonly StreamPublish?: ComponentType<{ readonly stream: StreamKey }>;

@@ -49,6 +49,7 @@ export const paths = {
   rollingRestart: (cluster: string, search?: Search) => place(cluster, ['rolling-restart'], search),
   lag: (cluster: string, search?: Search) => place(cluster, ['lag'], search),
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),
+  expected: (cluster: string, search?: Search) => place(cluster, ['expected'], search),
   consumers: (cluster: string, search?: Search) => place(cluster, ['consumers'], search),
   stream: (cluster: string, stream: StreamAddress, search?: Search) =>
     // The domain is only needed to tell streams apart when leaf nodes have their own.

@@ -17,8 +17,10 @@ import consumerFields from './zh-CN/consumer-fields';
 import consumerRules from './zh-CN/consumer-rules';
 import effects from './zh-CN/effects';
 import evacuate from './zh-CN/evacuate';
+import expected from './zh-CN/expected';
 import findingsAccounts from './zh-CN/findings-accounts';
 import findingsConclave from './zh-CN/findings-conclave';
+import findingsExpected from './zh-CN/findings-expected';
 import findingsMeta from './zh-CN/findings-meta';
 import findingsReplicas from './zh-CN/findings-replicas';
 import findingsServers from './zh-CN/findings-servers';
@@ -67,8 +69,10 @@ export const chinese = {
   'consumer-rules': consumerRules,
   effects,
   evacuate,
+  expected,
   'findings-accounts': findingsAccounts,
   'findings-conclave': findingsConclave,
+  'findings-expected': findingsExpected,
   'findings-meta': findingsMeta,
   'findings-replicas': findingsReplicas,
   'findings-servers': findingsServers,

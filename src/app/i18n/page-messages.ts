@@ -12,8 +12,10 @@ import clients from './en/clients';
 import consumer from './en/consumer';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
+import expected from './en/expected';
 import findingsAccounts from './en/findings-accounts';
 import findingsConclave from './en/findings-conclave';
+import findingsExpected from './en/findings-expected';
 import findingsMeta from './en/findings-meta';
 import findingsReplicas from './en/findings-replicas';
 import findingsServers from './en/findings-servers';
@@ -48,8 +50,10 @@ export const pageMessages = {
   consumer,
   effects,
   evacuate,
+  expected,
   'findings-accounts': findingsAccounts,
   'findings-conclave': findingsConclave,
+  'findings-expected': findingsExpected,
   'findings-meta': findingsMeta,
   'findings-replicas': findingsReplicas,
   'findings-servers': findingsServers,

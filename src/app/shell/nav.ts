@@ -89,10 +89,14 @@ export const navItems: readonly NavItem[] = navGroups.flat();
 
 /** A screen that has a shortcut and is listed in the palette. */
 export interface Destination extends Pick<NavItem, 'key' | 'href'> {
-  readonly screen: Screen | 'access';
+  readonly screen: Screen | 'access' | 'expected';
 }
 
-export const destinations: readonly Destination[] = [...navItems, { screen: 'access', key: 'c', href: paths.access }];
+export const destinations: readonly Destination[] = [
+  ...navItems,
+  { screen: 'access', key: 'c', href: paths.access },
+  { screen: 'expected', key: 'e', href: paths.expected },
+];
 
 /** The screens that have a tab of their own on a phone. The others are listed under "More". */
 export const phoneTabs = ['overview', 'streams', 'servers', 'lag'] as const satisfies readonly Screen[];

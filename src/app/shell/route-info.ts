@@ -22,6 +22,7 @@ type SubScreen =
   | 'take-out'
   | 'rolling-restart'
   | 'restore'
+  | 'expected'
   | 'access'
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
@@ -37,6 +38,7 @@ export function parseRoute(pathname: string): RouteInfo {
       // The new asset does not exist yet, so the screen goes under the list that will contain it.
       return { cluster, screen: oneOf(bucketScreens, first) ?? 'streams', rest: [], part: 'create' };
     case 'restore':
+    case 'expected':
       return { cluster, screen: 'streams', rest: [], part: screen };
     case 'access':
       return { cluster, screen: 'accounts', rest: [], part: screen };

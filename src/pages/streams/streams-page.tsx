@@ -75,6 +75,7 @@ export function StreamsPage() {
             ]}
             onValue={(value) => set({ health: value })}
           />
+          <ButtonLink href={paths.expected(key)}>{t('expected:title')}</ButtonLink>
           {RestoreStream !== undefined && (
             <ButtonLink href={paths.restore(key, { account })}>{t('streams:restore')}</ButtonLink>
           )}

@@ -1,6 +1,7 @@
 import { accountCodes } from '../../domain/cluster/diagnosis/accounts/codes';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import { conclaveCodes } from '../../domain/cluster/diagnosis/conclave/codes';
+import { expectedCodes } from '../../domain/cluster/diagnosis/expected/codes';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
@@ -43,6 +44,7 @@ export function describeFinding(t: Translate, finding: Finding): FindingText {
 
 function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
+  if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;
   if (isIn(replicaCodes, code)) return `findings-replicas:${code}.${part}`;
   if (isIn(conclaveCodes, code)) return `findings-conclave:${code}.${part}`;

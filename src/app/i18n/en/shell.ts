@@ -50,6 +50,7 @@ export default {
     edit: 'Edit',
     create: 'New',
     restore: 'Restore',
+    expected: 'Expected assets',
   },
   responding: '{{have}}/{{of}} responding',
   notResponding: 'Not responding: {{names}}',

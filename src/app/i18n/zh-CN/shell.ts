@@ -48,6 +48,7 @@ export default {
     edit: '编辑',
     create: '新建',
     restore: '恢复',
+    expected: '预期资源',
   },
   responding: '{{have}}/{{of}} 有响应',
   notResponding: '无响应：{{names}}',

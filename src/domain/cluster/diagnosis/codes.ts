@@ -1,5 +1,6 @@
 import type { accountCodes } from './accounts/codes';
 import type { conclaveCodes } from './conclave/codes';
+import type { expectedCodes } from './expected/codes';
 import type { metaCodes } from './meta/codes';
 import type { replicaCodes } from './replicas/codes';
 import type { serverCodes } from './servers/codes';
@@ -11,5 +12,6 @@ export type FindingCode =
   | (typeof metaCodes)[number]
   | (typeof replicaCodes)[number]
   | (typeof workCodes)[number]
+  | (typeof expectedCodes)[number]
   | (typeof accountCodes)[number]
   | (typeof conclaveCodes)[number];

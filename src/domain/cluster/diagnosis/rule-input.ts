@@ -3,6 +3,7 @@ import type { Thresholds } from '../../session/installation/thresholds';
 import type { ClusterModel } from '../model/cluster-model';
 import type { TrendHistory } from '../trends/history';
 import type { AccountSources } from './accounts/sources';
+import type { Deviation } from './expected/deviation';
 
 /** What the engine knows, for the rules. */
 export interface RuleSources extends AccountSources {
@@ -11,6 +12,8 @@ export interface RuleSources extends AccountSources {
   readonly thresholds: Thresholds;
   /** `null` until its code is loaded. */
   readonly trends: TrendHistory | null;
+  /** From the list of expected assets. */
+  readonly deviations: readonly Deviation[];
 }
 
 /** The result of a poll that only the rules need. */

@@ -1,0 +1,8 @@
+/** `…Deleted`: the client that deleted it is known. */
+export const expectedCodes = [
+  'streamDeleted',
+  'streamMissing',
+  'consumerDeleted',
+  'consumerMissing',
+  'settingsDiffer',
+] as const;

@@ -1,0 +1,83 @@
+import { consumerKey, streamPlace } from '../../../base/ids';
+import type { FindingSubject } from '../finding';
+import { bad, slowly, type FindingCandidate, type FindingRule, type ScheduledRule } from '../finding-rule';
+import type { RuleInput } from '../rule-input';
+import type { Deviation } from './deviation';
+
+/** With more affected streams than this, an account has one finding for all of them. */
+const maxStreamsApart = 10;
+
+type Group = readonly [Deviation, ...Deviation[]];
+
+export function expectedRules(): readonly ScheduledRule[] {
+  return [slowly(missing), slowly(settingsDiffer)];
+}
+
+/** A stream and its consumers share a finding, which therefore lasts until the last of them is back. */
+const missing: FindingRule = (input) => {
+  const lost = input.deviations.filter(({ gone }) => gone !== null && gone.how !== 'inConclave');
+  return grouped('expectedMissing', lost, input).flatMap(([id, group]) => {
+    const [{ consumer, gone }] = group;
+    const kind = consumer === null ? 'stream' : 'consumer';
+    const { name = null, user = null, address = null } = gone?.client ?? {};
+    const at = gone?.at ?? input.model.now;
+    return bad({
+      id,
+      code: gone?.client ? `${kind}Deleted` : `${kind}Missing`,
+      severity: 'P2',
+      ...subjectsOf(group),
+      since: at,
+      values: {
+        first: subjectOf(group[0]).name,
+        time: { time: at },
+        client: name === null ? [] : [name],
+        user: user === null ? [] : [user],
+        address: address === null ? [] : [address],
+        consumers: group.filter((one) => one.consumer !== null).length,
+      },
+    });
+  });
+};
+
+const settingsDiffer: FindingRule = (input) => {
+  const changed = input.deviations.filter(({ gone }) => gone === null);
+  return grouped('settingsDiffer', changed, input).flatMap(([id, group]) => {
+    const changes = group[0].changes.map(({ field, from, to }) => `${field}: ${from ?? '—'} → ${to ?? '—'}`);
+    const values = { first: subjectOf(group[0]).name, changes: { text: changes.join('; ') } };
+    return bad({ id, code: 'settingsDiffer', severity: 'P3', ...subjectsOf(group), values });
+  });
+};
+
+/** The deviations by finding id. Streams stay before consumers. */
+function grouped(rule: string, all: readonly Deviation[], { isRaised }: RuleInput): readonly [string, Group][] {
+  return [...groupBy(all, ({ stream }) => `${rule}:${streamPlace(stream).account}`)].flatMap(([id, ofAccount]) => {
+    const byStream = groupBy(ofAccount, ({ stream }) => `${rule}:${stream}`);
+    return byStream.size > maxStreamsApart || isRaised(id)
+      ? [[id, ofAccount] satisfies [string, Group]]
+      : [...byStream];
+  });
+}
+
+function groupBy(all: readonly Deviation[], keyOf: (one: Deviation) => string): ReadonlyMap<string, Group> {
+  const groups = new Map<string, [Deviation, ...Deviation[]]>();
+  for (const one of all) {
+    const key = keyOf(one);
+    const group = groups.get(key);
+    if (group) group.push(one);
+    else groups.set(key, [one]);
+  }
+  return groups;
+}
+
+/** The streams of a group, or its consumers if it has no stream. */
+function subjectsOf([first, ...rest]: Group): Pick<FindingCandidate, 'subjects' | 'count'> {
+  const others = rest.filter(({ consumer }) => (consumer === null) === (first.consumer === null));
+  return { subjects: [subjectOf(first), ...others.slice(0, 11).map(subjectOf)], count: others.length + 1 };
+}
+
+function subjectOf({ stream, consumer, accountName }: Deviation): FindingSubject {
+  const name = `${accountName} / ${streamPlace(stream).name}`;
+  return consumer === null
+    ? { kind: 'stream', stream, name }
+    : { kind: 'consumer', consumer: consumerKey(stream, consumer), name: `${name} / ${consumer}` };
+}
