@@ -22,12 +22,18 @@ const bounds = { max_msgs: 50_000, max_bytes: 16 * MiB, discard: 'old' };
  */
 const pull = (name, rest) => ({ durable_name: name, ack_policy: 'explicit', max_ack_pending: 500, ...rest });
 
+/**
+ * A consumer that is read too slowly or not at all, so that there are backlogs to look at. They are no problem.
+ * @type {typeof pull}
+ */
+export const behind = (name, rest) => pull(name, { metadata: { 'io.nats.monitor.enabled': 'false' }, ...rest });
+
 /** @type {DemoStream[]} */
 const orders = [
   {
     account: 'orders',
     config: { name: 'ORDERS', subjects: ['orders.all.>'], num_replicas: 3, ...bounds },
-    consumers: [pull('billing'), pull('shipping', { max_ack_pending: 50 }), pull('audit', { num_replicas: 1 })],
+    consumers: [pull('billing'), behind('shipping', { max_ack_pending: 50 }), behind('audit', { num_replicas: 1 })],
   },
   ...[0, 1, 2, 3, 4, 5].map((shard) => ({
     account: /** @type {const} */ ('orders'),
@@ -38,7 +44,10 @@ const orders = [
       storage: shard === 4 ? 'memory' : 'file',
       ...bounds,
     },
-    consumers: [pull('worker'), ...(shard === 0 ? [pull('slow', { ack_wait: 30 * seconds })] : [])],
+    consumers: [
+      (shard < 2 ? pull : behind)('worker'),
+      ...(shard === 0 ? [behind('slow', { ack_wait: 30 * seconds })] : []),
+    ],
   })),
   {
     account: 'orders',
@@ -48,7 +57,7 @@ const orders = [
   {
     account: 'orders',
     config: { name: 'SHIPMENTS', subjects: ['shipments.>'], retention: 'interest', num_replicas: 3, ...bounds },
-    consumers: [pull('dispatch'), pull('notify')],
+    consumers: [pull('dispatch'), behind('notify')],
   },
   { account: 'orders', config: { name: 'ORDERS_MIRROR', mirror: { name: 'ORDERS' }, num_replicas: 1, ...bounds } },
   {
@@ -59,7 +68,7 @@ const orders = [
       num_replicas: 3,
       ...bounds,
     },
-    consumers: [pull('reporting', { deliver_policy: 'new' })],
+    consumers: [behind('reporting', { deliver_policy: 'new' })],
   },
   {
     account: 'orders',
@@ -68,7 +77,7 @@ const orders = [
   {
     account: 'orders',
     config: { name: 'INVOICES', subjects: ['invoices.>'], num_replicas: 5, ...bounds },
-    consumers: [pull('print')],
+    consumers: [behind('print')],
   },
   {
     account: 'orders',
@@ -82,7 +91,7 @@ const app = [
   {
     account: 'app',
     config: { name: 'EVENTS', subjects: ['events.>'], num_replicas: 3, ...bounds },
-    consumers: [pull('index'), pull('archive')],
+    consumers: [pull('index'), behind('archive')],
   },
   {
     account: 'app',
@@ -95,7 +104,7 @@ const app = [
   {
     account: 'app',
     config: { name: 'LOGS', subjects: ['logs.>'], num_replicas: 1, max_age: 3_600 * seconds, ...bounds },
-    consumers: [pull('tail')],
+    consumers: [behind('tail')],
   },
   {
     account: 'app',
@@ -106,7 +115,7 @@ const app = [
     config: { name: 'JOBS', subjects: ['jobs.>'], retention: 'workqueue', num_replicas: 3, ...bounds },
     consumers: [
       pull('fast', { filter_subject: 'jobs.fast' }),
-      pull('slow', { filter_subject: 'jobs.slow', max_ack_pending: 5 }),
+      behind('slow', { filter_subject: 'jobs.slow', max_ack_pending: 5 }),
     ],
   },
   {

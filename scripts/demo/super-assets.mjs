@@ -1,6 +1,6 @@
 // @ts-check
 /** The super-cluster's assets: the demo's streams spread over both clusters, plus the streams of leaf nodes. */
-import { demoStreams } from './assets.mjs';
+import { behind, demoStreams } from './assets.mjs';
 
 /** @typedef {import('./assets.mjs').DemoStream} DemoStream */
 
@@ -42,7 +42,7 @@ export const leafStreams = [
   {
     account: 'app',
     config: { name: 'SENSORS', subjects: ['sensors.>'], ...bounds },
-    consumers: [{ durable_name: 'alarms', ack_policy: 'explicit', max_ack_pending: 500 }],
+    consumers: [behind('alarms')],
   },
   { account: 'app', config: { name: 'LOGS', subjects: ['edge.logs.>'], ...bounds } },
 ];

@@ -40,6 +40,7 @@ export class RuleSourcesReader {
       model,
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,
+      failedMessages: history.failedMessages.all,
     };
   }
 }

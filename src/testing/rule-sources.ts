@@ -8,6 +8,7 @@ export function sourcesOf(model: ClusterModel, _facts: ClusterFacts, given: Part
     model,
     thresholds: {},
     trends: null,
+    failedMessages: [],
     deviations: [],
     accounts: () => null,
     userJwts: () => null,

@@ -21,6 +21,7 @@ import { groupFacts } from './raft';
 /** One row of `consumer_detail`. */
 export function consumerDetail(value: unknown): ReportedConsumer {
   const consumer = fields(value);
+  const pins = rows(consumer, 'priority_groups', isPinned);
   return {
     name: field(consumer, 'name', named(consumerName)),
     created: optional(consumer, 'created', timeOrNull, null),
@@ -34,7 +35,12 @@ export function consumerDetail(value: unknown): ReportedConsumer {
     pending: optional(consumer, 'num_pending', counter, 0),
     pushBound: optional(consumer, 'push_bound', flag, false),
     paused: optional(consumer, 'paused', flag, false),
+    ...(pins.length === 0 ? {} : { pinnedGroups: pins.filter(Boolean).length }),
   };
+}
+
+function isPinned(group: unknown): boolean {
+  return optional(fields(group), 'pinned_client_id', textOrNull, null) !== null;
 }
 
 function position(value: unknown): ConsumerPosition {

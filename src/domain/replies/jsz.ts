@@ -154,6 +154,8 @@ export interface ReportedConsumer {
   readonly pending: Count;
   readonly pushBound: boolean;
   readonly paused: boolean;
+  /** Priority groups with a pinned client. Omitted if it has no groups. */
+  readonly pinnedGroups?: number;
 }
 
 export interface ConsumerPosition {

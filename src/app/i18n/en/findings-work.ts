@@ -1,33 +1,317 @@
-/** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
+// oxlint-disable max-lines -- one entry for each code of the family
+/** The texts of findings: see `describeFinding`. Each line of `steps` is a step. Of several subjects, the evidence names one. */
 export default {
   streamFull: {
     title_one: '{{subject}} is full and rejecting messages',
     title_other: '{{subject}} are full and rejecting messages',
-    evidence: 'A limit is reached, and the discard policy is New.',
-    risk: 'Publishers get errors.',
-    steps: 'Raise the limit, or free up space by acknowledging, deleting or purging messages.',
+    evidence: '{{name}} holds {{used}}, its {{limit}} is {{max}}, and its discard policy is New.',
+    risk: 'New messages are rejected, and are lost unless their publishers try again. In a bucket, writes fail.',
+    steps:
+      'On the stream’s page, look for consumers that have not processed its messages.\nRaise {{limit}} with Edit on the stream’s page, if its servers and account have room.\nOr free up space: get the consumers working, or purge what is no longer needed.',
+    avoid: 'Do not switch to discarding old messages unless they may be lost unread.',
+  },
+  streamNearlyFull: {
+    title_one: '{{subject}} is nearly full',
+    title_other: '{{subject}} are nearly full',
+    evidence: '{{name}} is at {{share}} of its {{limit}}: {{used}} of {{max}}.',
+    risk: 'At the limit, new messages are rejected.',
+    steps:
+      'On the stream’s page, look for consumers that have not processed its messages.\nRaise {{limit}} with Edit on the stream’s page, if its servers and account have room.',
     avoid: 'Do not purge messages that consumers still need.',
+  },
+  streamFullSoon: {
+    title_one: '{{subject}} will soon be full and reject messages',
+    title_other: '{{subject}} will soon be full and reject messages',
+    evidence: 'At its recent rate, {{name}} reaches its {{limit}} in about {{left}}. It holds {{used}} of {{max}}.',
+    risk: 'At the limit, new messages are rejected.',
+    steps:
+      'On the stream’s page, see when the growth began and whether its consumers keep up.\nRaise {{limit}} with Edit on the stream’s page, if its servers and account have room.',
+    avoid: 'Do not purge messages that consumers still need.',
+  },
+  streamDropsSoon: {
+    title_one: '{{subject}} will soon drop its oldest messages',
+    title_other: '{{subject}} will soon drop their oldest messages',
+    evidence: 'At its recent rate, {{name}} reaches its {{limit}} in about {{left}}. It holds {{used}} of {{max}}.',
+    risk: 'From then on, each new message displaces the oldest, whether or not that has been read.',
+    steps:
+      'Check that the history it can hold is long enough.\nIf not, raise {{limit}} with Edit on the stream’s page.',
+    avoid: 'Do not change the discard policy to New unless publishers can handle rejections.',
+  },
+  workQueueNoConsumer: {
+    title_one: '{{subject}} is a work queue without a consumer',
+    title_other: '{{subject}} are work queues without a consumer',
+    evidence: '{{name}} has had no consumer since at least {{since}}. Messages in it: {{messages}}.',
+    risk: 'Nothing processes its messages. They stay until a limit removes them or the stream is full.',
+    steps:
+      'Check in Activity whether its consumer was deleted, and by whom.\nStart the application that creates the consumer, or use New consumer on the stream’s page.',
+    avoid: 'Do not purge the stream: its messages have not been processed.',
+  },
+  interestNoConsumer: {
+    title_one: '{{subject}} has no consumer and is discarding messages',
+    title_other: '{{subject}} have no consumer and are discarding messages',
+    evidence: '{{name}} has Interest retention and no consumer. Messages discarded since {{since}}: {{messages}}.',
+    risk: 'Publishers get acknowledgements, but no message is kept.',
+    steps:
+      'Check in Activity whether its consumers were deleted, and by whom.\nStart the application that creates the consumer, or use New consumer on the stream’s page.\nHave the discarded messages published again if they are needed.',
+    avoid: 'Do not expect a new consumer to receive the discarded messages.',
+  },
+  streamConsumerLimit: {
+    title_one: '{{subject}} has little or no room for more consumers',
+    title_other: '{{subject}} have little or no room for more consumers',
+    evidence: '{{name}} has {{consumers}} consumers, and its max_consumers is {{max}}.',
+    risk: 'At the limit, clients cannot create consumers. In a bucket, watches fail.',
+    steps:
+      'On the stream’s page, look for consumers that are no longer used.\nDelete those, or raise max_consumers (nats-server 2.12.5 or newer).',
+    avoid: 'Do not delete a durable consumer whose application is only stopped.',
+  },
+  ephemeralLeak: {
+    title_one: '{{subject}} is accumulating unused ephemeral consumers',
+    title_other: '{{subject}} are accumulating unused ephemeral consumers',
+    evidence: 'Of the {{consumers}} consumers of {{name}}, {{idle}} are ephemeral and have no client.',
+    risk: 'Each takes memory and adds work for the meta group, until a consumer limit is reached.',
+    steps:
+      'Find the application that creates them, in Activity or by their names.\nHave it reuse or delete its consumers, or set a shorter inactive_threshold.',
+    avoid: 'Do not delete them all at once: each deletion is a request to the meta leader.',
   },
   streamStalled: {
     title_one: '{{subject}} is not receiving from an upstream',
     title_other: '{{subject}} are not receiving from an upstream',
-    evidence: 'The upstream is not in contact.',
-    risk: 'New messages are not replicated.',
-    steps: 'Check that the upstream exists, has a leader and can be read from this account.',
-    avoid: 'Do not purge either stream.',
+    evidence: '{{name}} has had no working link to {{upstream}} since at least {{since}}. Last error: {{error}}',
+    risk: 'Its readers get no new messages from there. What the upstream removes in the meantime never arrives.',
+    steps:
+      'Check that {{upstream}} exists and has a leader.\nIf it is in another account or domain, check the leaf node connection, and the exports of its API, delivery and flow control subjects.\nAllow two minutes for the next retry. If nothing arrives, step down the leader of {{name}}, which sets up the link again.',
+    avoid: 'Do not purge either stream. Do not create the upstream again empty: its sequences would no longer match.',
+  },
+  streamLagging: {
+    title_one: '{{subject}} is lagging behind an upstream',
+    title_other: '{{subject}} are lagging behind an upstream',
+    evidence: '{{name}} is not catching up with {{upstream}}. Its lag in messages is {{lag}}.',
+    risk: 'Its readers get old data. If the upstream is lost, so are these messages.',
+    steps:
+      'Check the link between the two streams’ servers in Topology, and the load of those servers.\nMake sure that the upstream’s limits keep messages until they are replicated.',
+    avoid: 'Do not switch applications to this stream while it lags.',
+  },
+  upstreamRecreated: {
+    title_one: '{{subject}} no longer matches an upstream',
+    title_other: '{{subject}} no longer match their upstreams',
+    evidence:
+      '{{upstream}} was created again or lost messages after {{name}} had read it up to sequence {{position}}. Its last sequence is now {{last}}.',
+    risk: 'The upstream’s new messages up to sequence {{position}} are skipped without an error. The old ones may now exist only in {{name}}.',
+    steps:
+      'Back up {{name}}.\nCheck in Activity what happened to {{upstream}}, and decide which history to keep.\nTo follow the new upstream, delete {{name}} and create it again.',
+    avoid: 'Do not delete or purge {{name}} before it is backed up.',
+  },
+  streamThreshold: {
+    title_one: '{{subject}} has crossed a monitoring threshold',
+    title_other: '{{subject}} have crossed a monitoring threshold',
+    evidence: '{{name}} is at {{actual}}, and {{setting}} is set to {{limit}}.',
+    risk: 'The stream is not in the state that its owner expects.',
+    steps:
+      'On the stream’s page, check its messages, subjects and sources.\nIf the threshold is wrong, change io.nats.monitor.{{setting}} in its metadata, or the installation’s thresholds.',
+    avoid: 'Do not change the threshold before you know why it was set.',
   },
   consumerStalled: {
-    title: '{{subject}} is stalled',
-    evidence: 'Outstanding acks at the limit: {{outstanding}}. Unprocessed: {{unprocessed}}.',
-    risk: 'No further messages are delivered.',
-    steps: 'Check that its clients are running and acknowledging messages.',
-    avoid: 'Do not purge the stream.',
+    title_one: '{{subject}} is stalled',
+    title_other: '{{subject}} are stalled',
+    evidence:
+      '{{name}} has had no ack for at least {{still}}. Outstanding acks: {{outstanding}} of {{max}}. Redelivered: {{redelivered}}. Unprocessed: {{unprocessed}}.',
+    risk: 'Its messages are not being processed. Redeliveries can make it look busy.',
+    steps:
+      'Check that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor: clients may be failing on that one.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page.\nIf the clients do send acks, step down the consumer’s leader.',
+    avoid: 'Do not purge the stream or re-create the consumer. Raising max_ack_pending only postpones the stall.',
   },
   consumerUnbound: {
-    title: '{{subject}} has no subscriber',
-    evidence: 'Unprocessed: {{unprocessed}}.',
+    title_one: '{{subject}} has no subscriber',
+    title_other: '{{subject}} have no subscriber',
+    evidence: '{{name}} pushes to {{deliverSubject}}, to which no client subscribes. Unprocessed: {{unprocessed}}.',
     risk: 'No messages are delivered.',
-    steps: 'Start the client that subscribes to its delivery subject.',
-    avoid: 'Do not delete it unless its application is permanently gone.',
+    steps:
+      'Check in Clients whether its application is connected.\nStart the application, or check that its user may subscribe to {{deliverSubject}}.',
+    avoid: 'Do not delete the consumer unless its application is permanently gone.',
+  },
+  consumerNoPulls: {
+    title_one: '{{subject}} has no client pulling messages',
+    title_other: '{{subject}} have no client pulling messages',
+    evidence: 'No client has pulled from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}.',
+    risk: 'No messages are delivered.',
+    steps:
+      'Check in Clients whether its application is connected, and start it if not.\nIf it is meant to run only now and then, set io.nats.monitor.no-pulls-after in the consumer’s metadata, for example to 25h.',
+    avoid: 'Do not delete the consumer unless its application is permanently gone.',
+  },
+  consumerPaused: {
+    title_one: '{{subject}} has been paused for a long time',
+    title_other: '{{subject}} have been paused for a long time',
+    evidence: '{{name}} is paused until {{until}}. Unprocessed: {{unprocessed}}.',
+    risk: 'Nothing is delivered until then, and the stream’s limits may remove messages first.',
+    steps: 'Check in Activity who paused it.\nIf the reason is gone, use Resume on the consumer’s page.',
+    avoid: 'Do not resume it while its application is under maintenance.',
+  },
+  ackFloorStuck: {
+    title_one: '{{subject}} has a message that is never acknowledged',
+    title_other: '{{subject}} have messages that are never acknowledged',
+    evidence:
+      'The ack floor of {{name}} has been at sequence {{floor}} for at least {{still}}. Outstanding acks: {{outstanding}}. Redelivered: {{redelivered}}.',
+    risk: 'That message is not processed. When such messages reach max_ack_pending, the consumer stalls.',
+    steps:
+      'Look at the consumer’s first message after sequence {{floor}}, and for it in the clients’ logs.\nFix the client, or have it terminate messages that it cannot process.\nSet max_deliver, so that such messages are given up.',
+    avoid: 'Do not reset the consumer past the message: that skips others too.',
+  },
+  consumerBehind: {
+    title_one: '{{subject}} is falling behind',
+    title_other: '{{subject}} are falling behind',
+    evidence:
+      'The backlog of {{name}} has grown by {{growth}} in {{during}}, lately by {{perMinute}} a minute. Unprocessed: {{unprocessed}}. Outstanding acks: {{outstanding}} of {{max}}.',
+    risk: 'Messages are processed later and later, and the stream’s limits may remove them first.',
+    steps:
+      'On the consumer’s page, see whether it has slowed down or more messages are arriving.\nIf outstanding acks are at their limit, raise max_ack_pending.\nOtherwise run more clients, or find what slows them down.',
+    avoid: 'Do not purge the stream or lower its limits.',
+  },
+  consumerRedelivering: {
+    title_one: '{{subject}} is redelivering many messages',
+    title_other: '{{subject}} are redelivering many messages',
+    evidence:
+      '{{name}} keeps delivering messages more than once. Redelivered: {{redelivered}}. Outstanding acks: {{outstanding}}.',
+    risk: 'Work is done twice, or fails again and again.',
+    steps:
+      'Look for errors and timeouts in its clients’ logs.\nIf processing takes longer than ack_wait, raise that, or have the clients pull smaller batches.',
+    avoid: 'Do not lower ack_wait.',
+  },
+  consumerMaxWaiting: {
+    title_one: '{{subject}} has too many waiting pulls',
+    title_other: '{{subject}} have too many waiting pulls',
+    evidence:
+      '{{name}} has {{waiting}} waiting pulls, and its max_waiting is {{maxWaiting}}. Unprocessed: {{unprocessed}}. Outstanding acks: {{outstanding}} of {{max}}.',
+    risk: 'At the limit, further pulls are rejected.',
+    steps:
+      'Check whether outstanding acks are at their limit, which makes pulls wait.\nRaise max_ack_pending, or have the clients send fewer pulls at a time.',
+    avoid: 'Do not try to edit max_waiting: it is fixed when a consumer is created.',
+  },
+  consumerExpiring: {
+    title_one: '{{subject}} is about to lose messages to max_age',
+    title_other: '{{subject}} are about to lose messages to max_age',
+    evidence:
+      'The oldest message that {{name}} has not processed is about {{age}} old, and the stream’s max_age is {{maxAge}}. Unprocessed or unacknowledged: {{unread}}.',
+    risk: 'At that age, messages are removed unprocessed and cannot be recovered. This may have begun.',
+    steps:
+      'Check that the consumer’s clients are running.\nTo gain time, raise max_age with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.',
+    avoid: 'Do not delete and re-create the consumer: it would lose its position.',
+  },
+  consumerOverrun: {
+    title_one: '{{subject}} is about to lose messages to a stream limit',
+    title_other: '{{subject}} are about to lose messages to a stream limit',
+    evidence:
+      'The messages that {{name}} has not processed take up {{share}} of the stream’s {{limit}} of {{max}}. Unprocessed or unacknowledged: {{unread}}.',
+    risk: 'At the limit, each new message displaces an unprocessed one, which cannot be recovered. This may have begun.',
+    steps:
+      'Check that the consumer’s clients are running.\nTo gain time, raise {{limit}} with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.',
+    avoid: 'Do not delete and re-create the consumer: it would lose its position.',
+  },
+  consumerMaxDeliver: {
+    title_one: '{{subject}} has messages that reached max_deliver',
+    title_other: '{{subject}} have messages that reached max_deliver',
+    evidence:
+      'Recently failed messages of {{name}}: at least {{failed}}, the last at {{last}}. Its max_deliver is {{deliveries}}. Latest known sequences: {{sequences}}',
+    risk: 'These messages were not acknowledged, and are not delivered again.',
+    steps:
+      'Open Failed messages on the consumer’s page. It lists them if Conclave receives the account’s advisories.\nFind in the clients’ logs why they failed.\nOnce that is fixed, publish them again.',
+    avoid: 'Do not purge the stream: it may still hold the failed messages.',
+  },
+  consumerThreshold: {
+    title_one: '{{subject}} has crossed a monitoring threshold',
+    title_other: '{{subject}} have crossed a monitoring threshold',
+    evidence: '{{name}} is at {{actual}}, and {{setting}} is set to {{limit}}.',
+    risk: 'The consumer is not working as its owner expects.',
+    steps:
+      'Check the consumer’s page, and that its clients are running.\nIf the threshold is wrong, change io.nats.monitor.{{setting}} in its or its stream’s metadata, or the installation’s thresholds.',
+    avoid: 'Do not change the threshold before you know why it was set.',
+  },
+  consumerUnpinned: {
+    title_one: '{{subject}} has no pinned client',
+    title_other: '{{subject}} have no pinned client',
+    evidence:
+      'The metadata io.nats.monitor.pinned requires a pinned client for each priority group of {{name}}. Pinned groups: {{pinned}}.',
+    risk: 'No client may be processing its messages.',
+    steps:
+      'Check that its priority policy is pinned_client.\nCheck that its clients are running and name the group in their pulls. A client is pinned when it receives a message.',
+    avoid: 'Do not delete and re-create the consumer: it would lose its position.',
+  },
+  streamNoLimit: {
+    title_one: '{{subject}} has no limit',
+    title_other: '{{subject}} have no limit',
+    evidence: '{{name}} sets no max_bytes, max_msgs or max_age.',
+    risk: 'It can grow until its account or server is full, which stops other streams too.',
+    steps: 'Decide how much history is needed.\nSet max_bytes or max_age with Edit on the stream’s page.',
+    avoid: 'Do not set a limit below its current size or age unless those messages may be removed at once.',
+  },
+  streamSingleReplica: {
+    title_one: '{{subject}} has only one replica',
+    title_other: '{{subject}} have only one replica',
+    evidence: '{{name}} is R1, although its cluster has three servers that fit its placement.',
+    risk: 'It is unavailable whenever its server is, and lost with that server’s storage.',
+    steps:
+      'Decide whether it has to survive the loss of a server.\nIf so, raise its replicas to 3 on the stream’s page. That takes three times the storage.',
+    avoid: 'Do not choose 2 replicas: either server’s failure would stop the stream.',
+  },
+  streamSealed: {
+    title_one: '{{subject}} is sealed but still has subjects',
+    title_other: '{{subject}} are sealed but still have subjects',
+    evidence: '{{name}} rejects every message published to {{subjects}}.',
+    risk: 'Clients that still publish there get errors, and no other stream can take these subjects.',
+    steps:
+      'Check that no application still publishes to these subjects.\nIf one does, give it a new stream with other subjects.',
+    avoid: 'Do not delete the stream to free its subjects before it is backed up.',
+  },
+  bucketHistory: {
+    title_one: '{{subject}} keeps history without a size limit',
+    title_other: '{{subject}} keep history without a size limit',
+    evidence: '{{name}} keeps {{history}} revisions of each key, holds {{size}} and has no max_bytes.',
+    risk: 'It grows with every key, by several times the size of its value.',
+    steps: 'Check whether applications read earlier revisions.\nLower the history, or set a TTL or max_bytes.',
+    avoid: 'Do not set max_bytes near its current size: a full bucket rejects writes.',
+  },
+  streamManyDeletes: {
+    title_one: '{{subject}} has many interior deletes',
+    title_other: '{{subject}} have many interior deletes',
+    evidence: '{{name}} has {{amount}} deleted sequences between its first and last message. Messages: {{messages}}.',
+    risk: 'Tracking them takes memory, and slows down restarts and replicas that catch up.',
+    steps:
+      'Look at its oldest messages: a few that stay keep the whole range open.\nRemove or rewrite those, or set max_age.',
+    avoid: 'Do not purge a bucket’s oldest messages: they may be current values.',
+  },
+  streamManySubjects: {
+    title_one: '{{subject}} has very many subjects',
+    title_other: '{{subject}} have very many subjects',
+    evidence: '{{name}} has {{amount}} subjects.',
+    risk: 'Each replica keeps an index of them in memory. Restarts and filtered consumers get slower.',
+    steps:
+      'Check whether its subjects contain an id that no consumer filters by.\nMove that id to a header, or set max_age.',
+    avoid: 'Do not lower its limits while consumers still need the old messages.',
+  },
+  streamManyConsumers: {
+    title_one: '{{subject}} has very many consumers',
+    title_other: '{{subject}} have very many consumers',
+    evidence: '{{name}} has {{amount}} consumers.',
+    risk: 'They slow down publishing and restarts. From nats-server 2.15, a stream takes at most 1,000 unless a limit says otherwise.',
+    steps:
+      'On the stream’s page, look for consumers that are no longer used.\nLet clients share consumers, or use republish or direct get.',
+    avoid: 'Do not delete a durable consumer whose application is only stopped.',
+  },
+  consumerSingleReplica: {
+    title_one: '{{subject}} has one replica on a replicated stream',
+    title_other: '{{subject}} have one replica on a replicated stream',
+    evidence: '{{name}} is durable and sets num_replicas to 1.',
+    risk: 'It stops whenever its server does, and loses its position with that server.',
+    steps:
+      'Decide whether its application can wait for the server, or start over.\nIf not, set its replicas to those of the stream with Edit on the consumer’s page.',
+    avoid: 'Do not delete and re-create the consumer: it would lose its position.',
+  },
+  consumerManyFilters: {
+    title_one: '{{subject}} has very many filters',
+    title_other: '{{subject}} have very many filters',
+    evidence: '{{name}} has {{amount}} filter subjects.',
+    risk: 'Finding its next message costs the server more with each filter.',
+    steps:
+      'Check whether a few wildcards select the same subjects.\nIf so, replace the filters with Edit on the consumer’s page.',
+    avoid: 'Do not widen the filters unless its clients can ignore other messages.',
   },
 } as const;

@@ -1,30 +1,260 @@
 export default {
   streamFull: {
     title_other: '{{subject}} 已满，正在拒绝消息',
-    evidence: '已达上限，且丢弃策略为 New。',
-    risk: '发布者会收到错误。',
-    steps: '请提高上限，或通过确认、删除、清除消息来释放空间。',
+    evidence: '{{name}} 已存 {{used}}，其 {{limit}} 为 {{max}}，丢弃策略为 New。',
+    risk: '新消息会被拒绝，发布者不重试就会丢失。存储桶的写入会失败。',
+    steps:
+      '在流页面查看是否有消费者尚未处理其消息。\n如果服务器和账户还有空间，请在流页面用“编辑”提高 {{limit}}。\n或者释放空间：让消费者恢复工作，或清除不再需要的消息。',
+    avoid: '除非允许旧消息未读即丢，否则不要改为丢弃旧消息。',
+  },
+  streamNearlyFull: {
+    title_other: '{{subject}} 即将存满',
+    evidence: '{{name}} 已达到 {{limit}} 的 {{share}}：{{used}} / {{max}}。',
+    risk: '达到上限后，新消息会被拒绝。',
+    steps: '在流页面查看是否有消费者尚未处理其消息。\n如果服务器和账户还有空间，请在流页面用“编辑”提高 {{limit}}。',
     avoid: '不要清除消费者仍需要的消息。',
+  },
+  streamFullSoon: {
+    title_other: '{{subject}} 很快会存满并拒绝消息',
+    evidence: '按最近的速度，{{name}} 约 {{left}} 后达到 {{limit}}。现已存 {{used}} / {{max}}。',
+    risk: '达到上限后，新消息会被拒绝。',
+    steps:
+      '在流页面查看增长从何时开始，以及消费者是否跟得上。\n如果服务器和账户还有空间，请在流页面用“编辑”提高 {{limit}}。',
+    avoid: '不要清除消费者仍需要的消息。',
+  },
+  streamDropsSoon: {
+    title_other: '{{subject}} 很快会丢弃最旧的消息',
+    evidence: '按最近的速度，{{name}} 约 {{left}} 后达到 {{limit}}。现已存 {{used}} / {{max}}。',
+    risk: '此后每条新消息都会挤掉最旧的消息，无论它是否已被读取。',
+    steps: '确认它能保存的历史足够长。\n如果不够，请在流页面用“编辑”提高 {{limit}}。',
+    avoid: '除非发布者能处理被拒绝的情况，否则不要把丢弃策略改为 New。',
+  },
+  workQueueNoConsumer: {
+    title_other: '{{subject}} 是没有消费者的工作队列',
+    evidence: '{{name}} 至少从 {{since}} 起就没有消费者。其中的消息数：{{messages}}。',
+    risk: '没有程序处理其消息。消息会一直保留，直到被限额移除或流存满。',
+    steps: '在“活动”中查看其消费者是否被删除，以及由谁删除。\n启动负责创建消费者的应用，或在流页面新建消费者。',
+    avoid: '不要清除该流：其消息尚未处理。',
+  },
+  interestNoConsumer: {
+    title_other: '{{subject}} 没有消费者，正在丢弃消息',
+    evidence: '{{name}} 的保留策略为 Interest，且没有消费者。自 {{since}} 起丢弃的消息数：{{messages}}。',
+    risk: '发布者被告知消息已存储，但消息并未保留。',
+    steps:
+      '在“活动”中查看其消费者是否被删除，以及由谁删除。\n启动负责创建消费者的应用，或在流页面新建消费者。\n如果仍需要被丢弃的消息，请重新发布。',
+    avoid: '不要指望新的消费者能收到已丢弃的消息。',
+  },
+  streamConsumerLimit: {
+    title_other: '{{subject}} 的消费者数量已接近或达到上限',
+    evidence: '{{name}} 有 {{consumers}} 个消费者，其 max_consumers 为 {{max}}。',
+    risk: '达到上限后，客户端无法创建消费者。存储桶的监视会失败。',
+    steps: '在流页面查找不再使用的消费者。\n删除它们，或提高 max_consumers（需要 nats-server 2.12.5 或更新版本）。',
+    avoid: '如果应用只是暂时停止，不要删除它的持久消费者。',
+  },
+  ephemeralLeak: {
+    title_other: '{{subject}} 正在累积无人使用的临时消费者',
+    evidence: '{{name}} 的 {{consumers}} 个消费者中，有 {{idle}} 个是没有客户端的临时消费者。',
+    risk: '每个消费者都占用内存并增加元组的负担，直到达到消费者上限。',
+    steps: '在“活动”中或根据名称找出创建它们的应用。\n让它复用或删除自己的消费者，或设置更短的 inactive_threshold。',
+    avoid: '不要一次全部删除：每次删除都是发给元组领导者的一个请求。',
   },
   streamStalled: {
     title_other: '{{subject}} 收不到某个上游的消息',
-    evidence: '与上游没有联系。',
-    risk: '新消息不会被复制。',
-    steps: '请确认上游存在、有领导者，且可从此账户读取。',
-    avoid: '不要清除任何一方的流。',
+    evidence: '{{name}} 至少从 {{since}} 起就无法正常连接 {{upstream}}。最近的错误：{{error}}',
+    risk: '读取方收不到来自该上游的新消息。上游在此期间移除的消息将永远不会到达。',
+    steps:
+      '确认 {{upstream}} 存在且有领导者。\n如果它在其他账户或域中，请检查叶子节点连接，以及其 API、投递和流量控制主题的导出。\n等待两分钟让它重试。如果仍无消息，请让 {{name}} 的领导者让位，以重新建立连接。',
+    avoid: '不要清除任何一方的流。不要把上游重建为空流：序列号将不再匹配。',
+  },
+  streamLagging: {
+    title_other: '{{subject}} 滞后于某个上游',
+    evidence: '{{name}} 没有追上 {{upstream}}，滞后 {{lag}} 条消息。',
+    risk: '读取方得到的是旧数据。如果上游丢失，这些消息也会丢失。',
+    steps: '在“拓扑”中检查两个流所在服务器之间的连接，以及这些服务器的负载。\n确保上游的限额能把消息保留到复制完成。',
+    avoid: '滞后期间不要把应用切换到该流。',
+  },
+  upstreamRecreated: {
+    title_other: '{{subject}} 与上游不再匹配',
+    evidence:
+      '在 {{name}} 读到序列号 {{position}} 之后，{{upstream}} 被重建或丢失了消息。它现在的最后序列号是 {{last}}。',
+    risk: '上游序列号不超过 {{position}} 的新消息会被跳过，且不报错。旧消息可能只存在于 {{name}} 中。',
+    steps:
+      '备份 {{name}}。\n在“活动”中查看 {{upstream}} 发生了什么，并决定保留哪一份历史。\n如要跟随新的上游，请删除 {{name}} 后重新创建。',
+    avoid: '备份之前不要删除或清除 {{name}}。',
+  },
+  streamThreshold: {
+    title_other: '{{subject}} 越过了监控阈值',
+    evidence: '{{name}} 的当前值为 {{actual}}，而 {{setting}} 设为 {{limit}}。',
+    risk: '该流不处于其所有者预期的状态。',
+    steps:
+      '在流页面检查其消息、主题和源。\n如果阈值不合适，请修改其元数据中的 io.nats.monitor.{{setting}}，或本安装的阈值。',
+    avoid: '弄清设置原因之前不要修改阈值。',
   },
   consumerStalled: {
-    title: '{{subject}} 已停滞',
-    evidence: '待确认数已达上限：{{outstanding}}。未处理：{{unprocessed}}。',
-    risk: '不会再投递消息。',
-    steps: '请检查其客户端是否正在运行并确认消息。',
-    avoid: '不要清除该流。',
+    title_other: '{{subject}} 已停滞',
+    evidence:
+      '{{name}} 至少 {{still}} 没有收到确认。待确认：{{outstanding}} / {{max}}。重新投递：{{redelivered}}。未处理：{{unprocessed}}。',
+    risk: '其消息没有得到处理。重新投递可能让它看起来很忙。',
+    steps:
+      '确认其客户端正在运行，并在日志中查找错误。\n查看确认下限之后的那条消息：客户端可能正是在它上面失败。\n如果处理时间超过 ack_wait，请在消费者页面用“编辑”调高它。\n如果客户端确实发送了确认，请让消费者的领导者让位。',
+    avoid: '不要清除该流或重建消费者。提高 max_ack_pending 只会推迟停滞。',
   },
   consumerUnbound: {
-    title: '{{subject}} 没有订阅者',
-    evidence: '未处理：{{unprocessed}}。',
+    title_other: '{{subject}} 没有订阅者',
+    evidence: '{{name}} 推送到 {{deliverSubject}}，但没有客户端订阅该主题。未处理：{{unprocessed}}。',
     risk: '不会投递任何消息。',
-    steps: '请启动订阅其投递主题的客户端。',
-    avoid: '除非其应用已永久下线，否则不要删除它。',
+    steps: '在“客户端”中查看其应用是否已连接。\n启动该应用，或确认其用户有权订阅 {{deliverSubject}}。',
+    avoid: '除非其应用已永久下线，否则不要删除该消费者。',
+  },
+  consumerNoPulls: {
+    title_other: '{{subject}} 没有客户端在拉取消息',
+    evidence: '至少 {{still}} 没有客户端从 {{name}} 拉取消息。未处理：{{unprocessed}}。',
+    risk: '不会投递任何消息。',
+    steps:
+      '在“客户端”中查看其应用是否已连接；如果没有，请启动它。\n如果它本就只是偶尔运行，请在消费者的元数据中设置 io.nats.monitor.no-pulls-after，例如 25h。',
+    avoid: '除非其应用已永久下线，否则不要删除该消费者。',
+  },
+  consumerPaused: {
+    title_other: '{{subject}} 已暂停很长时间',
+    evidence: '{{name}} 暂停至 {{until}}。未处理：{{unprocessed}}。',
+    risk: '在此之前不会投递消息，而流的限额可能先移除消息。',
+    steps: '在“活动”中查看是谁暂停了它。\n如果暂停的原因已不存在，请在消费者页面恢复它。',
+    avoid: '其应用仍在维护时不要恢复它。',
+  },
+  ackFloorStuck: {
+    title_other: '{{subject}} 有一直未被确认的消息',
+    evidence:
+      '{{name}} 的确认下限停在序列号 {{floor}} 已至少 {{still}}。待确认：{{outstanding}}。重新投递：{{redelivered}}。',
+    risk: '该消息没有得到处理。此类消息达到 max_ack_pending 时，消费者就会停滞。',
+    steps:
+      '查看该消费者在序列号 {{floor}} 之后的第一条消息，并在客户端日志中查找它。\n修复客户端，或让它终止无法处理的消息。\n设置 max_deliver，使此类消息不再重复投递。',
+    avoid: '不要把消费者重置到该消息之后：这会同时跳过其他消息。',
+  },
+  consumerBehind: {
+    title_other: '{{subject}} 越来越落后',
+    evidence:
+      '{{name}} 的积压在 {{during}} 内增加了 {{growth}}，最近每分钟增加 {{perMinute}}。未处理：{{unprocessed}}。待确认：{{outstanding}} / {{max}}。',
+    risk: '消息处理得越来越晚，流的限额可能先把它们移除。',
+    steps:
+      '在消费者页面查看是它变慢了，还是到达的消息变多了。\n如果待确认数已达上限，请提高 max_ack_pending。\n否则请运行更多客户端，或找出它们变慢的原因。',
+    avoid: '不要清除该流或降低其限额。',
+  },
+  consumerRedelivering: {
+    title_other: '{{subject}} 正在重新投递大量消息',
+    evidence: '{{name}} 不断重复投递消息。重新投递：{{redelivered}}。待确认：{{outstanding}}。',
+    risk: '工作被重复执行，或一再失败。',
+    steps: '在其客户端的日志中查找错误和超时。\n如果处理时间超过 ack_wait，请调高它，或让客户端每次拉取更少的消息。',
+    avoid: '不要调低 ack_wait。',
+  },
+  consumerMaxWaiting: {
+    title_other: '{{subject}} 等待中的拉取过多',
+    evidence:
+      '{{name}} 有 {{waiting}} 个等待中的拉取，其 max_waiting 为 {{maxWaiting}}。未处理：{{unprocessed}}。待确认：{{outstanding}} / {{max}}。',
+    risk: '达到上限后，更多的拉取会被拒绝。',
+    steps: '检查待确认数是否已达上限，这会让拉取等待。\n提高 max_ack_pending，或让客户端同时发送更少的拉取。',
+    avoid: '不要尝试修改 max_waiting：它在创建消费者时就已固定。',
+  },
+  consumerExpiring: {
+    title_other: '{{subject}} 的消息即将因 max_age 而丢失',
+    evidence: '{{name}} 尚未处理的最旧消息已存在约 {{age}}，而流的 max_age 为 {{maxAge}}。未处理或未确认：{{unread}}。',
+    risk: '到期后，消息未经处理就会被移除，且无法恢复。这可能已经开始。',
+    steps:
+      '确认消费者的客户端正在运行。\n如果还有空间，请在流页面用“编辑”提高 max_age 以争取时间。\n让消费者恢复工作，或运行更多客户端。',
+    avoid: '不要删除并重建该消费者：它会丢失当前位置。',
+  },
+  consumerOverrun: {
+    title_other: '{{subject}} 的消息即将因流的限额而丢失',
+    evidence: '{{name}} 尚未处理的消息已占流的 {{limit}}（{{max}}）的 {{share}}。未处理或未确认：{{unread}}。',
+    risk: '达到上限后，每条新消息都会挤掉一条未处理的消息，且无法恢复。这可能已经开始。',
+    steps:
+      '确认消费者的客户端正在运行。\n如果还有空间，请在流页面用“编辑”提高 {{limit}} 以争取时间。\n让消费者恢复工作，或运行更多客户端。',
+    avoid: '不要删除并重建该消费者：它会丢失当前位置。',
+  },
+  consumerMaxDeliver: {
+    title_other: '{{subject}} 有消息达到了 max_deliver',
+    evidence:
+      '{{name}} 最近的失败消息：至少 {{failed}} 条，最后一条在 {{last}}。其 max_deliver 为 {{deliveries}}。最近已知的序列号：{{sequences}}',
+    risk: '这些消息未被确认，也不会再投递。',
+    steps:
+      '在消费者页面打开“失败消息”。如果 Conclave 能收到该账户的通告，那里会列出它们。\n在客户端日志中查找失败原因。\n修复之后重新发布这些消息。',
+    avoid: '不要清除该流：失败消息可能还在其中。',
+  },
+  consumerThreshold: {
+    title_other: '{{subject}} 越过了监控阈值',
+    evidence: '{{name}} 的当前值为 {{actual}}，而 {{setting}} 设为 {{limit}}。',
+    risk: '该消费者没有按其所有者的预期工作。',
+    steps:
+      '查看消费者页面，并确认其客户端正在运行。\n如果阈值不合适，请修改它或其流的元数据中的 io.nats.monitor.{{setting}}，或本安装的阈值。',
+    avoid: '弄清设置原因之前不要修改阈值。',
+  },
+  consumerUnpinned: {
+    title_other: '{{subject}} 没有固定的客户端',
+    evidence: '元数据 io.nats.monitor.pinned 要求 {{name}} 的每个优先级组都有固定的客户端。已固定的组：{{pinned}}。',
+    risk: '可能没有客户端在处理其消息。',
+    steps: '确认其优先级策略为 pinned_client。\n确认其客户端正在运行，并在拉取时指定了组。客户端收到消息时才会被固定。',
+    avoid: '不要删除并重建该消费者：它会丢失当前位置。',
+  },
+  streamNoLimit: {
+    title_other: '{{subject}} 没有限额',
+    evidence: '{{name}} 没有设置 max_bytes、max_msgs 或 max_age。',
+    risk: '它可能一直增长到账户或服务器存满，从而使其他流也停止。',
+    steps: '确定需要保留多少历史。\n在流页面用“编辑”设置 max_bytes 或 max_age。',
+    avoid: '除非允许立即移除这些消息，否则不要把限额设得低于当前的大小或时长。',
+  },
+  streamSingleReplica: {
+    title_other: '{{subject}} 只有一个副本',
+    evidence: '{{name}} 是 R1，但其集群中有三台服务器符合其放置要求。',
+    risk: '其服务器不可用时它也不可用，并会随该服务器的存储一起丢失。',
+    steps: '确定它是否必须经受住一台服务器的丢失。\n如果是，请在流页面把副本数提高到 3。这需要三倍的存储。',
+    avoid: '不要选择 2 个副本：任何一台服务器故障都会使流停止。',
+  },
+  streamSealed: {
+    title_other: '{{subject}} 已封存但仍有主题',
+    evidence: '{{name}} 会拒绝发布到 {{subjects}} 的每条消息。',
+    risk: '仍向这些主题发布的客户端会收到错误，其他流也无法使用这些主题。',
+    steps: '确认没有应用仍在向这些主题发布。\n如果有，请为它创建使用其他主题的新流。',
+    avoid: '备份之前不要为了释放主题而删除该流。',
+  },
+  bucketHistory: {
+    title_other: '{{subject}} 保留历史但没有大小限额',
+    evidence: '{{name}} 为每个键保留 {{history}} 个修订版本，已存 {{size}}，且没有 max_bytes。',
+    risk: '每增加一个键，它就增长该值大小的数倍。',
+    steps: '确认应用是否会读取较早的修订版本。\n减少历史数量，或设置 TTL 或 max_bytes。',
+    avoid: '不要把 max_bytes 设得接近当前大小：存满的存储桶会拒绝写入。',
+  },
+  streamManyDeletes: {
+    title_other: '{{subject}} 有大量内部删除',
+    evidence: '{{name}} 的第一条和最后一条消息之间有 {{amount}} 个已删除的序列号。消息数：{{messages}}。',
+    risk: '记录它们会占用内存，并拖慢重启和副本的追赶。',
+    steps: '查看最旧的消息：少数一直保留的消息会撑开整个范围。\n移除或重写这些消息，或设置 max_age。',
+    avoid: '不要清除存储桶中最旧的消息：它们可能是当前值。',
+  },
+  streamManySubjects: {
+    title_other: '{{subject}} 的主题非常多',
+    evidence: '{{name}} 有 {{amount}} 个主题。',
+    risk: '每个副本都在内存中保存它们的索引。重启和带过滤的消费者会变慢。',
+    steps: '检查主题中是否含有消费者并不用来过滤的 ID。\n把该 ID 移到消息头中，或设置 max_age。',
+    avoid: '消费者仍需要旧消息时不要降低限额。',
+  },
+  streamManyConsumers: {
+    title_other: '{{subject}} 的消费者非常多',
+    evidence: '{{name}} 有 {{amount}} 个消费者。',
+    risk: '它们会拖慢发布和重启。从 nats-server 2.15 起，除非另设限额，一个流最多有 1,000 个消费者。',
+    steps: '在流页面查找不再使用的消费者。\n让客户端共用消费者，或使用 republish 或 direct get。',
+    avoid: '如果应用只是暂时停止，不要删除它的持久消费者。',
+  },
+  consumerSingleReplica: {
+    title_other: '{{subject}} 在多副本的流上只有一个副本',
+    evidence: '{{name}} 是持久消费者，且 num_replicas 设为 1。',
+    risk: '其服务器停止时它也会停止，并会随该服务器一起丢失位置。',
+    steps: '确定其应用能否等待服务器恢复，或从头开始。\n如果不能，请在消费者页面用“编辑”把副本数设为与流相同。',
+    avoid: '不要删除并重建该消费者：它会丢失当前位置。',
+  },
+  consumerManyFilters: {
+    title_other: '{{subject}} 的过滤主题非常多',
+    evidence: '{{name}} 有 {{amount}} 个过滤主题。',
+    risk: '过滤主题越多，服务器查找下一条消息的开销越大。',
+    steps: '检查能否用少数通配符选中相同的主题。\n如果可以，请在消费者页面用“编辑”替换过滤主题。',
+    avoid: '除非客户端能忽略其他消息，否则不要放宽过滤。',
   },
 } as const;

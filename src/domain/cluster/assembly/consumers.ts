@@ -195,6 +195,7 @@ function consumerRow(
   const quorum = withoutLameDucks(votes, replicas);
   const delivery = leader === null ? 'open' : deliveryOf(leader.detail, config, leader.time);
   const { delivered, ackFloor, ackPending, redelivered, waiting, pending, pushBound, paused, group } = source.detail;
+  const { pinnedGroups } = source.detail;
   return {
     key,
     stream: stream.key,
@@ -213,6 +214,7 @@ function consumerRow(
     pending: leader ? pending : null,
     pushBound,
     paused,
+    ...(pinnedGroups === undefined ? {} : { pinnedGroups }),
     asOf: source.at,
   };
 }

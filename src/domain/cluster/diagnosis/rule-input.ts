@@ -1,4 +1,5 @@
-import type { LocalMs } from '../../base/time';
+import type { ConsumerKey } from '../../base/ids';
+import type { LocalMs, ServerMs } from '../../base/time';
 import type { Thresholds } from '../../session/installation/thresholds';
 import type { ClusterModel } from '../model/cluster-model';
 import type { TrendHistory } from '../trends/history';
@@ -12,8 +13,19 @@ export interface RuleSources extends AccountSources {
   readonly thresholds: Thresholds;
   /** `null` until its code is loaded. */
   readonly trends: TrendHistory | null;
+  /** Of the accounts whose advisories arrive. Each consumer's are in order of time. */
+  readonly failedMessages: readonly FailureAdvisory[];
   /** From the list of expected assets. */
   readonly deviations: readonly Deviation[];
+}
+
+/** A server's report that a consumer will not deliver a message again. */
+export interface FailureAdvisory {
+  readonly consumer: ConsumerKey;
+  readonly sequence: string;
+  readonly event: 'maxDeliveries' | 'messageTerminated';
+  readonly at: LocalMs;
+  readonly time: ServerMs | null;
 }
 
 /** The result of a poll that only the rules need. */

@@ -277,6 +277,8 @@ export interface ConsumerModel {
   readonly pending: Count | null;
   readonly pushBound: boolean;
   readonly paused: boolean;
+  /** Priority groups with a pinned client. Omitted if it has no groups. */
+  readonly pinnedGroups?: number;
   readonly asOf: LocalMs;
 }
 

@@ -1,0 +1,67 @@
+import { localMs, type DurationMs, type LocalMs, type ServerMs } from '../../../base/time';
+import { thresholdFor, type ThresholdName } from '../../../session/installation/thresholds';
+import type { Stamp } from '../../facts/stamp';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import type { FindingCode } from '../codes';
+import type { Finding } from '../finding';
+import type { RuleSources } from '../rule-input';
+import { hasMonitorMetadata } from './metadata';
+
+export type Row = StreamModel | ConsumerModel;
+
+/** What is wrong with one stream or consumer. Its texts may also use `name`, the row's own. */
+export interface Verdict extends Pick<Finding, 'code' | 'severity' | 'values'> {
+  /** For how long the servers must have reported it. */
+  readonly holdFor?: DurationMs;
+  readonly since?: LocalMs;
+  readonly causedBy?: readonly string[];
+}
+
+/** `null`: nothing is wrong. */
+export type Judge<Of extends Row, Kept> = (one: Case<Of, Kept>) => Verdict | 'unknown' | null;
+
+/** One stream or consumer, as its leader last reported it. */
+export class Case<Of extends Row, Kept = never> {
+  /** The code of its open finding. */
+  raised: FindingCode | null = null;
+  /** What the judge left here in the last round. */
+  earlier: Kept | undefined;
+  /** What it leaves for the next. Only suspects should cost memory. */
+  kept: Kept | undefined;
+  #hasMetadata: boolean | undefined;
+
+  constructor(
+    readonly sources: RuleSources,
+    readonly row: Of,
+    /** The row itself, or the consumer's stream. */
+    readonly stream: StreamModel,
+    readonly stamp: Stamp,
+  ) {}
+
+  get model(): ClusterModel {
+    return this.sources.model;
+  }
+
+  threshold(name: ThresholdName): number {
+    const { thresholds } = this.sources;
+    this.#hasMetadata ??= hasMonitorMetadata(this.row.config) || hasMonitorMetadata(this.stream.config);
+    return this.#hasMetadata
+      ? thresholdFor(thresholds, name, this.row.config, this.stream.config)
+      : thresholdFor(thresholds, name);
+  }
+
+  /** Whether a value has reached a threshold, or is still near it while the finding is open. */
+  reaches(value: number, threshold: number): boolean {
+    return value >= threshold * (this.raised === null ? 1 : clearsAt);
+  }
+
+  /** Converts a time of the reporting server. */
+  local(time: ServerMs): LocalMs {
+    return localMs(this.stamp.at - (this.stamp.time - time));
+  }
+}
+
+export const clearsAt = 0.85;
+
+/** Long enough for a second poll of streams or consumers to confirm the first. */
+export const confirmed: DurationMs = 8000;

@@ -1,0 +1,62 @@
+import type { DurationMs } from '../../../base/time';
+import type { StreamModel } from '../../model/cluster-model';
+import type { FindingRule } from '../finding-rule';
+import { clearsAt, confirmed, type Case, type Verdict } from './case';
+import { standstillIds } from './consumer-flow';
+import { consumersOf } from './consumers-of';
+import { fillOf, fillValues, type Fill } from './fill';
+import { advanceGrowth, type Growth } from './growth';
+import { eachStream } from './row-rule';
+
+/** A forecast reaches at most this many times as far ahead as the growth has lasted. */
+const maxExtrapolation = 12;
+
+/** A stream with `discard: new` rejects messages at its limit, or will. With `discard: old` it only makes room. */
+export function streamLimits(): FindingRule {
+  return eachStream<Growth>('streamFull', (one) => {
+    const { row, model } = one;
+    const fill = fillOf(row);
+    if (fill === null || row.intake === 'sealed') return null;
+    const verdict = limitVerdict(one, fill);
+    if (verdict === null || verdict.severity === 'advice' || row.config?.retention === 'limits') return verdict;
+    // Such a stream keeps only what its consumers have not acknowledged.
+    const consumers = consumersOf(model, row.key).slice(0, 50);
+    const causes = new Set(consumers.flatMap((consumer) => standstillIds(consumer, row)));
+    return { ...verdict, causedBy: [`streamNoConsumer:${row.key}`, ...causes] };
+  });
+}
+
+function limitVerdict(one: Case<StreamModel, Growth>, fill: Fill): Verdict | null {
+  const { row } = one;
+  if (row.intake === 'full')
+    return { code: 'streamFull', severity: 'P2', values: fillValues(fill), holdFor: confirmed };
+  const rejects = row.config?.discard === 'new';
+  const left = timeLeft(one, fill);
+  if (left !== null) {
+    const values = { ...fillValues(fill), left: { duration: left } };
+    return rejects
+      ? { code: 'streamFullSoon', severity: 'P3', values }
+      : { code: 'streamDropsSoon', severity: 'advice', values };
+  }
+  if (!rejects || !one.reaches(fill.share, one.threshold('limit-warn'))) return null;
+  const holdFor = one.threshold('sustained-for');
+  return { code: 'streamNearlyFull', severity: 'P3', values: fillValues(fill), holdFor };
+}
+
+/** Until the limit is reached, if that is soon. */
+function timeLeft(one: Case<StreamModel, Growth>, { share }: Fill): DurationMs | null {
+  const { config, state } = one.row;
+  const { at, time } = one.stamp;
+  if (config === null || state?.lastTime == null || (config.discard !== 'new' && share > 0.99)) return null;
+  const window = one.threshold('growth-window');
+  if (time - state.lastTime > window) return null;
+  // In millionths of the limit, whichever limit that is.
+  one.kept = advanceGrowth(one.earlier, at, share * 1e6, window);
+  if (one.kept.rate <= 0) return null;
+  const left = Math.max(0, ((1 - share) * 1e6) / one.kept.rate);
+  // Once its oldest messages expire, the stream stops growing.
+  const age = time - (state.firstTime ?? time);
+  if (config.maxAge !== 'unlimited' && age + left > config.maxAge) return null;
+  const horizon = Math.min(one.threshold('full-within'), maxExtrapolation * (at - one.kept.since));
+  return left * (one.raised === null ? 1 : clearsAt) <= horizon ? left : null;
+}

@@ -1,0 +1,65 @@
+import { approximate, subtract, type Count } from '../../../base/count';
+import type { ServerMs } from '../../../base/time';
+import { isAtLeast } from '../../../base/version';
+import type { SourceFacts } from '../../../replies/jsz';
+import type { StreamModel } from '../../model/cluster-model';
+import type { FindingRule } from '../finding-rule';
+import { confirmed, type Case, type Verdict } from './case';
+import { eachStream } from './row-rule';
+import { isDown, labelOf, linksOf, upstreamOf } from './upstreams';
+
+/** How far a stream had read one upstream at an earlier poll, so that the order of replies does not matter. */
+interface Position {
+  readonly sequence: Count;
+  /** Of the stream that reads. */
+  readonly created: ServerMs | null;
+  readonly upstreamCreated: ServerMs | null;
+}
+
+type Reader = Case<StreamModel, ReadonlyMap<string, Position>>;
+
+/** The upstream's sequences have started again, and the stream skips messages until they reach its position. */
+export function upstreamRecreated(): FindingRule {
+  return eachStream('upstreamRecreated', (one: Reader) => {
+    const { model, row, earlier } = one;
+    const links = linksOf(row);
+    if (links.length === 0 || (row.mirror === null && restartsSources(one))) return null;
+    const positions = new Map<string, Position>();
+    one.kept = positions;
+    let verdict: Verdict | 'unknown' | null = null;
+    for (const link of links) {
+      const [label, upstream] = [labelOf(link), upstreamOf(model, row, link)];
+      const before = earlier?.get(label);
+      const known = before?.created === row.created ? before : undefined;
+      if (known) positions.set(label, known);
+      if (upstream?.state == null || isDown(upstream)) {
+        if (known) verdict ??= 'unknown';
+      } else if (known && hasSkipped(one, known, upstream)) {
+        const [position, last] = [approximate(known.sequence), approximate(upstream.state.lastSeq)];
+        const values = { upstream: label, position, last };
+        verdict = { code: 'upstreamRecreated', severity: 'P1', values, holdFor: confirmed };
+      } else positions.set(label, positionOf(row, link, upstream));
+    }
+    return verdict;
+  });
+}
+
+/** From 2.15 on, a source notices that its upstream is another stream, and reads it from the start. */
+function restartsSources({ model, row }: Reader): boolean {
+  const { leadership } = row.group;
+  const version = leadership.kind === 'led' ? model.servers.get(leadership.by)?.version : null;
+  return isAtLeast(version ?? null, { major: 2, minor: 15, patch: 0, pre: '' });
+}
+
+function positionOf({ mirror, state, created }: StreamModel, { lag }: SourceFacts, upstream: StreamModel): Position {
+  // A mirror keeps the upstream's sequences. An empty one may only have been told where to start.
+  const read = mirror ? (state?.lastSeq ?? 0) : subtract(upstream.state?.lastSeq ?? 0, lag);
+  return { sequence: state?.messages === 0 ? 0 : read, created, upstreamCreated: upstream.created };
+}
+
+/** What was skipped stays missing when the upstream passes the position. */
+function hasSkipped({ row, raised }: Reader, known: Position, upstream: StreamModel): boolean {
+  const isBehind = (upstream.state?.lastSeq ?? 0) < known.sequence;
+  if (row.mirror) return isBehind || (raised !== null && (upstream.created ?? 0) > (row.created ?? Infinity));
+  return upstream.created !== known.upstreamCreated && (isBehind || raised !== null);
+}

@@ -1,0 +1,107 @@
+import { approximate } from '../../../base/count';
+import { domainName, streamKey, streamName } from '../../../base/ids';
+import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
+import type { SourceFacts } from '../../../replies/jsz';
+import type { ClusterModel, StreamModel } from '../../model/cluster-model';
+import { upstreamStalledAfter } from '../../model/health';
+import { isOutOfService } from '../../model/presence';
+import type { FindingRule } from '../finding-rule';
+import { serverDownId } from '../subjects';
+import type { Case } from './case';
+import { eachStream } from './row-rule';
+
+export function linksOf({ mirror, sources }: StreamModel): readonly SourceFacts[] {
+  return mirror === null ? sources : [mirror];
+}
+
+/** Sources in different domains often have the same name. */
+export function labelOf({ name, external }: SourceFacts): string {
+  return external === undefined ? name : `${name} (${external})`;
+}
+
+export function isInContact({ error, active }: SourceFacts, within = upstreamStalledAfter): boolean {
+  return error === null && active !== null && active < within;
+}
+
+/** Found in the same account, also in another domain. Behind an import, an upstream cannot be identified. */
+export function upstreamOf(
+  { streams }: ClusterModel,
+  { domain, account }: StreamModel,
+  { name, external }: SourceFacts,
+) {
+  const where = external === undefined ? domain : /^\$JS\.([^.]+)\.API$/.exec(external)?.[1];
+  return where === undefined ? undefined : streams.get(streamKey(domainName(where), account, streamName(name)));
+}
+
+/** Its own finding says so, and nothing can be learned about the link. */
+export function isDown(upstream: StreamModel | undefined): boolean {
+  return upstream !== undefined && upstream.group.leadership.kind !== 'led';
+}
+
+/** A server clears the error at each retry, so a link has recovered only after this long without one. */
+const recoveredAfter: DurationMs = 30_000;
+
+interface Outage {
+  readonly upstream: string;
+  readonly since: LocalMs;
+  readonly lastAt: LocalMs;
+  readonly error: string | null;
+}
+
+/** A mirror or source receives nothing, not even heartbeats, or fails. */
+export function upstreamStalled(): FindingRule {
+  return eachStream<Outage>('streamStalled', (one) => {
+    const { model, row, stamp, earlier } = one;
+    const links = linksOf(row);
+    if (links.length === 0 || row.intake === 'full' || row.intake === 'sealed') return null;
+    const limit = one.threshold('seen-critical');
+    const broken = links.filter((link) => !isInContact(link, Math.min(limit, upstreamStalledAfter)));
+    const judged = broken.filter((link) => !isDown(upstreamOf(model, row, link)));
+    const link = judged.find((other) => labelOf(other) === earlier?.upstream) ?? judged[0];
+    if (link === undefined && broken.length > 0) return 'unknown';
+    const outage = link ? outageOf(one, link) : earlier;
+    if (outage === undefined || stamp.at - outage.lastAt >= recoveredAfter) return null;
+    one.kept = outage;
+    if (one.raised === null && outage.lastAt - outage.since < limit) return null;
+    const { upstream, since, error } = outage;
+    const isHidden = link?.external !== undefined && upstreamOf(model, row, link) === undefined;
+    const down = isHidden ? [...model.servers.values()].filter(({ presence }) => isOutOfService(presence)) : [];
+    return {
+      code: 'streamStalled',
+      severity: 'P2',
+      values: { upstream, since: { time: since }, error: error === null ? [] : { text: error } },
+      since,
+      causedBy: [`upstreamRecreated:${row.key}`, ...down.map(({ name }) => serverDownId(name))],
+    };
+  });
+}
+
+function outageOf({ model, stamp, earlier }: Case<StreamModel, Outage>, link: SourceFacts): Outage {
+  const { active, error } = link;
+  const name = labelOf(link);
+  if (earlier?.upstream === name) return { ...earlier, lastAt: stamp.at, error: error ?? earlier.error };
+  // After a restart, a link waits for its next retry for up to two minutes. Silence from before then does not count.
+  let since = stamp.at - (active ?? 0);
+  for (const { upSince, presence } of model.servers.values())
+    since = Math.max(since, isOutOfService(presence) ? stamp.at : (upSince ?? since));
+  return { upstream: name, since: localMs(Math.min(since, stamp.at)), lastAt: stamp.at, error };
+}
+
+/** A mirror or source is far behind and not catching up. */
+export function upstreamLag(): FindingRule {
+  return eachStream<{ at: LocalMs; lag: number }>('streamLagging', (one) => {
+    const { row, stamp, earlier } = one;
+    const links = linksOf(row);
+    if (links.length === 0) return null;
+    const worst = links.reduce((most, link) => (link.lag > most.lag ? link : most));
+    // Without contact, the lag is that of the last message received.
+    if (!isInContact(worst)) return 'unknown';
+    const lag = approximate(worst.lag);
+    if (lag === 0 || !one.reaches(lag, one.threshold('lag-critical'))) return null;
+    const isDue = earlier !== undefined && stamp.at - earlier.at >= one.threshold('sustained-for');
+    one.kept = earlier === undefined || isDue ? { at: stamp.at, lag } : earlier;
+    if (one.raised === null && !(isDue && lag >= earlier.lag)) return null;
+    const causedBy = [`streamStalled:${row.key}`, `streamFull:${row.key}`];
+    return { code: 'streamLagging', severity: 'P3', values: { upstream: labelOf(worst), lag }, causedBy };
+  });
+}
