@@ -8,6 +8,7 @@ import { createAccountSources, type AccountSourcesDeps } from './account-sources
 import type { ClusterDocuments } from './document-store';
 import type { ModelHost } from './model-host';
 import type { ConnectRequest } from './protocol';
+import { requestedDeletions } from './requested-deletions';
 import type { SessionHistory } from './session-history';
 
 export interface RuleSourcesDeps extends AccountSourcesDeps {
@@ -40,6 +41,7 @@ export class RuleSourcesReader {
       model,
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,
+      requestedDeletions: () => requestedDeletions(history.activity.rows.values()),
       failedMessages: history.failedMessages.all,
     };
   }

@@ -8,6 +8,7 @@ export function sourcesOf(model: ClusterModel, _facts: ClusterFacts, given: Part
     model,
     thresholds: {},
     trends: null,
+    requestedDeletions: () => new Set(),
     failedMessages: [],
     deviations: [],
     accounts: () => null,

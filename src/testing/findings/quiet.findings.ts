@@ -14,7 +14,13 @@ const minutes = Number(process.env['CONCLAVE_QUIET_MINUTES'] ?? 0);
 
 /** What is true while one of the demo's servers is stopped. It has R1 and R2 streams, which stop with their server. */
 const causes: readonly FindingCode[] = ['serverLeaving', 'serverStopped'];
-const consequences: readonly FindingCode[] = ['streamReduced', 'streamUnreachable', 'streamNoQuorum'];
+const consequences: readonly FindingCode[] = [
+  'streamReduced',
+  'streamUnreachable',
+  'streamNoQuorum',
+  'replicaDetached',
+  'consumerUnavailable',
+];
 
 test.runIf(minutes > 0)(
   'ordinary traffic and a rolling restart raise no false finding',

@@ -4,9 +4,10 @@ export default {
     title_one: '{{subject}} is unavailable',
     title_other: '{{subject}} are unavailable',
     evidence: 'No replica is on a responding server. Missing: {{servers}}.',
-    risk: 'Nothing can be read or written. The data is not lost.',
-    steps: 'Restart the missing servers.',
-    avoid: 'Do not remove the missing servers: they hold the only replicas.',
+    risk: 'Nothing can be read or written. Messages in file storage are still on the missing servers’ disks.',
+    steps:
+      'Start the missing servers with their own names and disks.\nIf a disk is permanently lost, restore the stream from a backup or a mirror.',
+    avoid: 'Do not remove the missing servers or peers: the stream would be created again, empty.',
   },
   streamOffline: {
     title_one: '{{subject}} is offline on its servers',
@@ -19,25 +20,214 @@ export default {
   streamNoQuorum: {
     title_one: '{{subject}} has lost quorum',
     title_other: '{{subject}} have lost quorum',
-    evidence: 'Missing: {{servers}}.',
-    risk: 'Writes fail. The data is intact.',
-    steps: 'Restart the missing servers.',
-    avoid: 'Do not remove peers.',
+    evidence: '{{first}} has {{have}} of {{of}} replicas and needs {{need}}. Missing: {{servers}}.',
+    risk: 'Writes fail and consumers receive nothing. The remaining replicas keep their data.',
+    steps:
+      'Bring the missing servers back with their own names and disks. Only this loses nothing.\nIf they are permanently gone, save their disks if you can. Then use Remove peer on the stream’s page for one after the other. Messages that only they had are lost.',
+    avoid: 'Do not remove a responding replica, and do not delete or scale the stream.',
   },
   streamLeaderless: {
     title_one: '{{subject}} has no leader',
     title_other: '{{subject}} have no leader',
-    evidence: '{{have}}/{{of}} replicas respond, which is enough for an election.',
-    risk: 'Writes fail.',
-    steps: 'Check that the stream’s servers have free storage, then restart one of them.',
+    evidence: '{{have}} of {{of}} replicas of {{first}} respond, enough for an election, but none has won for 15 s.',
+    risk: 'Writes fail and consumers receive nothing.',
+    steps:
+      'Check on the Topology page that the stream’s servers have routes to each other, and on Servers that they have free storage.\nIf the stream was being moved, use Cancel change on its page.\nRestart one of its servers.',
     avoid: 'Do not delete the stream or remove peers.',
   },
   streamReduced: {
     title_one: '{{subject}} is under-replicated',
     title_other: '{{subject}} are under-replicated',
-    evidence: 'Reads and writes still work.',
-    risk: 'The next failure may stop writes.',
-    steps: 'Bring the missing replica back.',
-    avoid: 'Do not restart another server.',
+    evidence: 'Missing: {{servers}}. Reads and writes still work. Streams with no fault tolerance left: {{fragile}}.',
+    risk: 'A stream with no fault tolerance stops when another of its servers fails.',
+    steps:
+      'Bring the missing servers back.\nIf one is permanently gone, use Remove peer on each stream’s page, so that a spare server takes over its replica.',
+    avoid: 'Do not stop or restart another server.',
+  },
+  streamsDropped: {
+    title_one: '{{subject}} is gone after a restart',
+    title_other: '{{subject}} are gone after a restart',
+    evidence:
+      'No longer reported since the restart of {{servers}}, and Conclave saw no request to delete. Messages held before: {{messages}}.',
+    risk: 'A server deletes the streams that the meta group does not know. Other servers may do the same when they restart.',
+    steps:
+      'Stop any further restarts, and copy the store directory of each server that has not restarted yet.\nSearch the log of {{servers}} for “orphaned stream”, and check that it started with the right store directory.\nRestore the streams from a backup.',
+    avoid: 'Do not restart or remove another server.',
+  },
+  streamRewound: {
+    title_one: '{{subject}} lost messages in a restart',
+    title_other: '{{subject}} lost messages in a restart',
+    evidence: 'The last sequence of {{first}} was {{before}} before the restart of {{servers}}, and is {{after}} now.',
+    risk: 'Stored messages are missing. New messages reuse their sequences, so consumers and mirrors may skip them.',
+    steps:
+      'Stop the publishers, and check that {{servers}} started with the right disk and store directory.\nIf the old data exists, stop the server, put the data back and start it.\nOtherwise restore the stream from a backup or a mirror.',
+    avoid: 'Do not restart another server before you know why the data is missing.',
+  },
+  consumerUnavailable: {
+    title_one: '{{subject}} is unavailable',
+    title_other: '{{subject}} are unavailable',
+    evidence: '{{first}} has {{have}} of {{of}} replicas and needs {{need}}. Missing: {{servers}}.',
+    risk: 'The stream works, but these consumers deliver nothing.',
+    steps:
+      'Bring the missing servers back.\nAfterwards, give the consumer as many replicas as its stream, with Edit on its page.',
+    avoid: 'Do not remove the missing servers or delete the consumer: it would lose its position.',
+  },
+  consumerLeaderless: {
+    title_one: '{{subject}} has no leader',
+    title_other: '{{subject}} have no leader',
+    evidence: '{{have}} of {{of}} replicas of {{first}} respond, and none has been the leader for 30 s.',
+    risk: 'The stream works, but these consumers deliver nothing.',
+    steps:
+      'Check on the Topology page that the consumer’s servers have routes to each other.\nRestart one of its servers.',
+    avoid: 'Do not delete the consumer before you have noted its ack floor.',
+  },
+  replicasDiffer: {
+    title_one: '{{subject}} has replicas with different contents',
+    title_other: '{{subject}} have replicas with different contents',
+    evidence:
+      'The fullest replica of {{first}} is on {{fullest}}, and the leader is {{leader}}. Messages: {{messages}}. Sequences: {{sequences}}. Bytes: {{sizes}}. Unlike the others: {{servers}}.',
+    risk: 'What clients read depends on which replica is the leader. The servers neither notice nor repair this.',
+    steps:
+      'Check which replica is right. It is usually the fullest, unless that one keeps messages that were acknowledged or deleted.\nIf it is not the leader, use Step down on the stream’s page and choose it.\nBack up the stream.\nScale the stream to one replica, then back. The other replicas are rebuilt from the leader’s.',
+    avoid: 'Do not restart, evacuate or remove {{fullest}}, and do not scale while a wrong replica is the leader.',
+  },
+  replicaConfigDiffers: {
+    title_one: '{{subject}} has another configuration on {{server}}',
+    title_other: '{{subject}} have another configuration on {{server}}',
+    evidence: 'For {{first}}, {{server}} and the leader {{leader}} differ in: {{fields}}.',
+    risk: 'The replicas apply different rules, so their contents can drift apart, and behaviour changes with the leader.',
+    steps:
+      'Search the log of {{server}} for a failed update.\nRestart {{server}}, so that it applies the meta group’s configuration again.',
+    avoid: 'Do not make {{server}} the leader.',
+  },
+  replicaPeersDiffer: {
+    title_one: '{{subject}} has other peers on {{server}}',
+    title_other: '{{subject}} have other peers on {{server}}',
+    evidence: 'For {{first}}, {{server}} reports another Raft group or other peers than the leader {{leader}}.',
+    risk: 'The servers count votes differently, so two leaders could be elected, or none.',
+    steps:
+      'Back up the stream, and check on the Meta group page that {{server}} is in sync.\nRestart {{server}}, so that it reads its assignments again.',
+    avoid: 'Do not move, scale or remove replicas until the servers agree.',
+  },
+  replicaDetached: {
+    title_one: '{{subject}} lacks its replica on {{servers}}',
+    title_other: '{{subject}} lack their replicas on {{servers}}',
+    evidence: 'Responding to Conclave, but not in contact with the leader of {{first}}: {{servers}}.',
+    risk: 'These replicas receive nothing and do not vote, so the next failure may stop the others.',
+    steps:
+      'If the server has just started, wait until it has recovered its streams.\nCheck its routes on the Topology page, and its health on its own page.\nRestart it.',
+    avoid: 'Do not stop or restart another server.',
+  },
+  replicaCountShort: {
+    title_one: '{{subject}} has fewer replicas than configured',
+    title_other: '{{subject}} have fewer replicas than configured',
+    evidence: '{{first}} is configured as R{{configured}} and has {{of}}. No server is building another.',
+    risk: 'The stream tolerates fewer failures than its configuration says.',
+    steps:
+      'Check on the Placement page that enough servers are eligible, and add one if not.\nIf the replica does not appear, back up the stream and use Repair on its page.',
+    avoid: 'Do not remove a peer or evacuate a server.',
+  },
+  replicaBehind: {
+    title_one: '{{subject}} is behind on {{server}}',
+    title_other: '{{subject}} are behind on {{server}}',
+    evidence:
+      'Lag of {{first}}, in messages or Raft entries: {{lag}}. Streams among them that allow direct gets: {{direct}}.',
+    risk: 'This replica cannot take over at once. Direct gets, which KV buckets use, may return old values from it.',
+    steps:
+      'Watch on the Replica lag page whether the lag shrinks.\nCheck the CPU, the disk and the routes of {{server}}.',
+    avoid: 'Do not make {{server}} the leader, and do not stop another server.',
+  },
+  catchUpStuck: {
+    title_one: '{{subject}} is not catching up on {{server}}',
+    title_other: '{{subject}} are not catching up on {{server}}',
+    evidence:
+      'The replica of {{first}} stores nothing, although it is behind. Lag: {{lag}}. Streams among them that allow direct gets: {{direct}}.',
+    risk: 'The missing messages have one replica less. Direct gets, which KV buckets use, may return old values from it.',
+    steps:
+      'Check the disk and the log of {{server}}.\nUse Step down on the stream’s page and choose a replica that is in sync.\nRestart {{server}}.\nIf it is still stuck, back up the stream and scale it to one replica, then back.',
+    avoid: 'Do not make {{server}} the leader, and do not stop another server.',
+  },
+  reconfigurationStuck: {
+    title_one: 'A replica change of {{subject}} is stuck',
+    title_other: 'Replica changes of {{subject}} are stuck',
+    evidence: 'The change of {{first}} makes no progress. Not in sync: {{servers}}. Status: {{status}}',
+    risk: 'The stream does not have the replicas that were asked for, and cannot be moved or scaled meanwhile.',
+    steps:
+      'Check that the servers it waits for are running and have free storage.\nOtherwise use Cancel change on the stream’s page.',
+    avoid: 'Do not stop the servers that hold the data, and do not start another change.',
+  },
+  leaderUnstable: {
+    title_one: 'The leader of {{subject}} keeps changing',
+    title_other: 'The leaders of {{subject}} keep changing',
+    evidence:
+      '{{first}} had {{changes}} leader changes within {{window}}, with no server stopped. Its servers: {{servers}}.',
+    risk: 'Each election interrupts publishers and consumers.',
+    steps:
+      'Check on the Activity page whether someone requested the step-downs.\nCheck the CPU and the disks of these servers, and their routes on the Topology page.',
+    avoid: 'Do not step down or balance leaders now.',
+  },
+  uniqueTagShared: {
+    title_one: '{{subject}} has replicas that share a unique tag',
+    title_other: '{{subject}} have replicas that share a unique tag',
+    evidence:
+      '{{first}} is on {{sharing}}, which share {{tag}}. The servers’ unique_tag forbids that for new replicas.',
+    risk: 'One failure of {{tag}} takes several replicas at once.',
+    steps:
+      'Check on the Servers page that the tags are right.\nUse Move replica on the stream’s page for one of these replicas.',
+    avoid: 'Do not maintain these servers at the same time.',
+  },
+  placementUnmet: {
+    title_one: 'Too few servers match the placement of {{subject}}',
+    title_other: 'Too few servers match the placement of {{subject}}',
+    evidence: '{{first}} is R{{of}} and requires {{tags}}. Servers that match: {{matching}}.',
+    risk: 'The stream works where it is, but a lost replica cannot be rebuilt.',
+    steps:
+      'Check on the Servers page whether a tag was changed by mistake.\nGive enough servers these tags, or change the placement with Edit on the stream’s page.',
+    avoid: 'Do not remove a peer or evacuate a server.',
+  },
+  noRoomToRebuild: {
+    title_one: 'No spare server has room for {{subject}}',
+    title_other: 'No spare server has room for {{subject}}',
+    evidence: '{{first}} is on {{servers}}. Too little unreserved storage, or at max_ha_assets: {{spares}}.',
+    risk: 'If a server is lost, its replica cannot be rebuilt elsewhere.',
+    steps:
+      'Check the reservations on the Placement page.\nRaise the limits of a spare server, lower max_bytes of streams that do not need it, or add a server.',
+    avoid: 'Do not remove a peer or evacuate a server.',
+  },
+  haAssetLimit: {
+    title_one: '{{subject}} has reached max_ha_assets',
+    title_other: '{{subject}} have reached max_ha_assets',
+    evidence: 'Replicated streams and consumers on {{server}}: {{assets}}. Limit: {{limit}}.',
+    risk: 'No further replicated stream is placed there, so creating one may fail.',
+    steps:
+      'Look on the Consumers page for replicated consumers that are unused or need only one replica.\nRaise max_ha_assets, or add servers.',
+    avoid: 'Do not evacuate another server.',
+  },
+  replicasInOneZone: {
+    title_one: '{{subject}} has all replicas in one zone',
+    title_other: '{{subject}} have all replicas in one zone',
+    evidence: '{{first}} is on {{servers}}, all in {{zone}}, although another zone has an eligible server.',
+    risk: 'A failure of that zone makes the stream unavailable.',
+    steps:
+      'See on the Failure impact page what the zone’s failure would stop.\nUse Move replica on the stream’s page, with the tag of another zone.\nSet unique_tag on the servers, so that new streams are spread.',
+    avoid: 'Do not move several replicas of one stream at once.',
+  },
+  leadersUneven: {
+    title_one: '{{subject}} is the leader of too many streams',
+    title_other: '{{subject}} are the leaders of too many streams',
+    evidence: '{{server}} is the leader of {{leads}} replicated streams. An even share would be {{even}}.',
+    risk: 'It does more of the work, and its failure interrupts more streams.',
+    steps:
+      'Preview the moves with Balance leaders on the Placement page.\nRun them at a quiet time: each interrupts writes briefly.',
+    avoid: 'Do not balance while a replica is behind.',
+  },
+  haAssetsMany: {
+    title_one: '{{subject}} runs many Raft groups',
+    title_other: '{{subject}} run many Raft groups',
+    evidence: '{{server}} holds {{assets}} replicated streams and consumers.',
+    risk: 'Each has its own heartbeats and elections, so restarts and failovers take longer.',
+    steps:
+      'Look on the Consumers page for replicated consumers that are unused or need only one replica.\nAdd servers, or combine streams.',
+    avoid: 'Do not restart the next server before this one has caught up.',
   },
 } as const;

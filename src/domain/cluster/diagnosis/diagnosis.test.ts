@@ -131,12 +131,3 @@ describe('a meta group', () => {
     expect(polls(new Replay(), two, 0, 4)).toEqual([]);
   });
 });
-
-describe('degraded streams with no missing server', () => {
-  it('are listed individually', () => {
-    const cut = three.changeStream('ORDERS', { rows: { n3: { active: 15_000 } } });
-    const replay = new Replay();
-    polls(replay, cut, 0, 2);
-    expect(replay.findings).toMatchObject([{ code: 'streamReduced', subjects: [{ name: 'APP / ORDERS' }] }]);
-  });
-});

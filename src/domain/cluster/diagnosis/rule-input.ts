@@ -1,4 +1,4 @@
-import type { ConsumerKey } from '../../base/ids';
+import type { ConsumerKey, StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { Thresholds } from '../../session/installation/thresholds';
 import type { ClusterModel } from '../model/cluster-model';
@@ -13,6 +13,8 @@ export interface RuleSources extends AccountSources {
   readonly thresholds: Thresholds;
   /** `null` until its code is loaded. */
   readonly trends: TrendHistory | null;
+  /** The streams that a client or Conclave is known to have asked to delete. */
+  readonly requestedDeletions: () => ReadonlySet<StreamKey>;
   /** Of the accounts whose advisories arrive. Each consumer's are in order of time. */
   readonly failedMessages: readonly FailureAdvisory[];
   /** From the list of expected assets. */

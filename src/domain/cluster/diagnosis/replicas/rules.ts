@@ -1,7 +1,36 @@
-import { everyPoll, type ScheduledRule } from '../finding-rule';
+import { everyPoll, slowly, type FindingRule, type ScheduledRule } from '../finding-rule';
+import { replicasDisagree } from './agreement';
+import { consumerAvailability } from './consumer-availability';
+import { replicasDiffer } from './contents';
+import { replicaBehind } from './lag';
+import { leaderUnstable } from './leader-changes';
+import { haAssets, leadersUneven } from './load';
+import { lostOnRestart } from './lost-on-restart';
+import { reconfigurationStuck, replicaCountShort } from './peer-count';
+import { placementProblems } from './placement';
+import { streamAvailability } from './stream-availability';
 import { streamOffline } from './stream-offline';
-import { streamDegraded, streamLeaderless, streamNoQuorum, streamUnavailable } from './streams';
 
 export function replicaRules(): readonly ScheduledRule[] {
-  return [streamUnavailable, streamOffline, streamNoQuorum, streamLeaderless, streamDegraded].map(everyPoll);
+  return [
+    everyPoll(streamAvailability()),
+    ...[
+      streamOffline(),
+      lostOnRestart(),
+      consumerAvailability(),
+      replicasDiffer(),
+      replicaCountShort(),
+      replicaBehind(),
+      reconfigurationStuck(),
+      leaderUnstable(),
+      leadersUneven,
+      haAssets,
+    ].map(slowly),
+    ...[replicasDisagree(), placementProblems()].map(twiceAMinute),
+  ];
+}
+
+/** For rules that read every replica's configuration, which changes seldom. */
+function twiceAMinute(rule: FindingRule): ScheduledRule {
+  return { rule, period: 29_000 };
 }

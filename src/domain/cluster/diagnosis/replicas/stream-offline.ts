@@ -1,21 +1,29 @@
-import type { DomainName } from '../../../base/ids';
 import type { StreamModel } from '../../model/cluster-model';
-import { bad, type FindingRule, type RuleResult } from '../finding-rule';
-import { streamSubject } from '../subjects';
+import type { FindingRule } from '../finding-rule';
+import { about } from './assets';
+import { Suspects } from './suspects';
 
-/** Servers do not run streams created by a newer version. One finding covers them all. */
-export const streamOffline: FindingRule = ({ model: { streams } }) => {
-  const domains = new Map<DomainName, StreamModel[]>();
-  for (const stream of streams.values())
-    if (stream.offline !== null) domains.set(stream.domain, [...(domains.get(stream.domain) ?? []), stream]);
-  return [...domains].flatMap<RuleResult>(([domain, [first, ...others]]) => {
-    if (first === undefined) return [];
-    return bad({
-      id: `streamOffline:${domain}`,
+/** Servers do not run streams created by a newer version. One finding for each domain covers them all. */
+export function streamOffline(): FindingRule {
+  const suspects = new Suspects<{ readonly asset: StreamModel; readonly reason: string }>();
+  return ({ model }) => {
+    for (const asset of model.streams.values()) {
+      const { key, domain, offline: reason, health } = asset;
+      if (reason !== null)
+        suspects.add(model.now, {
+          key,
+          id: `streamOffline:${domain}`,
+          member: { asset, reason },
+          holdFor: 0,
+          asOf: null,
+        });
+      else if (health === 'unknown' || health === 'unreachable') suspects.keep(key);
+    }
+    return suspects.results((members) => ({
       code: 'streamOffline',
       severity: 'P1',
-      subjects: [streamSubject(first), ...others.map(streamSubject)],
-      values: { reason: { text: first.offline ?? '' } },
-    });
-  });
-};
+      ...about(model, members, { reason: { text: members[0].reason } }),
+      raiseAfter: 1,
+    }));
+  };
+}

@@ -1,0 +1,181 @@
+import { describe, expect, it } from 'vitest';
+import type { TestCluster } from '../../../../testing/builders';
+import { disconnected, reporting, threeServers, withOrders } from '../../../../testing/replica-states';
+import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { accountId, domainName, serverName, streamKey, streamName } from '../../../base/ids';
+import { serverMs } from '../../../base/time';
+import type { StreamState } from '../../../replies/jsz';
+
+const holding = (cluster: TestCluster, states: Record<string, Partial<StreamState>>) =>
+  reporting(cluster, (server, { state }) => ({ state: { ...state, ...states[server] } }));
+
+const damaged = { n3: { messages: 60, bytes: 600 } };
+
+/** 100 messages a second. The servers respond up to 50 ms apart, in a different order each time. */
+function busy(stateAt: (lastSeq: number, server: string) => { firstSeq: number; messages: number }) {
+  return reporting(withOrders, (server, { state }, ms) => {
+    const lastSeq = 1000 + ms / 10 + ((ms / 2000 + Number(server.slice(1)) * 2) % 5);
+    const { firstSeq, messages } = stateAt(lastSeq, server);
+    return { state: { ...state, lastSeq, firstSeq, messages, bytes: messages * 10, lastTime: null } };
+  });
+}
+
+const growing = busy((last) => ({ firstSeq: 1, messages: last }));
+
+ruleTable([
+  {
+    code: 'replicasDiffer',
+    when: 'idle',
+    severity: 'P1',
+    says:
+      'APP / ORDERS has replicas with different contents | The fullest replica of APP / ORDERS is on n1, and the leader is n1. ' +
+      'Messages: n1 100 · n2 100 · n3 60. Sequences: n1 1–100 · n2 1–100 · n3 1–100. Bytes: n1 1024 · n2 1024 · n3 600. Unlike the others: n3.',
+    good: withOrders,
+    bad: holding(withOrders, damaged),
+    unknown: withOrders.kill('n3'),
+    harmless: {
+      'a server that has just restarted': holding(withOrders.restart('n3', 20_000), damaged),
+      'a replica that is behind': withOrders.changeStream('ORDERS', { positions: { n3: 60 } }),
+      'empty replicas that name different first sequences': holding(withOrders, {
+        n1: { messages: 0, firstSeq: 101 },
+        n2: { messages: 0, firstSeq: 101 },
+        n3: { messages: 0, firstSeq: 0 },
+      }),
+      'messages that expire 5 s later on one server': reporting(withOrders, (server, { state }, _, elapsed) => {
+        const expired = Math.min(100, Math.max(0, elapsed / 1000 - (server === 'n3' ? 5 : 0)));
+        return { state: { ...state, firstSeq: 1 + expired, messages: 100 - expired } };
+      }),
+    },
+  },
+  {
+    code: 'replicasDiffer',
+    when: 'a leader that lacks the newest messages',
+    severity: 'P1',
+    says: /is on n2, and the leader is n1\. Messages: n2 100 · n3 100 · n1 90\..* others: n1\.$/,
+    good: withOrders,
+    bad: withOrders.changeStream('ORDERS', { positions: { n1: 90 } }),
+    unknown: disconnected,
+  },
+  {
+    code: 'replicasDiffer',
+    when: 'as many messages, but other ones',
+    severity: 'P1',
+    says: /Bytes: n1 1024 · n3 1024 · n2 900\. Unlike the others: n2\.$/,
+    good: withOrders,
+    bad: holding(withOrders, { n2: { bytes: 900 } }),
+    unknown: withOrders.kill('n2'),
+  },
+  {
+    code: 'replicasDiffer',
+    when: 'under writes',
+    severity: 'P1',
+    says: /is on n2, and the leader is n1\..* others: n1\.$/,
+    good: growing,
+    bad: busy((last, server) => ({ firstSeq: 1, messages: last - (server === 'n1' ? 1 : 0) })),
+    unknown: disconnected,
+    harmless: {
+      'a growing stream': growing,
+      'a stream at its limit': busy((last) => ({ firstSeq: last - 499, messages: 500 })),
+      'a work queue': busy((last) => ({ firstSeq: last - (last % 7), messages: 1 + (last % 7) })),
+      'a bucket with one old key': busy(() => ({ firstSeq: 1, messages: 50 })),
+    },
+  },
+  {
+    code: 'replicasDiffer',
+    when: 'a replica of a busy work queue that keeps acknowledged messages',
+    severity: 'P1',
+    says: /is on n3, and the leader is n1\..* others: n3\.$/,
+    good: busy((last) => ({ firstSeq: last - 4, messages: 5 })),
+    bad: busy((last, server) =>
+      server === 'n3' ? { firstSeq: 700, messages: 9 } : { firstSeq: last - 4, messages: 5 },
+    ),
+    unknown: disconnected,
+  },
+  {
+    code: 'replicaConfigDiffers',
+    severity: 'P2',
+    says: /has another configuration on n2 \| For APP \/ ORDERS, n2 and the leader n1 differ in: max_msgs\.$/,
+    good: withOrders,
+    bad: reporting(withOrders, (server, { config }) => ({
+      config: config && { ...config, maxMessages: server === 'n2' ? 5000 : 9000 },
+    })),
+    unknown: withOrders.kill('n2'),
+    clearsWithin: 100_000,
+    harmless: {
+      'metadata that names each server’s version': reporting(withOrders, (server, { config }) => ({
+        config: config && { ...config, other: { metadata: { '_nats.ver': server } } },
+      })),
+      'a server that has just restarted': reporting(withOrders.restart('n2', 20_000), (server, { config }) => ({
+        config: config && { ...config, sealed: server === 'n2' },
+      })),
+    },
+  },
+  {
+    code: 'replicaPeersDiffer',
+    severity: 'P2',
+    says: /^APP \/ ORDERS has other peers on n2 \|/,
+    good: withOrders,
+    bad: reporting(withOrders, (server, { group }) =>
+      server === 'n2' && group
+        ? { group: { ...group, replicas: group.replicas.filter(({ name }) => name === serverName('n1')) } }
+        : {},
+    ),
+    unknown: withOrders.kill('n2'),
+    clearsWithin: 100_000,
+  },
+]);
+
+const logs = threeServers.withStream('LOGS', ['n3'], { config: true });
+const restarted = logs.restart('n3', 20_000);
+const emptied = restarted.changeStream('LOGS', { lastSeq: 0 });
+const key = streamKey(domainName(''), accountId('APP'), streamName('LOGS'));
+
+ruleTable([
+  {
+    code: 'streamsDropped',
+    severity: 'P1',
+    says: /^APP \/ LOGS is gone after a restart \| No longer reported since the restart of n3, .* before: 100\.$/,
+    good: logs,
+    bad: restarted.withoutStream('LOGS'),
+    repaired: restarted,
+    unknown: disconnected,
+    harmless: {
+      'a deletion without a restart': logs.withoutStream('LOGS'),
+      'a requested deletion': (ms) => ({
+        observations: restarted.withoutStream('LOGS').poll(ms),
+        sources: { requestedDeletions: () => new Set([key]) },
+      }),
+      'one of several streams': restarted.withoutStream('LOGS').withStream('A', ['n3']).withStream('B', ['n3']),
+    },
+  },
+  {
+    code: 'streamRewound',
+    severity: 'P1',
+    says: /^APP \/ LOGS lost messages in a restart \| .* was 100 before the restart of n3, and is 0 now\.$/,
+    good: logs,
+    bad: emptied,
+    repaired: restarted,
+    unknown: emptied.kill('n3'),
+    harmless: {
+      'a stream that was created again': emptied.changeStream('LOGS', { created: serverMs(5) }),
+      'a purge': holding(restarted, { n3: { messages: 0, firstSeq: 101 } }),
+    },
+  },
+]);
+
+describe('a restart', () => {
+  it('may empty a memory stream', () => {
+    const inMemory = (cluster: TestCluster) =>
+      reporting(cluster, (_, { config }) => ({ config: config && { ...config, storage: 'memory' } }));
+    expect(
+      new Watch().keep(inMemory(logs), 20_000).keep(inMemory(emptied), 60_000).find('streamRewound'),
+    ).toBeUndefined();
+  });
+
+  it('only delays the finding about a replica that it has damaged', () => {
+    const watch = new Watch()
+      .keep(withOrders, 20_000)
+      .keep(holding(withOrders.restart('n3', 20_000), damaged), 360_000);
+    expect(watch.find('replicasDiffer')).toMatchObject({ values: { fullest: 'n1' } });
+  });
+});
