@@ -175,6 +175,24 @@ export class Cluster {
   }
 
   /**
+   * Holds back what one server sends to another over their route, until `releaseRoute`. The other direction keeps
+   * working. Requires `separateRoutes`.
+   * @param {string} from
+   * @param {string} to
+   */
+  holdRoute(from, to) {
+    this.#routesBetween(from, to).hold(from, to, true);
+  }
+
+  /**
+   * @param {string} from
+   * @param {string} to
+   */
+  releaseRoute(from, to) {
+    this.#routesBetween(from, to).hold(from, to, false);
+  }
+
+  /**
    * Starts a stopped or killed server with its existing data.
    * @param {string} name
    */

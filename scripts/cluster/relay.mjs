@@ -7,6 +7,8 @@ import { connect, createServer } from 'node:net';
 export class Relay {
   /** @type {Set<import('node:net').Socket>} both ends of each connection */
   #sockets = new Set();
+  /** @type {WeakMap<import('node:net').Socket, 'forward' | 'back'>} the direction of the data written to each */
+  #directions = new WeakMap();
   #isOpen = true;
   #listener;
   #target;
@@ -35,6 +37,19 @@ export class Relay {
   }
 
   /**
+   * Holds back, or releases, the data that the current connections carry in one direction. They stay open.
+   * @param {'forward' | 'back'} direction `forward`: to the target
+   * @param {boolean} isHeld
+   */
+  hold(direction, isHeld) {
+    for (const socket of this.#sockets) {
+      if (this.#directions.get(socket) !== direction) continue;
+      if (!isHeld) socket.uncork();
+      else if (socket.writableCorked === 0) socket.cork();
+    }
+  }
+
+  /**
    * Closes all connections and sends new ones to another target, like a port forward that is re-created.
    * @param {number} target
    */
@@ -57,6 +72,7 @@ export class Relay {
       return;
     }
     const far = connect({ host: '127.0.0.1', port: this.#target, noDelay: true });
+    this.#directions.set(far, 'forward').set(near, 'back');
     near.pipe(far).pipe(near);
     this.#endWith(near, far);
     this.#endWith(far, near);

@@ -59,6 +59,17 @@ export class SeparateRoutes {
   }
 
   /**
+   * Either server may have dialled a connection.
+   * @param {string} from
+   * @param {string} to
+   * @param {boolean} isHeld
+   */
+  hold(from, to, isHeld) {
+    this.#relays.get(pairOf(from, to))?.hold('forward', isHeld);
+    this.#relays.get(pairOf(to, from))?.hold('back', isHeld);
+  }
+
+  /**
    * Closes the routes of a permanently removed server. A later server of the same name starts fully connected.
    * @param {string} name
    */

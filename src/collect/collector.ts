@@ -224,9 +224,14 @@ export class Collector {
     if (this.#visible) this.#unreadConfigurations.seen(streams);
   }
 
-  /** Sets whether the topology is on screen. It is only polled while it is. */
+  /** Sets whether the topology is on screen, and therefore polled every few seconds. */
   setTopology(watched: boolean): void {
     if (this.#topology.watch(watched) && this.#started) this.#topology.cadence.kick();
+  }
+
+  /** Polls the links once, whether or not they are on screen. Resolves with `false` if that is denied. */
+  pollLinks(): Promise<boolean> {
+    return this.#topology.once();
   }
 
   /** Sets the Raft groups whose log is on screen. Only these are polled. */

@@ -21,7 +21,7 @@ export interface TopologyPollDeps {
   readonly onError: (error: unknown) => void;
 }
 
-/** Polls the links between servers: only while they are on screen, and more often while servers join or leave. */
+/** Polls the links between servers while they are on screen, and more often while servers join or leave. */
 export class TopologyPoll {
   readonly cadence: Cadence;
   readonly #deps: TopologyPollDeps;
@@ -50,14 +50,24 @@ export class TopologyPoll {
     this.cadence.kick();
   }
 
-  /** With many servers the route replies are heavy, so these rounds queue with other heavy requests. */
+  /** Polls now, whether or not the topology is on screen. Resolves with `false` if a request was denied. */
+  async once(): Promise<boolean> {
+    return (await this.#ask(3)).every(({ failure }) => failure?.code !== 'denied');
+  }
+
   async #poll(): Promise<AfterPoll> {
-    const { lane, round, servers } = this.#deps;
     if (!this.#watched) return 'wait';
-    const results = await Promise.all(
-      topologyRounds.map((spec) => (servers() > smallClusterSize ? lane.run(1, () => round(spec)) : round(spec))),
+    return Math.max(...(await this.#ask(1)).map(({ tookMs }) => tookMs));
+  }
+
+  /** With many servers the route replies are heavy, so these rounds queue with other heavy requests. */
+  #ask(priority: 1 | 3): Promise<readonly RoundResult[]> {
+    const { lane, round, servers } = this.#deps;
+    return Promise.all(
+      topologyRounds.map((spec) =>
+        servers() > smallClusterSize ? lane.run(priority, () => round(spec)) : round(spec),
+      ),
     );
-    return Math.max(...results.map(({ tookMs }) => tookMs));
   }
 
   #period(): DurationMs {

@@ -2,7 +2,7 @@ import type { Cancel, Clock } from '../domain/base/clock';
 import type { StreamKey } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
-import { emptyFacts } from '../domain/cluster/facts/facts';
+import { emptyFacts, type ClusterFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -50,6 +50,10 @@ export class ModelHost {
     const lazyView = <View>(load: () => Promise<View>) => new Lazy(load, () => this.flush(), deps.onError);
     this.#topology = lazyView(async () => new (await import('./topology-view')).TopologyView());
     this.#raftLog = lazyView(async () => new (await import('./raft-log-view')).RaftLogView());
+  }
+
+  get facts(): ClusterFacts {
+    return this.#facts;
   }
 
   get model(): ClusterModel | null {

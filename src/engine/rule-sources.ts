@@ -6,6 +6,7 @@ import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { createAccountSources, type AccountSourcesDeps } from './account-sources';
 import type { ClusterDocuments } from './document-store';
+import { LinkPolls, LinkSurvey } from './link-survey';
 import type { ModelHost } from './model-host';
 import type { ConnectRequest } from './protocol';
 import { requestedDeletions } from './requested-deletions';
@@ -26,19 +27,26 @@ export interface RuleSourcesDeps extends AccountSourcesDeps {
 /** Gathers what the rules need beside the model. */
 export class RuleSourcesReader {
   readonly #deps: RuleSourcesDeps;
+  readonly #links = new LinkSurvey();
+  readonly #linkPolls: LinkPolls;
   readonly #accounts: AccountSources;
 
   constructor(deps: RuleSourcesDeps) {
     this.#deps = deps;
+    this.#linkPolls = new LinkPolls(deps.collector, deps.onError);
     this.#accounts = createAccountSources(deps);
   }
 
   /** Called for every model, so anything costly has to be a function. */
   read(model: ClusterModel): Omit<RuleSources, 'deviations'> {
     const { request, history } = this.#deps;
+    const links = () => this.#links.read(this.#deps.host.facts, model);
+    this.#linkPolls.see(model, links);
     return {
       ...this.#accounts,
       model,
+      facts: this.#deps.host.facts,
+      links,
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,
       requestedDeletions: () => requestedDeletions(history.activity.rows.values()),

@@ -1,11 +1,15 @@
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterFacts } from '../domain/cluster/facts/facts';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { LinkSurvey } from '../engine/link-survey';
 
 /** What the rules get in tests. Nothing but the model is known unless a test says so. */
-export function sourcesOf(model: ClusterModel, _facts: ClusterFacts, given: Partial<RuleSources> = {}): RuleSources {
+export function sourcesOf(model: ClusterModel, facts: ClusterFacts, given: Partial<RuleSources> = {}): RuleSources {
+  const survey = new LinkSurvey();
   return {
     model,
+    facts,
+    links: () => survey.read(facts, model),
     thresholds: {},
     trends: null,
     requestedDeletions: () => new Set(),

@@ -1,38 +1,172 @@
+const apiSteps =
+  'On Clients, look for applications that send many messages or have just reconnected.\nStop them from polling stream or consumer info and from creating consumers in a loop.\nOn Servers, check the CPU and memory of the meta leader.';
+const apiAvoid = 'Do not step down the meta leader: the load follows it. Postpone bulk changes.';
+
 /** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
 export default {
   metaLeaderless: {
     title: 'The meta group has no leader',
-    evidence: '{{have}}/{{of}} peers up, {{need}} needed.',
+    evidence: '{{have}}/{{of}} peers up, {{need}} needed. Last leader: {{last}}.',
     risk: 'Nothing can be created or changed. Existing streams keep working.',
-    steps: 'If this persists, restart the missing servers with their data.',
-    avoid: 'Do not remove peers.',
+    steps:
+      'Wait a moment: an election takes up to 10 s.\nOn Topology, check that the peers have routes to each other.\nCheck the CPU, disk and log of each peer.\nStart any missing server with its own name and data.',
+    avoid: 'Do not remove peers or restart the servers that are up.',
   },
   metaNoQuorum: {
     title: 'The meta group has lost quorum',
     evidence: '{{have}}/{{of}} peers up, {{need}} needed. Missing: {{servers}}.',
-    risk: 'Nothing can be created or changed.',
-    steps: 'Restart the missing peers with their names and data.',
-    avoid: 'Do not remove peers or wipe disks.',
+    risk: 'Nothing can be created or changed until {{short}} more of the peers are back.',
+    steps:
+      'Find out whether the missing servers are stopped or only cut off.\nStart them with their own names and data.\nIf they are lost for good, use Rescue on Meta group (2.15 and later).',
+    avoid: 'Do not remove peers or wipe disks. A server with a new name does not restore the quorum.',
   },
   metaOneShort: {
     title: 'The meta group has no fault tolerance left',
     evidence: '{{have}}/{{of}} peers up, {{need}} needed. Missing: {{servers}}.',
-    risk: 'One more failure stops all administration.',
-    steps: 'Bring the missing peers back.',
-    avoid: 'Do not restart another server.',
+    risk: 'After one more failure, nothing can be created or changed.',
+    steps: 'Bring the missing peers back.\nOn Meta group, wait until every peer is in sync.',
+    avoid: 'Do not stop, restart or remove a server that is up.',
   },
   metaRescue: {
     title: 'The meta group is running without a majority',
-    evidence: '{{have}}/{{of}} peers up, {{need}} needed.',
-    risk: 'If the failed servers return now, there can be two meta groups.',
-    steps: 'Remove the failed servers within five minutes of the rescue.',
+    evidence: 'A rescue has lowered its quorum to {{need}} of {{of}} peers. {{have}}/{{of}} peers up.',
+    risk: 'If the failed servers return now, there can be two meta leaders. The rescue ends after five minutes.',
+    steps:
+      'Make sure that the failed servers cannot start.\nOn Meta group, remove each of them before the rescue ends.',
     avoid: 'Do not start any of them meanwhile.',
   },
+  metaSplit: {
+    title: 'The servers follow different meta leaders: {{leaders}}',
+    evidence: 'Servers and the leader that they report: {{views}}.',
+    risk: 'Each side may accept changes to streams and consumers. Those of one side are lost when the sides meet.',
+    steps:
+      'Stop creating and changing streams and consumers.\nOn Topology, find the broken routes or gateways.\nBack up the streams that were created or changed meanwhile.\nRestore the connection.',
+    avoid: 'Do not remove peers or start a rescue.',
+  },
+  metaDomainShared: {
+    title: 'Separate JetStream systems use the same domain',
+    evidence: 'These servers share the system account and the domain, but lead or run JetStream apart: {{servers}}.',
+    risk: 'An API request may reach either system, and Conclave cannot tell their streams apart.',
+    steps:
+      'Compare the jetstream blocks in the configuration of these servers.\nGive each system a domain of its own, or make the leaf nodes extend the hub.\nRestart the servers whose configuration has changed.',
+    avoid: 'Do not remove servers or delete streams until each system has its own domain.',
+  },
+  metaLeaderUnstable: {
+    title: 'The meta leader keeps changing',
+    evidence: 'Changes within {{period}}, apart from those at a shutdown: {{changes}}. Leaders: {{leaders}}.',
+    risk: 'JetStream API requests fail or time out during each election.',
+    steps:
+      'On Activity, check whether somebody stepped the leader down.\nOn Topology, look for slow or missing routes.\nCheck the CPU, memory and disk of these leaders.',
+    avoid: 'Do not step down the meta leader or balance leaders.',
+  },
+  metaPeerGone: {
+    title: 'The meta group still counts {{peer}}, which has been away for long',
+    evidence: 'It is one of {{of}} peers, of which {{need}} are needed.',
+    risk: 'A peer that never returns, such as the old name of a renamed server, lowers the fault tolerance.',
+    steps:
+      'Find out whether this server will return.\nIf so, start it with its own name and data.\nIf it is gone for good, use Remove server on Meta group, which first lists the streams that would be lost.',
+    avoid: 'Do not remove it while its disk holds the only replica of a stream that you need.',
+  },
+  metaPeerBehind: {
+    title: '{{subject}} is behind the meta leader',
+    evidence: 'Raft log entries that it lacks, according to {{leader}}: {{entries}}.',
+    risk: 'It does not apply the latest changes to streams and consumers, and cannot take over as the leader.',
+    steps:
+      'On Meta group, watch whether its lag shrinks.\nCheck its log, its disk and its route to {{leader}}.\nIf it stays behind, restart it while all other peers are in sync.',
+    avoid: 'Do not stop another peer.',
+  },
+  metaNotPeer: {
+    title: '{{subject}} runs JetStream outside the meta group',
+    evidence: 'Meta leader {{leader}} does not list it as a peer.',
+    risk: 'It has no vote and gets no new replicas. A removed server that is running rejoins after about five minutes.',
+    steps:
+      'On Activity, check whether it was removed.\nIf that was intended, stop it.\nOtherwise check its routes and its log, and wait for it to join.',
+    avoid: 'Do not remove other servers meanwhile.',
+  },
+  metaSizeWrong: {
+    title: 'The size of the meta group does not match its peers',
+    evidence: 'The leader counts with a size of {{of}} and a quorum of {{need}}. Peers that it lists: {{peers}}.',
+    risk: 'The quorum is too high to survive a failure, or too low to prevent two leaders.',
+    steps:
+      'On Meta group, compare the peers with the servers that should run JetStream.\nStart any server that has never joined.\nCheck the routes and gateways in the configuration: a new group takes its size from them.',
+    avoid: 'Do not stop or remove a peer.',
+  },
+  metaSnapshotSlow: {
+    title: 'Snapshots of the meta group are slow',
+    evidence: 'The last one on {{leader}} took {{took}}.',
+    risk: 'JetStream API requests may stall during each snapshot.',
+    steps:
+      'Check the CPU and disk of {{leader}}.\nDelete the streams and consumers that are no longer used.\nIf their number keeps growing, divide them among JetStream domains.',
+    avoid: 'Do not create streams or consumers in bulk.',
+  },
+  metaLogLarge: {
+    title: 'The log of the meta group is not being compacted',
+    evidence: 'Size on {{leader}} since its last snapshot: {{size}}. Entries: {{entries}}.',
+    risk: 'A server takes longer to restart and to catch up.',
+    steps:
+      'Search the log of {{leader}} for snapshot errors.\nCheck meta_compact and meta_compact_size in its configuration.\nFind the applications that create and delete consumers at a high rate.',
+    avoid: 'Do not delete files in the data directory.',
+  },
+  apiQueueLong: {
+    title: 'JetStream API requests are queuing up on {{subject}}',
+    evidence: 'Requests waiting on {{server}}: {{pending}}.',
+    risk: 'Clients time out and retry, which adds to the queue. At its limit, all waiting requests are dropped.',
+    steps: apiSteps,
+    avoid: apiAvoid,
+  },
   apiLimitReached: {
-    title: '{{subject}} is dropping JetStream API requests',
-    evidence: 'Its queue reached the limit. Requests dropped: {{dropped}}.',
-    risk: 'Dropped requests never get a response.',
-    steps: 'Find the clients that send the most requests.',
-    avoid: 'Do not step down the meta leader: the load follows it.',
+    title: '{{subject}} dropped JetStream API requests',
+    evidence: 'The queue on {{server}} last reached its limit at {{at}}. Requests dropped then: {{dropped}}.',
+    risk: 'Dropped requests get no response, so creating, changing and looking up streams and consumers fails at random.',
+    steps: apiSteps,
+    avoid: apiAvoid,
+  },
+  routeMissing: {
+    title: 'Running servers have no route to each other: {{routes}}',
+    evidence: 'Routes missing in cluster {{cluster}}: {{missing}}.',
+    risk: 'No other server forwards between them, so their clients miss each other’s messages. A Raft group with its leader at one end and a peer at the other keeps holding elections.',
+    steps:
+      'On Topology, see which end reports what.\nSearch the logs of both servers for route errors.\nCheck the firewall, DNS and TLS between them, and the routes and advertise settings. They reconnect by themselves.',
+    avoid: 'Do not remove either server: both are running.',
+  },
+  routeOneWay: {
+    title: 'Meta leader {{leader}} receives nothing from {{followers}}',
+    evidence: 'Still following {{leader}}, but not seen by it for more than 10 s: {{followers}}.',
+    risk: 'Traffic seems to flow one way only. Such a peer does not count toward the quorum, and its clients’ messages may be lost.',
+    steps:
+      'Search the logs of both ends for slow consumers and stale connections.\nCheck the network from {{followers}} to {{leader}}: firewall rules, packet loss, MTU.\nIf the network is fine, check whether the follower’s disk is stalled.',
+    avoid: 'Do not remove peers or stop another server.',
+  },
+  routeSlow: {
+    title: 'Slow route: {{links}}',
+    evidence: 'The round-trip time of {{worst}} is {{rtt}}.',
+    risk: 'A write is slower whenever its quorum depends on such a route.',
+    steps:
+      'On Topology, compare the round-trip times.\nCheck the network between these servers, and their CPU.\nIf one server is far from the others on purpose, accept this problem.',
+    avoid: 'Do not move leaders to a server whose routes are slow.',
+  },
+  linkCongested: {
+    title: 'Data is piling up between servers: {{links}}',
+    evidence: '{{pending}} pending on {{worst}}.',
+    risk: 'Messages are delayed. At max_pending the connection is closed, and what is pending is lost.',
+    steps:
+      'On Clients, find the applications that send the most.\nCheck the bandwidth between these servers, and the CPU of the receiving one.\nSlow down the publishers, or connect them to the same server as their subscribers.',
+    avoid: 'Do not move or add replicas: they are copied over the same connections.',
+  },
+  gatewayMissing: {
+    title: 'No gateway from {{subject}} to cluster {{cluster}}',
+    evidence: 'Not connected to it: {{servers}}. Servers that are: {{connected}}.',
+    risk: 'Their clients cannot reach subscribers and streams in {{cluster}}.',
+    steps:
+      'Check whether the servers of {{cluster}} are running.\nSearch the logs for gateway errors.\nCheck the firewall, DNS and TLS for the gateway port.\nIf {{cluster}} was retired, mute this problem until it ends by itself.',
+    avoid: 'Do not move streams between these clusters.',
+  },
+  leafMissing: {
+    title: 'Leaf node disconnected: {{leafs}}',
+    evidence: 'Leaf nodes that no server lists any more: {{missing}}. Last connected to {{hubs}}.',
+    risk: 'Their clients are cut off from the hub, and mirrors and sources across the connection fall behind.',
+    steps:
+      'Check whether the leaf node is running.\nSearch its log for connection, TLS and authorization errors.\nIf it was retired, mute this problem until it ends by itself.',
+    avoid: 'Do not delete the mirrors and sources that depend on it: they catch up when it is back.',
   },
 } as const;

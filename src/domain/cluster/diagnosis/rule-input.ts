@@ -1,7 +1,9 @@
 import type { ConsumerKey, StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { Thresholds } from '../../session/installation/thresholds';
+import type { ClusterFacts } from '../facts/facts';
 import type { ClusterModel } from '../model/cluster-model';
+import type { TopologyModel } from '../topology/topology-model';
 import type { TrendHistory } from '../trends/history';
 import type { AccountSources } from './accounts/sources';
 import type { Deviation } from './expected/deviation';
@@ -9,10 +11,14 @@ import type { Deviation } from './expected/deviation';
 /** What the engine knows, for the rules. */
 export interface RuleSources extends AccountSources {
   readonly model: ClusterModel;
+  /** Each server's own reports, from which the model was assembled. */
+  readonly facts: ClusterFacts;
   /** The installation's. Read those of a stream or consumer with `thresholdFor`. */
   readonly thresholds: Thresholds;
   /** `null` until its code is loaded. */
   readonly trends: TrendHistory | null;
+  /** Routes, gateways and leaf nodes as of their latest poll. */
+  readonly links: () => Surveyed<TopologyModel> | null;
   /** The streams that a client or Conclave is known to have asked to delete. */
   readonly requestedDeletions: () => ReadonlySet<StreamKey>;
   /** Of the accounts whose advisories arrive. Each consumer's are in order of time. */

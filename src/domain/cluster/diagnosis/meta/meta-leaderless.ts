@@ -2,13 +2,16 @@ import type { DurationMs } from '../../../base/time';
 import { isStuck } from '../../raft/leadership';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { metaSubject } from '../subjects';
+import { electionCauses } from './meta-causes';
 
 /** A leader transfer takes about 2 s, so gaps up to this are normal. */
 const normalGap: DurationMs = 5_000;
 
 /** Enough peers respond for an election, but there has been no leader for more than 5 s. */
-export const metaLeaderless: FindingRule = ({ model: { metas, now } }) =>
-  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum }) => {
+export const metaLeaderless: FindingRule = ({ model }) =>
+  [...model.metas.values()].flatMap<RuleResult>((meta) => {
+    const { domain, leadership, quorum } = meta;
+    const { now } = model;
     const id = `metaLeaderless:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);
     if (leadership.kind !== 'electing') return [];
@@ -19,7 +22,13 @@ export const metaLeaderless: FindingRule = ({ model: { metas, now } }) =>
       code: 'metaLeaderless',
       severity: isStuck(leadership, now) ? 'P1' : 'P2',
       subjects: [metaSubject(domain)],
-      values: { last: leadership.last ?? '', have: quorum.have ?? 0, need: quorum.need, of: quorum.of },
+      causedBy: electionCauses(model, meta),
+      values: {
+        last: leadership.last ?? [],
+        have: quorum.have ?? 0,
+        need: quorum.need,
+        of: quorum.of,
+      },
       raiseAfter: 1,
       since: leadership.since,
     });

@@ -1,6 +1,7 @@
 import { isOutOfService } from '../../model/presence';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { metaSubject, serverDownId } from '../subjects';
+import { metaSizeId } from './meta-causes';
 
 /** Exactly a quorum of meta peers respond and others do not: one more failure stops all administration. */
 export const metaOneShort: FindingRule = ({ model: { metas } }) =>
@@ -18,7 +19,7 @@ export const metaOneShort: FindingRule = ({ model: { metas } }) =>
       code: 'metaOneShort',
       severity: 'P2',
       subjects: [metaSubject(domain)],
-      causedBy: missing.map(serverDownId),
+      causedBy: [...missing.map(serverDownId), metaSizeId(domain)],
       values: { have, need, of, servers: missing },
     });
   });

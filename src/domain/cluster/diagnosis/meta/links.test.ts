@@ -1,0 +1,188 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, at, type TestCluster } from '../../../../testing/builders';
+import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
+import { TestTopology } from '../../../../testing/topology';
+
+const names = ['n1', 'n2', 'n3'];
+const three = aCluster().withServers(...names);
+const mesh = new TestTopology().mesh('C1', names);
+const cut = (a: string, b: string) => mesh.link(a, b, { seenBy: 'nobody' });
+const disconnected: ClusterState = (ms) => ({ observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }] });
+
+/** The links are polled every `period` ms. */
+function linked(
+  cluster: TestCluster,
+  links: TestTopology | ((ms: number, elapsed: number) => TestTopology),
+  period = 6000,
+): ClusterState {
+  return (ms, elapsed) => {
+    const polled =
+      ms % period === 0 ? (typeof links === 'function' ? links(ms, elapsed) : links).poll(cluster, ms + 30) : [];
+    return { observations: [...cluster.poll(ms), ...polled] };
+  };
+}
+const calmly = (cluster: TestCluster, links: TestTopology) => linked(cluster, links, 60_000);
+
+/** Conclave is connected to n1, and so does not reach n2. */
+const cutOffFromN2 = (cluster: TestCluster) =>
+  linked(cluster.kill('n2'), (ms) => cut('n1', 'n2').link('n2', 'n3', { inMessages: ms }), 2000);
+
+const both = aCluster().withServers('n1', 'n2').withServer('m1', { cluster: 'C2' });
+const apart = new TestTopology().mesh('C1', ['n1', 'n2'], { gateway: 'C1' }).with('C2', ['m1'], { gateway: 'C2' });
+const joined = apart.join('gateway', 'n1', 'm1').join('gateway', 'n2', 'm1').join('gateway', 'm1', 'n1');
+const withLeaf = (hub: string) => mesh.join('leaf', 'shop', hub);
+const expectsLeafs =
+  (state: ClusterState): ClusterState =>
+  (ms, elapsed) => ({
+    observations: [],
+    ...(typeof state === 'function' ? state(ms, elapsed) : {}),
+    sources: { thresholds: { 'leaf-expected-after': 0 } },
+  });
+
+ruleTable([
+  {
+    code: 'routeMissing',
+    when: 'between followers',
+    severity: 'P2',
+    says: 'Running servers have no route to each other: n2 – n3 | Routes missing in cluster C1: 1.',
+    good: linked(three, mesh),
+    bad: linked(three, cut('n2', 'n3')),
+    unknown: linked(three.kill('n3'), cut('n2', 'n3').link('n1', 'n3', { seenBy: 'nobody' })),
+    harmless: {
+      'one poll without it': linked(three, (_, elapsed) => (elapsed < 6000 ? cut('n2', 'n3') : mesh)),
+      'a server that is starting': linked(three.changeServer('n3', { started: 20_000 }), (_, elapsed) =>
+        elapsed < 25_000 ? cut('n2', 'n3') : mesh,
+      ),
+      'a frozen server that only one peer has given up': linked(three.kill('n3'), cut('n2', 'n3')),
+    },
+  },
+  {
+    code: 'routeMissing',
+    when: 'at the meta leader, and listed by one end',
+    severity: 'P1',
+    says: /: n1 – n2 \|/,
+    good: linked(three, mesh),
+    bad: linked(three, mesh.link('n1', 'n2', { seenBy: 'to' })),
+    unknown: disconnected,
+  },
+  {
+    code: 'routeMissing',
+    when: "between a stream's leader and its follower",
+    severity: 'P1',
+    says: /: n2 – n3 \|/,
+    good: linked(three, mesh),
+    bad: linked(three.withStream('S', ['n2', 'n3', 'n1']), cut('n2', 'n3')),
+    unknown: disconnected,
+  },
+  {
+    code: 'routeMissing',
+    when: "at Conclave's own server",
+    severity: 'P1',
+    says: /: n1 – n2 \|/,
+    good: linked(three, mesh),
+    bad: cutOffFromN2(three),
+    unknown: disconnected,
+  },
+  {
+    code: 'routeOneWay',
+    severity: 'P1',
+    says: 'Meta leader n1 receives nothing from n3 | Still following n1, but not seen by it for more than 10 s: n3.',
+    good: three,
+    bad: three.withMetaRow('n3', { active: 12_000, current: false }),
+    unknown: three.withMetaLeader(null),
+    harmless: {
+      'a dead server': three.kill('n3'),
+      'a server that has just started': (_, elapsed) =>
+        three.restart('n3', 20_000).withMetaRow('n3', { active: elapsed < 25_000 ? 60_000 : 300 }),
+    },
+  },
+  {
+    code: 'routeSlow',
+    when: 'an outlier',
+    severity: 'P3',
+    says: 'Slow route: n2 – n3 | The round-trip time of n2 – n3 is 45 ms.',
+    good: calmly(three, mesh),
+    bad: calmly(three, mesh.link('n2', 'n3', { rtt: 45 })),
+    unknown: three,
+    harmless: {
+      'one below the threshold': calmly(three, mesh.link('n2', 'n3', { rtt: 12 })),
+      'servers that are all far apart': calmly(
+        three,
+        mesh.link('n1', 'n2', { rtt: 40 }).link('n1', 'n3', { rtt: 50 }).link('n2', 'n3', { rtt: 45 }),
+      ),
+      'an old measurement by 2.9': calmly(
+        three.changeServer('n3', { version: '2.9.25' }),
+        mesh.link('n2', 'n3', { rtt: 45 }),
+      ),
+    },
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'routeSlow',
+    when: 'very slow',
+    severity: 'P2',
+    says: /is 300 ms\.$/,
+    good: calmly(three, mesh),
+    bad: calmly(three, mesh.link('n2', 'n3', { rtt: 300 })),
+    unknown: disconnected,
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'linkCongested',
+    severity: 'P2',
+    says: 'Data is piling up between servers: n1 – n2 | 16.0 MiB pending on n1 – n2.',
+    good: calmly(three, mesh),
+    bad: calmly(three, mesh.link('n1', 'n2', { pendingBytes: 2 ** 21 })),
+    unknown: disconnected,
+    harmless: {
+      'a burst': linked(three, (ms) => mesh.link('n1', 'n2', { pendingBytes: ms === 60_000 ? 2 ** 21 : 0 }), 60_000),
+    },
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'gatewayMissing',
+    when: 'from one server',
+    severity: 'P2',
+    says: 'No gateway from n2 to cluster C2 | Not connected to it: n2. Servers that are: 1.',
+    good: calmly(both, joined),
+    bad: calmly(both, joined.link('n2', 'm1', { seenBy: 'nobody' })),
+    unknown: disconnected,
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'gatewayMissing',
+    when: 'to a cluster that is in no report any more',
+    severity: 'P2',
+    says: 'No gateway from 2 servers to cluster C2 | Not connected to it: n1, n2. Servers that are: 0.',
+    good: calmly(both, joined),
+    bad: calmly(both.kill('m1'), apart),
+    unknown: disconnected,
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'leafMissing',
+    severity: 'P2',
+    says: 'Leaf node disconnected: shop | Leaf nodes that no server lists any more: 1. Last connected to n2.',
+    good: expectsLeafs(calmly(three, withLeaf('n2'))),
+    bad: expectsLeafs(calmly(three, mesh)),
+    unknown: expectsLeafs(calmly(three.kill('n2'), mesh)),
+    harmless: {
+      'one that has moved to another hub': expectsLeafs(calmly(three, withLeaf('n3'))),
+      'one that was connected only briefly': calmly(three, mesh),
+    },
+    clearsWithin: 100_000,
+  },
+]);
+
+describe('a leaf node that does not return', () => {
+  it('is forgotten', () => {
+    const sources = { thresholds: { 'leaf-expected-after': 0, 'link-forgotten-after': 100_000 } };
+    const state = (links: TestTopology) => (ms: number) => ({
+      observations: [...three.poll(ms), ...links.poll(three, ms + 30)],
+      sources,
+    });
+    const watch = new Watch().keep(state(withLeaf('n2')), 20_000).keep(state(mesh), 60_000);
+    expect(watch.find('leafMissing')).toBeDefined();
+    expect(watch.keep(state(mesh), 80_000).find('leafMissing')).toBeUndefined();
+  });
+});
