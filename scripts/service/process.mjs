@@ -14,7 +14,7 @@ import { serviceProgram } from '../setup/build.mjs';
 /**
  * @typedef {object} LaunchOptions
  * @property {string} [program] defaults to the checkout's build
- * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` variables
+ * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` and webhook variables
  */
 
 const readyLine = /^Conclave is ready: ((http:\S+)\/#\S+)\n/m;
@@ -71,7 +71,7 @@ export function runConclave(args, options) {
 
 /** @param {readonly string[]} args @param {LaunchOptions} [options] */
 function spawnProgram(args, { program = serviceProgram, env = {} } = {}) {
-  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('NATS_'));
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS|CONCLAVE_WEBHOOK)_/.test(name));
   const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
   return spawn(process.execPath, ['--import', preload, program, ...args], {
     env: { ...Object.fromEntries(inherited), ...env },

@@ -16,3 +16,4 @@ export const ServerActions = lazyComponent(async () => (await import('./actions'
 export const StreamActions = lazyComponent(async () => (await import('./actions')).StreamActions);
 export const TriageActions = lazyComponent(async () => (await import('./triage-actions')).TriageActions);
 export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);
+export const WebhookTest = lazyComponent(async () => (await import('./webhook-test')).WebhookTest);

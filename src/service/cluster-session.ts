@@ -9,6 +9,7 @@ import { err, ok, type Result } from '../lib/result';
 import { explainProblem } from './nats/explain-problem';
 import type { NatsTarget } from './nats/target';
 import type { Terminal } from './terminal';
+import type { Situation } from './webhook/announcer';
 
 /** Pause after a failed sign-in to the cluster, and to an account (ms). */
 const signInPause: DurationMs = 2000;
@@ -36,6 +37,12 @@ export class ClusterSession {
       onSignIn: (result) => void this.#signedIn(result).catch(this.holder.fault),
       onFault: (what) => options.terminal.warn(`Internal error: ${what}`),
     });
+  }
+
+  get situation(): Situation {
+    const { view, status } = this.holder;
+    const problem = view === null ? status.problem : null;
+    return { view, failure: problem && explainProblem(problem, this.#options.target) };
   }
 
   /** Resolves with the result of the first attempt. After a failure, attempts continue until {@link stop}. */

@@ -31,7 +31,15 @@ Service:
   --code-file FILE        a secret CODE; the address /#code=CODE then opens any number of times
   --no-address            print no one-time address, for output that goes to a log
   --pages FOLDER          the built pages; default: those of the package
-  -h, --help, --version`;
+  -h, --help, --version
+
+Notifications and metrics (docs/webhook.md):
+  --webhook-file FILE        the URL to which incidents are sent; or CONCLAVE_WEBHOOK_URL
+  --webhook-auth-file FILE   its Authorization header; or CONCLAVE_WEBHOOK_AUTH
+  --webhook-format FORMAT    json (default), alertmanager or slack
+  --webhook-level LEVEL      critical (default): P1 and lost servers; P2: every P2 as well
+  --webhook-link URL         where people open the console, for the links in messages
+  --metrics-token-file FILE  a bearer token that opens /metrics and nothing else`;
 
 const text = { type: 'string' } as const;
 const options = {
@@ -54,6 +62,12 @@ const options = {
   'code-file': text,
   'no-address': { type: 'boolean' },
   pages: text,
+  'webhook-file': text,
+  'webhook-auth-file': text,
+  'webhook-format': text,
+  'webhook-level': text,
+  'webhook-link': text,
+  'metrics-token-file': text,
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
 } as const;
@@ -77,6 +91,11 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
     return err({
       problem: `There is no --${unknown.name}, because other users of this machine can read arguments.`,
       next: `Use --${unknown.name}-file, NATS_${unknown.name.toUpperCase()} or a nats context.`,
+    });
+  if (unknown?.name === 'webhook' || unknown?.name === 'webhook-url')
+    return err({
+      problem: `There is no --${unknown.name}, because other users of this machine can read arguments.`,
+      next: 'Use --webhook-file or CONCLAVE_WEBHOOK_URL.',
     });
   if (unknown !== undefined) return err({ problem: `There is no option ${unknown.rawName}.`, next: seeHelp });
   try {

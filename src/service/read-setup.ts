@@ -1,5 +1,5 @@
 import type { InstallationSettings } from '../engine/protocol';
-import { ok, type Result } from '../lib/result';
+import { err, ok, type Result } from '../lib/result';
 import type { CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { readPages } from './http/pages';
@@ -7,6 +7,7 @@ import { resolveAccountTarget, resolveTarget, type NatsTarget } from './nats/tar
 import { stateFolderOf } from './open-address';
 import { readSettings, readStandingCode } from './settings';
 import type { Terminal } from './terminal';
+import { readWebhookSetup, type WebhookSetup } from './webhook/setup';
 
 /** Everything that the command line names, read and checked. */
 export interface ServiceSetup {
@@ -15,6 +16,8 @@ export interface ServiceSetup {
   readonly accounts: readonly NatsTarget[];
   readonly settings: InstallationSettings;
   readonly standingCode: string | null;
+  readonly metricsToken: string | null;
+  readonly webhook: WebhookSetup | null;
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly stateFolder: string;
   readonly port: number;
@@ -46,6 +49,15 @@ export function readSetup(
   if (!settings.ok) return settings;
   const standingCode = readStandingCode(flags['code-file']);
   if (!standingCode.ok) return standingCode;
+  const metricsToken = readStandingCode(flags['metrics-token-file'], '--metrics-token-file');
+  if (!metricsToken.ok) return metricsToken;
+  if (metricsToken.value !== null && metricsToken.value === standingCode.value)
+    return err({
+      problem: 'The token for metrics is also the code that signs in to the console.',
+      next: 'Create another with "openssl rand -hex 24".',
+    });
+  const webhook = readWebhookSetup(flags, env);
+  if (!webhook.ok) return webhook;
   const pages = readPages(flags.pages ?? pagesFolder, build);
   if (!pages.ok) return pages;
   const stateFolder = stateFolderOf(flags, env);
@@ -56,6 +68,8 @@ export function readSetup(
     accounts,
     settings: settings.value,
     standingCode: standingCode.value,
+    metricsToken: metricsToken.value,
+    webhook: webhook.value,
     pages: pages.value,
     stateFolder: stateFolder.value,
     port,

@@ -29,10 +29,10 @@ export function readSettings(
   return ok({ accountPrefix, audit, thresholds });
 }
 
-/** Reads the code of an address that opens any number of times. `null` without a file. */
-export function readStandingCode(file: string | undefined): Result<string | null, StartFailure> {
+/** Reads a code that works any number of times: that of an address, or the token for metrics. `null` without a file. */
+export function readStandingCode(file: string | undefined, flag = '--code-file'): Result<string | null, StartFailure> {
   if (file === undefined) return ok(null);
-  const bytes = read(file, '--code-file');
+  const bytes = read(file, flag);
   if (!bytes.ok) return bytes;
   const code = decodeText(bytes.value).trim();
   if (code.length >= minCodeLength && /^[\w-]{0,256}$/.test(code)) return ok(code);

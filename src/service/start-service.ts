@@ -13,12 +13,14 @@ import { listen } from './http/listen';
 import { PageSockets } from './http/page-sockets';
 import { route } from './http/routes';
 import { knownServers } from './known-servers';
+import { renderMetrics } from './metrics';
 import { explainProblem } from './nats/explain-problem';
 import { serviceTransport } from './nats/service-transport';
 import type { ServiceSetup } from './read-setup';
 import { fileHistoryStore } from './state/history-store';
 import { openStateFolder } from './state/state-folder';
 import type { Terminal } from './terminal';
+import { readWebhookState, Webhook } from './webhook/webhook';
 
 export interface RunningService {
   /** Without a trailing slash. */
@@ -45,6 +47,7 @@ export async function startService(
   const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
   const clock = systemClock();
   const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
+  const owed = await readWebhookState(state.path, terminal.warn);
   const listening = await listen(setup.port);
   if (!listening.ok) {
     await state.close();
@@ -67,17 +70,25 @@ export async function startService(
   };
   const session = new ClusterSession(engine, { target, accounts, settings, terminal });
   const { fault } = session.holder;
-  const gate = new Gate(state.path, port, setup.standingCode);
+  const url = `http://127.0.0.1:${String(port)}`;
+  const webhook =
+    setup.webhook &&
+    new Webhook(owed, {
+      ...{ setup: setup.webhook, stateFolder: state.path, url, targetName: target.name, clock, terminal },
+      situation: () => session.situation,
+      onError: fault,
+    });
+  const metrics = () => renderMetrics({ view: session.holder.view, webhook, now: clock.now() });
+  const gate = new Gate(state.path, port, setup.standingCode, setup.metricsToken);
   const files = { awaited: new AwaitedRanges(clock), downloads };
   const sockets = new PageSockets(gate, session.holder, files);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
-    route({ pages, gate, sockets, files }, request, response).catch((error: unknown) => {
+    route({ pages, gate, sockets, files, webhook, metrics }, request, response).catch((error: unknown) => {
       if (!request.readableAborted) fault(error);
       response.destroy();
     });
   });
-  const url = `http://127.0.0.1:${String(port)}`;
   state.announce(url);
 
   const stop = async () => {
@@ -85,7 +96,7 @@ export async function startService(
     server.close();
     server.closeAllConnections();
     session.stop();
-    await history.settled();
+    await Promise.all([webhook?.stop(), history.settled()]);
     await downloads.close();
     await state.close();
   };
@@ -97,5 +108,6 @@ export async function startService(
     await stop();
     return err(explainProblem(signedIn.error, target));
   }
+  webhook?.start();
   return ok({ url, stateFolder: state.path, fault, stop });
 }

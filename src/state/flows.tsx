@@ -62,6 +62,8 @@ export interface Flows {
   readonly EditStream?: ComponentType<{ readonly stream: StreamKey }>;
   readonly CreateConsumer?: ComponentType<{ readonly stream: StreamKey }>;
   readonly EditConsumer?: ComponentType<{ readonly consumer: ConsumerKey }>;
+  /** Sends a test message to the service's webhook. */
+  readonly WebhookTest?: ComponentType;
 }
 
 const none: Flows = {};
@@ -76,4 +78,9 @@ export function FlowsProvider({ flows, children }: { readonly flows: Flows; read
 export function useFlows(): Flows {
   const flows = useContext(FlowsContext);
   return useIsReadOnly() ? none : flows;
+}
+
+/** For controls that need no rights in the cluster, which a read-only user gets too. */
+export function useDocumentFlows(): Flows {
+  return useContext(FlowsContext);
 }

@@ -1,7 +1,7 @@
 import i18next from 'i18next';
 import { english } from '../app/i18n/catalogues';
 import { loadPageMessages, loadWizardMessages, startI18n } from '../app/i18n/start';
-import { translate, type Translate } from '../ui/translate';
+import { translate, type Translate } from '../ui/translator';
 
 /** An English translator, for code that builds text outside a component. */
 export async function englishTranslator(): Promise<Translate> {

@@ -1,45 +1,8 @@
-import i18next, { type TFunction } from 'i18next';
+import i18next from 'i18next';
 import { useSyncExternalStore } from 'react';
-import { formatNumber } from './locale';
+import { translate, type Translate } from './translator';
 
-/** Filled in by the catalogue (`app/i18n`), so that every layer may name a message and none has to know where it stands. */
-// oxlint-disable-next-line typescript/no-empty-object-type -- declaration merging needs an interface
-export interface Catalogue {}
-
-/** Where one wording cannot be true everywhere, `key_service` replaces `key` in a page that uses the Conclave service. */
-type MessageContext = 'service';
-type Plural = 'zero' | 'one' | 'two' | 'few' | 'many' | 'other';
-type WithoutPlural<Name extends string> = Name extends `${infer Stem}_${Plural}` ? Stem : Name;
-type WithoutContext<Name extends string> = Name extends `${infer Stem}_${MessageContext}` ? Stem : Name;
-type PathsOf<Part> = {
-  [Name in keyof Part & string]: Part[Name] extends string
-    ? WithoutContext<WithoutPlural<Name>>
-    : `${Name}.${PathsOf<Part[Name]>}`;
-}[keyof Part & string];
-
-/**
- * `namespace:path.to.message`, without its endings. One flat union: the types of i18next, which work out the result
- * of each call as well, take minutes for a thousand messages.
- */
-export type MessageKey = {
-  [Space in Extract<keyof Catalogue, string>]: `${Space}:${PathsOf<Catalogue[Space]>}`;
-}[Extract<keyof Catalogue, string>];
-
-/**
- * Values for the placeholders of a message. Numbers are formatted for the language (`6,000`), so identifiers such as
- * error codes and ports are passed as strings. `count` also selects the plural form.
- */
-export type MessageValues = Readonly<Record<string, string | number | bigint>>;
-
-/** The text of a message in the language of the page. */
-export type Translate = (key: MessageKey, values?: MessageValues) => string;
-
-let context: { readonly context?: MessageContext } = {};
-
-/** Call before the first render. `null`: only the plain messages. */
-export function setMessageContext(chosen: MessageContext | null): void {
-  context = chosen === null ? {} : { context: chosen };
-}
+export { setMessageContext, type MessageKey, type MessageValues, type Translate } from './translator';
 
 // All components share one translator. The hook of react-i18next copies the instance for each, which slows down tables.
 const listeners = new Set<() => void>();
@@ -57,15 +20,4 @@ function subscribe(listener: () => void): () => void {
 /** The same function until the language changes. */
 export function useTranslation(): { readonly t: Translate } {
   return useSyncExternalStore(subscribe, () => current);
-}
-
-/** The words of an instance of i18next, outside of a component. */
-export function translate(t: TFunction): Translate {
-  return (key, values = {}) => {
-    const replace = Object.fromEntries(
-      Object.entries(values).map(([name, value]) => [name, typeof value === 'string' ? value : formatNumber(value)]),
-    );
-    const { count } = values;
-    return t(key, { ...context, replace, ...(count === undefined ? {} : { count: Number(count) }) });
-  };
 }

@@ -25,6 +25,7 @@ import {
   StreamActions,
   TriageActions,
   UnpinAction,
+  WebhookTest,
 } from '../../flows/controls';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import { FlowsProvider } from '../../state/flows';
@@ -83,6 +84,7 @@ await start(
       UnfinishedRestores,
       TriageActions,
       UnpinAction,
+      WebhookTest,
     }}
   >
     <ConsoleShell />

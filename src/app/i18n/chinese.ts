@@ -45,6 +45,7 @@ import streams from './zh-CN/streams';
 import topology from './zh-CN/topology';
 import trends from './zh-CN/trends';
 import ui from './zh-CN/ui';
+import webhook from './zh-CN/webhook';
 import whatIf from './zh-CN/what-if';
 import wizard from './zh-CN/wizard';
 
@@ -97,6 +98,7 @@ export const chinese = {
   topology,
   trends,
   ui,
+  webhook,
   'what-if': whatIf,
   wizard,
 };

@@ -32,6 +32,7 @@ import servers from './en/servers';
 import streams from './en/streams';
 import topology from './en/topology';
 import trends from './en/trends';
+import webhook from './en/webhook';
 import whatIf from './en/what-if';
 
 /** Words of the screens and of what is done on them: loaded with the first screen. */
@@ -70,5 +71,6 @@ export const pageMessages = {
   streams,
   topology,
   trends,
+  webhook,
   'what-if': whatIf,
 };

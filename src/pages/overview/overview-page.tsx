@@ -20,6 +20,7 @@ import type { IncidentRowsProps } from './incidents/incident-rows';
 import { MetaPanel } from './meta-panel';
 import { ServersPanel } from './servers-panel';
 import { Tiles } from './tiles';
+import { WebhookLine, WebhookWarning } from './webhook-state';
 
 /** One word, then four figures or what is wrong, then time. */
 export function OverviewPage() {
@@ -89,6 +90,7 @@ function Overview({ cluster, ...props }: OverviewProps) {
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
       {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
       <ProblemList {...listed} problems={cluster.problems} />
+      <WebhookWarning />
       {troubledMetas.map((meta) => (
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}
@@ -100,6 +102,7 @@ function Overview({ cluster, ...props }: OverviewProps) {
         range={range}
       />
       <QuietLists {...listed} />
+      <WebhookLine />
     </Page>
   );
 }

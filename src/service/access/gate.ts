@@ -11,6 +11,10 @@ export interface HttpRefusal {
 
 const foreignOrigin: HttpRefusal = { status: 403, text: 'Only the pages of this service may use it.' };
 const notSignedIn: HttpRefusal = { status: 401, text: 'This browser is not signed in. Run "conclave open".' };
+const noMetricsToken: HttpRefusal = {
+  status: 401,
+  text: 'Send the token of --metrics-token-file as "Authorization: Bearer TOKEN", or use a signed-in browser.',
+};
 const invalidCode: HttpRefusal = {
   status: 403,
   text: 'This address has been used or has expired. Run "conclave open" for a new one.',
@@ -22,13 +26,15 @@ export class Gate {
   readonly #tokens: Secrets;
   readonly #port: number;
   readonly #standingCode: string | null;
+  readonly #metricsToken: string | null;
 
   /** `standingCode`: a code that any number of browsers may use. */
-  constructor(stateFolder: string, port: number, standingCode: string | null) {
+  constructor(stateFolder: string, port: number, standingCode: string | null, metricsToken: string | null) {
     this.#codes = oneTimeCodes(stateFolder);
     this.#tokens = browserTokens(stateFolder);
     this.#port = port;
     this.#standingCode = standingCode;
+    this.#metricsToken = metricsToken;
   }
 
   /** Applies to every request, so that a site whose name resolves to this machine gets nothing (DNS rebinding). */
@@ -41,7 +47,18 @@ export class Gate {
 
   /** Returns the token of the signed-in browser that sent the request. */
   async admit(request: IncomingMessage): Promise<Result<string, HttpRefusal>> {
-    if (!isFromOwnPage(request)) return err(foreignOrigin);
+    return isFromOwnPage(request) ? this.#signedIn(request) : err(foreignOrigin);
+  }
+
+  /** Metrics are for the holder of their token, and for a signed-in browser, in which their address may be typed. */
+  async checkMetrics(request: IncomingMessage): Promise<HttpRefusal | null> {
+    const [, bearer] = /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? '') ?? [];
+    if (bearer !== undefined && this.#metricsToken !== null && isSame(bearer, this.#metricsToken)) return null;
+    const isOwn = isFromOwnPage(request) || request.headers['sec-fetch-site'] === 'none';
+    return isOwn && (await this.#signedIn(request)).ok ? null : noMetricsToken;
+  }
+
+  async #signedIn(request: IncomingMessage): Promise<Result<string, HttpRefusal>> {
     // Another server on this machine can set a cookie of the same name, so there may be several.
     for (const token of this.#cookies(request)) if (await this.#tokens.isValid(token)) return ok(token);
     return err(notSignedIn);

@@ -2,6 +2,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Gate, HttpRefusal } from '../access/gate';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest, type ServiceFiles } from '../files/file-requests';
+import { metricsType } from '../metrics';
+import type { Webhook } from '../webhook/webhook';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
 import { end, targetOf } from './respond.mjs';
@@ -13,6 +15,8 @@ export interface RouteDeps {
   readonly gate: Gate;
   readonly sockets: PageSockets;
   readonly files: ServiceFiles;
+  readonly webhook: Webhook | null;
+  readonly metrics: () => string;
 }
 
 const maxCodeBytes = 1024;
@@ -30,6 +34,8 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   else if (target.pathname === '/livez' || target.pathname === '/readyz') end(response, 200, 'ok');
   else if (target.pathname === '/session')
     await (request.method === 'POST' ? signIn : session)(deps, request, response);
+  else if (target.pathname === '/webhook') await webhookStatus(deps, request, response);
+  else if (target.pathname === '/metrics') await scrape(deps, request, response);
   else if (target.pathname.startsWith(`/${filesPath}`)) await file(deps, target, request, response);
   else sendFile(deps.pages, target.pathname, request, response);
 }
@@ -71,6 +77,31 @@ async function file(
   const token = await gate.admit(request);
   if (token.ok) await serveFileRequest(files, target, request, response);
   else refuse(response, token.error);
+}
+
+/** POST sends a test message first. */
+async function webhookStatus(
+  { gate, webhook }: RouteDeps,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const token = await gate.admit(request);
+  if (!token.ok) {
+    refuse(response, token.error);
+    return;
+  }
+  if (request.method === 'POST') await webhook?.test();
+  send(response, 'application/json', JSON.stringify(webhook?.status ?? null));
+}
+
+async function scrape({ gate, metrics }: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const refusal = await gate.checkMetrics(request);
+  if (refusal === null) send(response, metricsType, metrics());
+  else refuse(response.setHeader('WWW-Authenticate', 'Bearer'), refusal);
+}
+
+function send(response: ServerResponse, type: string, body: string): void {
+  response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(body);
 }
 
 function refuse(response: ServerResponse, { status, text }: HttpRefusal): void {

@@ -7,7 +7,7 @@ import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
 import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
 import { formatList, formatMoment } from '../../ui/locale';
-import type { MessageKey, Translate } from '../../ui/translate';
+import type { MessageKey, Translate } from '../../ui/translator';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
 

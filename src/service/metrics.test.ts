@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import { advanceIncidents } from '../domain/cluster/diagnosis/incident-board';
+import { clusterRow } from '../engine/topics';
+import { aCluster, at } from '../testing/builders';
+import { Watch } from '../testing/rule-table';
+import { renderMetrics } from './metrics';
+
+const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
+
+function samplesOf({ replay: { model, findings } }: Watch, name = 'C1'): readonly string[] {
+  const incidents = advanceIncidents(new Map(), findings, model);
+  const view = { model, incidents, cluster: clusterRow(model, name, null, null, null) };
+  return samples(renderMetrics({ view, webhook: null, now: model.now }));
+}
+
+const samples = (text: string) => text.split('\n').filter((line) => line.startsWith('conclave_'));
+
+describe('the metrics', () => {
+  it('count incidents, findings, servers and streams, and name no stream', () => {
+    const lines = samplesOf(new Watch().keep(three, 10_000).keep(three.kill('n3'), 20_000));
+    expect(lines).toEqual(
+      expect.arrayContaining([
+        'conclave_connected 1',
+        'conclave_server_up{server="n1"} 1',
+        'conclave_server_up{server="n3"} 0',
+        'conclave_meta_spare_peers{domain=""} 0',
+        'conclave_streams{state="degraded"} 1',
+        'conclave_problems{severity="P1"} 0',
+        'conclave_incidents{code="serverSilent",severity="P2",state="open"} 1',
+        'conclave_findings{code="streamReduced",severity="P2"} 1',
+      ]),
+    );
+    expect(lines.join()).not.toContain('ORDERS');
+  });
+
+  it('leave out what is unknown', () => {
+    const watch = new Watch().keep(three, 10_000);
+    watch.keep((ms) => ({ observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }] }), 20_000);
+    expect(samplesOf(watch).filter((line) => !line.includes('poll_age'))).toEqual([
+      'conclave_connected 0',
+      'conclave_cluster_info{cluster="C1"} 1',
+      expect.stringMatching(/^conclave_data_age_seconds 20\b/),
+    ]);
+    expect(samples(renderMetrics({ view: null, webhook: null, now: at(0) }))).toEqual(['conclave_connected 0']);
+  });
+
+  it('escape labels', () => {
+    expect(samplesOf(new Watch().keep(three, 2000), 'a"b\\c\nd')).toContain(
+      String.raw`conclave_cluster_info{cluster="a\"b\\c\nd"} 1`,
+    );
+  });
+});

@@ -1,0 +1,172 @@
+import { describe, expect, it } from 'vitest';
+import type { Triage } from '../../domain/cluster/diagnosis/incident';
+import { advanceIncidents, type Incidents } from '../../domain/cluster/diagnosis/incident-board';
+import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
+import { clusterRow } from '../../engine/topics';
+import { aCluster, at, type TestCluster } from '../../testing/builders';
+import { Replay } from '../../testing/replay';
+import { Announcer, findAgainWithin, noSessionFor } from './announcer';
+import type { WebhookMessage } from './message';
+import { Reports } from './reports';
+import { stopGrace } from './urgency';
+
+const replicated = aCluster().withServers('n1', 'n2', 'n3').withStream('THREE', ['n1', 'n2', 'n3']);
+const withSingle = replicated.withStream('ONE', ['n3']);
+const reports = new Reports('http://console.test', 'prod');
+const minute = 60_000;
+
+/** The real rules and incidents, with a poll every 2 s. */
+class Service {
+  readonly messages: WebhookMessage[] = [];
+  triage: Triage | null = null;
+  #replay = new Replay();
+  #incidents: Incidents = new Map();
+  #announcer: Announcer;
+  #ms = 0;
+
+  constructor(private readonly level: WebhookLevel = 'critical') {
+    this.#announcer = new Announcer([], level, reports);
+  }
+
+  get sent(): readonly string[] {
+    return this.messages.map(({ status, name }) => `${status} ${name}`);
+  }
+
+  keep(cluster: TestCluster, duration: number): this {
+    for (const end = this.#ms + duration; this.#ms < end; this.#ms += 2000) {
+      const model = this.#replay.then(this.#ms + 100, cluster.poll(this.#ms));
+      this.#incidents = advanceIncidents(this.#incidents, this.#replay.findings, model);
+      const incidents = new Map([...this.#incidents].map(([id, one]) => [id, { ...one, triage: this.triage }]));
+      const view = { model, incidents, cluster: clusterRow(model, 'C 1', null, null, null) };
+      this.messages.push(...this.#announcer.observe({ view, failure: null }, model.now));
+    }
+    return this;
+  }
+
+  keepWithoutSession(duration: number): this {
+    const failure = { problem: 'Nothing listens.', next: 'Start it.' };
+    for (const end = this.#ms + duration; this.#ms < end; this.#ms += 2000)
+      this.messages.push(...this.#announcer.observe({ view: null, failure }, at(this.#ms)));
+    return this;
+  }
+
+  announceStop(cluster: TestCluster, name: string): this {
+    this.#replay.then(this.#ms - 1000, [cluster.departureOf(name, this.#ms - 1000)]);
+    return this;
+  }
+
+  restart(): this {
+    this.#replay = new Replay();
+    this.#incidents = new Map();
+    this.#announcer = new Announcer(structuredClone(this.#announcer.announced), this.level, reports);
+    return this;
+  }
+}
+
+const started = (cluster: TestCluster, level?: WebhookLevel) => new Service(level).keep(cluster, 10_000);
+
+describe('a server that is lost', () => {
+  it('makes one message with its consequences, and one at its end', () => {
+    const service = started(withSingle).keep(withSingle.kill('n3'), 16_000);
+    expect(service.messages).toMatchObject([
+      {
+        status: 'firing',
+        name: 'serverSilent',
+        severity: 'P1',
+        title: 'n3 is not responding',
+        cluster: 'C 1',
+        end: null,
+        url: 'http://console.test/#/c/C_1/overview?incident=serverDown%3An3',
+      },
+    ]);
+    const [first] = service.messages;
+    expect(first!.findings).toContainEqual(
+      expect.objectContaining({ name: 'streamUnreachable', subjects: ['APP / ONE'] }),
+    );
+    expect(JSON.stringify(first)).not.toMatch(/\{\{|findings-/);
+    service.keep(withSingle.kill('n3'), 10 * minute).keep(withSingle, 10 * minute);
+    expect(service.sent).toEqual(['firing serverSilent', 'resolved serverSilent']);
+    expect(service.messages[1]).toMatchObject({ incident: first!.incident, start: first!.start, endEstimated: false });
+    expect(service.messages[1]!.id).not.toBe(first!.id);
+  });
+
+  it('is critical even as a P2, and another incident the next time', () => {
+    const service = started(replicated);
+    for (let times = 0; times < 2; times += 1) service.keep(replicated.kill('n3'), minute).keep(replicated, minute);
+    expect(service.messages.map(({ status, severity }) => `${status} ${severity}`).join()).toBe(
+      'firing P2,resolved P2,firing P2,resolved P2',
+    );
+    expect(new Set(service.messages.map(({ id }) => id)).size).toBe(4);
+  });
+
+  it('is not announced while it is muted, but gets its end if it was announced before', () => {
+    const muted: Triage = { kind: 'muted', reason: 'work', until: at(1e9), by: null, at: at(0), severity: 'P1' };
+    const service = started(replicated);
+    service.triage = muted;
+    expect(service.keep(replicated.kill('n3'), minute).sent).toEqual([]);
+    service.triage = null;
+    expect(service.keep(replicated.kill('n3'), 10_000).sent).toEqual(['firing serverSilent']);
+    service.triage = muted;
+    expect(service.keep(replicated, minute).sent).toEqual(['firing serverSilent', 'resolved serverSilent']);
+  });
+});
+
+describe('a server that announces its stop', () => {
+  const stopped = (cluster: TestCluster, level?: WebhookLevel) =>
+    started(cluster, level)
+      .announceStop(cluster, 'n3')
+      .keep(cluster.kill('n3'), stopGrace - minute);
+
+  it('makes no message if it is back in time, even with an R1 stream and at the level P2', () => {
+    expect(stopped(withSingle, 'P2').keep(withSingle, 10 * minute).sent).toEqual([]);
+  });
+
+  it('is reported after the grace if a stream is unavailable, or at the level P2', () => {
+    expect(stopped(withSingle).keep(withSingle.kill('n3'), 2 * minute).sent).toEqual(['firing serverStopped']);
+    expect(stopped(replicated, 'P2').keep(replicated.kill('n3'), 2 * minute).sent).toEqual(['firing serverStopped']);
+    expect(stopped(replicated).keep(replicated.kill('n3'), 2 * minute).sent).toEqual([]);
+  });
+
+  it('has no grace if a second stop costs the quorum', () => {
+    const service = stopped(replicated).announceStop(replicated, 'n2').keep(replicated.kill('n2', 'n3'), 20_000);
+    expect(service.messages[0]).toMatchObject({ status: 'firing', severity: 'P1' });
+  });
+});
+
+describe('after a restart of the service', () => {
+  const restarted = () => started(withSingle).keep(withSingle.kill('n3'), minute).restart();
+
+  it('an incident that continues is neither repeated nor ended, until it ends', () => {
+    const service = restarted().keep(withSingle.kill('n3'), findAgainWithin.other + minute);
+    expect(service.sent).toEqual(['firing serverSilent']);
+    expect(service.keep(withSingle, minute).sent).toEqual(['firing serverSilent', 'resolved serverSilent']);
+  });
+
+  it('an incident that is over gets its end once the rules have had their time', () => {
+    const service = restarted().keep(withSingle, findAgainWithin.presence - 4000);
+    expect(service.messages).toHaveLength(1);
+    expect(service.keep(withSingle, 10_000).messages[1]).toMatchObject({ status: 'resolved', endEstimated: true });
+  });
+
+  it('an incident gets no end while there is no session', () => {
+    const service = restarted().keepWithoutSession(findAgainWithin.other + minute);
+    expect(service.sent).toEqual(['firing serverSilent', 'firing clusterUnreachable']);
+  });
+
+  it('a server gets no end while the others know it only by its id', () => {
+    const service = restarted().keep(withSingle.killAndForget('n3'), findAgainWithin.other + minute);
+    expect(service.sent).not.toContain('resolved serverSilent');
+  });
+});
+
+describe('a service without a session', () => {
+  it('says so once, also across a restart, and says when it has one', () => {
+    const service = new Service().keepWithoutSession(noSessionFor - 2000);
+    expect(service.sent).toEqual([]);
+    service.keepWithoutSession(minute).restart().keepWithoutSession(minute);
+    expect(service.messages).toMatchObject([
+      { name: 'clusterUnreachable', severity: 'P1', cluster: 'prod', evidence: 'Nothing listens.' },
+    ]);
+    expect(service.keep(replicated, minute).sent).toEqual(['firing clusterUnreachable', 'resolved clusterUnreachable']);
+  });
+});

@@ -1,0 +1,87 @@
+import type { LocalMs } from '../../domain/base/time';
+import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
+import type { ClusterRow } from '../../engine/protocol';
+import type { StartFailure } from '../failure';
+import { describeDeliveryFailure, describeFinding, englishTranslator, paths } from './english';
+import { isoTime, type Report } from './message';
+
+const maxFindings = 20;
+
+/** The id and the code of the finding that no server responds. Without a session, the service reports it itself. */
+export const clusterUnreachable = 'clusterUnreachable';
+
+type ClusterNames = Pick<ClusterRow, 'key' | 'name'>;
+
+/** Writes what the webhook says. */
+export class Reports {
+  readonly #t = englishTranslator();
+
+  /**
+   * @param address under which people reach the service, without a trailing slash
+   * @param targetName stands in for the cluster's name while that is unknown
+   */
+  constructor(
+    private readonly address: string,
+    private readonly targetName: string,
+  ) {}
+
+  incident(incident: Incident, cluster: ClusterNames): Report {
+    const { id, severity, findings, since } = incident;
+    const cause = leadFinding(incident);
+    const { title, evidence, risk, steps, avoid } = describeFinding(this.#t, cause);
+    const open = findings.filter((finding) => finding.phase === 'open');
+    return {
+      ...{ name: cause.code, severity, title, evidence, risk, steps: [...steps], avoid, start: isoTime(since) },
+      cluster: cluster.name || this.targetName,
+      findings: open.slice(0, maxFindings).map((finding) => {
+        const text = describeFinding(this.#t, finding);
+        return {
+          ...{ name: finding.code, severity: finding.severity, title: text.title, evidence: text.evidence },
+          subjects: finding.subjects.map(({ name }) => name),
+          subjectCount: finding.count,
+        };
+      }),
+      findingCount: open.length,
+      url: `${this.address}/${paths.overview(cluster.key, { incident: id })}`,
+    };
+  }
+
+  /** The service cannot sign in, so no rule runs. */
+  noSession(since: LocalMs, failure: StartFailure | null): Report {
+    const t = this.#t;
+    return {
+      ...this.#withoutFindings(since, null),
+      name: clusterUnreachable,
+      severity: 'P1',
+      title: t('webhook:noSession.title'),
+      evidence: failure?.problem ?? t('webhook:noSession.evidence'),
+      risk: t('webhook:noSession.risk'),
+      steps: [t('webhook:noSession.step'), ...(failure === null ? [] : [failure.next])],
+    };
+  }
+
+  test(now: LocalMs, cluster: ClusterNames | null): Report {
+    const t = this.#t;
+    return {
+      ...this.#withoutFindings(now, cluster),
+      name: 'webhookTest',
+      severity: 'none',
+      title: t('webhook:testMessage.title'),
+      evidence: t('webhook:testMessage.evidence'),
+      risk: '',
+      steps: [],
+    };
+  }
+
+  failure(cause: DeliveryFailure): string {
+    return describeDeliveryFailure(this.#t, cause);
+  }
+
+  #withoutFindings(since: LocalMs, cluster: ClusterNames | null) {
+    return {
+      ...{ avoid: '', start: isoTime(since), cluster: cluster?.name || this.targetName, findings: [], findingCount: 0 },
+      url: `${this.address}/${cluster === null ? '' : paths.overview(cluster.key)}`,
+    };
+  }
+}

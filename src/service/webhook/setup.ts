@@ -1,0 +1,110 @@
+import { validateHeaderValue } from 'node:http';
+import { webhookLevels, type WebhookLevel } from '../../domain/session/installation/webhook-status';
+import { err, ok, type Result } from '../../lib/result';
+import { decodeText } from '../../lib/unicode-text';
+import type { ServiceFlags } from '../command-line';
+import type { StartFailure } from '../failure';
+import { readSmallFile } from '../nats/small-file';
+import { webhookFormats, type WebhookFormat } from './formats';
+import type { Endpoint } from './post';
+
+export interface WebhookSetup {
+  /** Reads the files again, so that their secrets can be rotated. */
+  readonly endpoint: () => Result<Endpoint, StartFailure>;
+  readonly format: WebhookFormat;
+  readonly level: WebhookLevel;
+  /** The address under which people reach the service, without a trailing slash. `null`: the one it listens on. */
+  readonly link: string | null;
+}
+
+const seeDocs = 'See docs/webhook.md.';
+
+/** `null` without a webhook. No message quotes a value or a path, because a misplaced one may be the secret. */
+export function readWebhookSetup(
+  flags: ServiceFlags,
+  env: NodeJS.ProcessEnv,
+): Result<WebhookSetup | null, StartFailure> {
+  if (flags['webhook-file'] === undefined && !env['CONCLAVE_WEBHOOK_URL']) {
+    const orphan = Object.keys(flags).find((name) => name.startsWith('webhook-'));
+    if (orphan === undefined) return ok(null);
+    return err({
+      problem: `--${orphan} needs a webhook.`,
+      next: 'Add --webhook-file FILE, or set CONCLAVE_WEBHOOK_URL.',
+    });
+  }
+  const format = webhookFormats.find((one) => one === (flags['webhook-format'] ?? 'json'));
+  if (format === undefined)
+    return err({ problem: `--webhook-format must be one of ${webhookFormats.join(', ')}.`, next: seeDocs });
+  const level = webhookLevels.find((one) => one === (flags['webhook-level'] ?? 'critical'));
+  if (level === undefined)
+    return err({ problem: `--webhook-level must be ${webhookLevels.join(' or ')}.`, next: seeDocs });
+  const link = readLink(flags['webhook-link']);
+  if (!link.ok) return link;
+  const endpoint = () => readEndpoint(flags, env);
+  const first = endpoint();
+  return first.ok ? ok({ endpoint, format, level, link: link.value }) : first;
+}
+
+function readEndpoint(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<Endpoint, StartFailure> {
+  const address = readSecret(flags, 'webhook-file', env['CONCLAVE_WEBHOOK_URL']);
+  if (!address.ok) return address;
+  const url = httpUrl(address.value ?? '');
+  if (url === null)
+    return err({
+      problem: "The webhook's URL is invalid.",
+      next: 'Give one URL that starts with https:// or http://.',
+    });
+  const authorization = readSecret(flags, 'webhook-auth-file', env['CONCLAVE_WEBHOOK_AUTH']);
+  if (!authorization.ok) return authorization;
+  if (authorization.value !== null && !isHeaderValue(authorization.value))
+    return err({
+      problem: "The webhook's authorization is invalid.",
+      next: 'Give the value of the Authorization header on one line, such as "Bearer TOKEN".',
+    });
+  return ok({ url, authorization: authorization.value });
+}
+
+function readSecret(
+  flags: ServiceFlags,
+  flag: 'webhook-file' | 'webhook-auth-file',
+  variable: string | undefined,
+): Result<string | null, StartFailure> {
+  const path = flags[flag];
+  if (path === undefined) return ok(variable?.trim() || null);
+  const file = readSmallFile(path, 'file');
+  if (file.ok) return ok(decodeText(file.value).trim());
+  return err({
+    problem: `--${flag} does not name a readable file.`,
+    next: 'Put the secret into a regular file that this user can read, and give its path.',
+  });
+}
+
+function readLink(text: string | undefined): Result<string | null, StartFailure> {
+  if (text === undefined) return ok(null);
+  const url = httpUrl(text);
+  if (url !== null && url.href === `${url.origin}${url.pathname}`) return ok(url.href.replace(/\/$/, ''));
+  return err({
+    problem: '--webhook-link must be an http:// or https:// address without a user, a query or a code.',
+    next: 'Give the address under which people open the console, such as http://localhost:4280.',
+  });
+}
+
+function httpUrl(text: string): URL | null {
+  try {
+    const url = new URL(text);
+    // Node decodes these for each request, and throws if it cannot.
+    decodeURIComponent(`${url.username}:${url.password}`);
+    return /^https?:$/.test(url.protocol) && !/\s/.test(text) ? url : null;
+  } catch {
+    return null;
+  }
+}
+
+function isHeaderValue(text: string): boolean {
+  try {
+    validateHeaderValue('Authorization', text);
+    return text !== '';
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,168 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import type { Cancel, Clock } from '../../domain/base/clock';
+import type { DurationMs } from '../../domain/base/time';
+import {
+  deliverySchema,
+  type DeliveryFailure,
+  type WebhookStatus,
+} from '../../domain/session/installation/webhook-status';
+import { errorCode } from '../nats/small-file';
+import { readJsonFile } from '../state/json-file';
+import { replaceFile } from '../state/replace-file';
+import type { Terminal } from '../terminal';
+import { announcementSchema, Announcer, type Situation } from './announcer';
+import { formatMessage } from './formats';
+import { messageOf, messageSchema, type WebhookMessage } from './message';
+import { maxWaiting, Outbox } from './outbox';
+import { post } from './post';
+import { Reports } from './reports';
+import type { WebhookSetup } from './setup';
+
+const lookEvery: DurationMs = 1000;
+/** How long a stop waits for a response. A message without one is sent again after the next start (ms). */
+const stopWait: DurationMs = 2000;
+
+const storedSchema = v.object({
+  announced: v.array(announcementSchema),
+  waiting: v.array(messageSchema),
+  delivery: deliverySchema,
+});
+type Stored = v.InferOutput<typeof storedSchema>;
+
+const nothingStored: Stored = {
+  announced: [],
+  waiting: [],
+  delivery: { lastSuccess: null, lastFailure: null, isFailing: false, dropped: 0 },
+};
+
+export interface WebhookDeps {
+  readonly setup: WebhookSetup;
+  readonly stateFolder: string;
+  /** Where the service listens. */
+  readonly url: string;
+  readonly targetName: string;
+  readonly situation: () => Situation;
+  readonly clock: Clock;
+  readonly terminal: Terminal;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Reports incidents to the webhook, and keeps in the state folder what it has reported and what it still owes. */
+export class Webhook {
+  readonly #deps: WebhookDeps;
+  readonly #reports: Reports;
+  readonly #announcer: Announcer;
+  readonly #outbox: Outbox;
+  #cancel: Cancel | null = null;
+  #testing: Promise<void> | null = null;
+  /** The warnings that are not repeated while their reason lasts. */
+  readonly #warned = new Set<'drop' | 'save'>();
+  #isClosed = false;
+
+  constructor({ announced, waiting, delivery }: Stored, deps: WebhookDeps) {
+    const { setup, clock, onError } = deps;
+    this.#deps = deps;
+    this.#reports = new Reports(setup.link ?? deps.url, deps.targetName);
+    this.#announcer = new Announcer(announced, setup.level, this.#reports);
+    this.#outbox = new Outbox(waiting, delivery, {
+      clock,
+      send: (message) => this.#send(message),
+      save: () => this.#save(),
+      onChange: (failure) => this.#tell(failure),
+      onDrop: () =>
+        this.#warnOnce('drop', `More than ${String(maxWaiting)} webhook messages are waiting, so some are discarded.`),
+      onError,
+    });
+  }
+
+  get status(): WebhookStatus {
+    return { ...this.#outbox.delivery, level: this.#deps.setup.level, waiting: this.#outbox.waiting.length };
+  }
+
+  get attempts(): Readonly<Outbox['attempts']> {
+    return this.#outbox.attempts;
+  }
+
+  start(): void {
+    this.#outbox.resume();
+    this.#look();
+  }
+
+  /** Resolves when the outcome is in {@link status}. Simultaneous calls share one message. */
+  test(): Promise<void> {
+    const report = this.#reports.test(this.#deps.clock.now(), this.#deps.situation().view?.cluster ?? null);
+    return (this.#testing ??= this.#outbox
+      .sendOnce(messageOf(randomBytes(8).toString('hex'), 'test', report))
+      .finally(() => (this.#testing = null)));
+  }
+
+  async stop(): Promise<void> {
+    this.#cancel?.();
+    await new Promise<void>((resolve) => {
+      const cancel = this.#deps.clock.after(stopWait, resolve);
+      void this.#outbox.stop().then(cancel).then(resolve);
+    });
+    this.#isClosed = true;
+  }
+
+  #look(): void {
+    const { clock, situation, onError } = this.#deps;
+    this.#cancel = clock.after(lookEvery, () => this.#look());
+    try {
+      const before = this.#announcer.announced;
+      const messages = this.#announcer.observe(situation(), clock.now());
+      if (messages.length > 0) this.#outbox.add(messages);
+      if (this.#announcer.announced !== before) void this.#save();
+    } catch (error) {
+      onError(error);
+    }
+  }
+
+  async #send(message: WebhookMessage): Promise<DeliveryFailure | null> {
+    const { setup, clock } = this.#deps;
+    const endpoint = setup.endpoint();
+    if (!endpoint.ok) return { kind: 'file' };
+    return post(endpoint.value, { id: message.id, body: formatMessage(setup.format, message, clock.now()) }, clock);
+  }
+
+  /** A full disk must not keep anyone from being called. */
+  async #save(): Promise<void> {
+    if (this.#isClosed) return;
+    const { waiting, delivery } = this.#outbox;
+    const file = fileIn(this.#deps.stateFolder);
+    try {
+      await replaceFile(file, JSON.stringify({ announced: this.#announcer.announced, waiting, delivery }));
+      this.#warned.delete('save');
+    } catch (error) {
+      this.#warnOnce('save', `${file} cannot be written (${errorCode(error)}). A restart may repeat or lose messages.`);
+    }
+  }
+
+  #tell(failure: DeliveryFailure | null): void {
+    const { terminal } = this.#deps;
+    if (failure === null) {
+      this.#warned.delete('drop');
+      terminal.say('The webhook works again.');
+    } else terminal.warn(`The webhook is failing. ${this.#reports.failure(failure)}`);
+  }
+
+  #warnOnce(reason: 'drop' | 'save', text: string): void {
+    if (!this.#warned.has(reason)) this.#deps.terminal.warn(text);
+    this.#warned.add(reason);
+  }
+}
+
+export async function readWebhookState(stateFolder: string, warn: (text: string) => void): Promise<Stored> {
+  const file = fileIn(stateFolder);
+  const stored = await readJsonFile(file, storedSchema, warn).catch((error: unknown) => {
+    warn(`${file} cannot be read (${errorCode(error)}), so open incidents are reported again.`);
+    return null;
+  });
+  return stored ?? nothingStored;
+}
+
+function fileIn(stateFolder: string): string {
+  return join(stateFolder, 'webhook.json');
+}
