@@ -31,6 +31,7 @@ function setUp(accounts: number, rights: UserRights = { role: 'system', permissi
     clock,
     sent: (end: string) => transport.requests.filter(({ subject }) => subject.endsWith(end)).length,
     clients: () => settled(pollClients(deps, allOpenConnections)),
+    survey: () => settled(poll.survey()),
     accounts: async () => {
       const result = await settled(poll.poll());
       if (!result.ok) throw new Error(result.error);
@@ -91,6 +92,26 @@ describe('accounts', () => {
       counts.push(sent('API.INFO'));
     }
     expect(counts).toEqual([25, 30, 30, 30, 30, 30, 55]);
+  });
+
+  it.each([
+    [100, 2],
+    [1, 12],
+  ])('with room for %i streams have their limits read %i times in 6 minutes for the rules', async (limit, times) => {
+    const { cluster, clock, survey, sent } = setUp(1);
+    cluster.limits = { max_streams: limit };
+    for (let polls = 0; polls < 12; polls += 1) {
+      await survey();
+      await clock.advance(25_000);
+    }
+    expect(sent('API.INFO')).toBe(times);
+  });
+
+  it('are not polled for the rules if a page has just polled them', async () => {
+    const { accounts, survey, sent } = setUp(1);
+    const shown = await accounts();
+    expect(await survey()).toBe(shown);
+    expect(sent('STATZ')).toBe(1);
   });
 
   it('still have their limits read after the clock went back', async () => {

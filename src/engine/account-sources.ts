@@ -35,7 +35,8 @@ export function createAccountSources(deps: AccountSourcesDeps): AccountSources {
   };
   const shortLived = () => thresholdFor(request.thresholds ?? {}, 'jwt-short-lived');
   const users = new UserJwtsPoll(polls);
-  const accounts = survey(30_000, async () => (await deps.usage())?.surveyAccounts() ?? null);
+  // The periods are a little short, because rules read them only every 10 s.
+  const accounts = survey(29_000, async () => (await deps.usage())?.surveyAccounts() ?? null);
   const userJwts = survey(59_000, () =>
     users.poll({ shortLived: shortLived(), withoutOwn: identity()?.expires != null }),
   );

@@ -35,7 +35,7 @@ describe('a user JWT and seed', () => {
       user: 'ada',
       account: ada.account,
       expires: null,
-      issued: expect.any(Number),
+      issued: expect.any(Number) as number,
     });
     for (const none of ['', 'a.b', 'a.b.c', `a.${btoa('[]')}.c`]) expect(userClaims(none)).toBeNull();
   });
