@@ -18,9 +18,14 @@ describe('a stamp', () => {
     expect(stampOf(info, at(9))).toEqual({ id: 'n1-run1', time: info.time, seq: 7, at: at(9) });
   });
 
-  it("is ordered by the server's clock, regardless of arrival", () => {
-    expect(isNewer(stamp(2, 0, 100), stamp(1, 9, 900))).toBe(true);
-    expect(isNewer(stamp(1, 9, 900), stamp(2, 0, 100))).toBe(false);
+  it("is ordered by the server's counter, regardless of arrival", () => {
+    expect(isNewer(stamp(2, 9, 100), stamp(1, 8, 900))).toBe(true);
+    expect(isNewer(stamp(1, 8, 900), stamp(2, 9, 100))).toBe(false);
+  });
+
+  it("is newer after the server's clock has stepped back, while it runs or across a restart", () => {
+    expect(isNewer(stamp(1_000, 9, 200), stamp(60_000, 8, 100))).toBe(true);
+    expect(isNewer(stamp(1_000, 1, 6_000, 'run2'), stamp(60_000, 8, 100, 'run1'))).toBe(true);
   });
 
   it('is ordered by the counter within the same millisecond', () => {

@@ -15,9 +15,16 @@ export function stampOf(server: ServerInfo, at: LocalMs): Stamp {
   return { id: server.id, time: server.time, seq: server.seq, at };
 }
 
-/** Orders two stamps of one server: by its clock, which continues across restarts, then by its message counter. */
+/** A reply of a process that has ended may arrive this long after one of its successor (ms). */
+const maxLateness: DurationMs = 5000;
+
+/**
+ * Orders two stamps of one server: by its message counter within one run, and by arrival across a restart. Its clock
+ * may step back, so it decides only where those cannot.
+ */
 export function compareStamps(a: Stamp, b: Stamp): number {
-  return a.time - b.time || a.seq - b.seq;
+  if (a.id === b.id) return a.seq - b.seq || a.time - b.time;
+  return Math.abs(a.at - b.at) > maxLateness ? a.at - b.at : a.time - b.time || a.seq - b.seq;
 }
 
 /**
