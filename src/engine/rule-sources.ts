@@ -1,9 +1,12 @@
 import type { AccountsPollDeps } from '../collect/accounts-poll';
 import type { ClientsPollDeps } from '../collect/clients-poll';
 import type { Collector } from '../collect/collector';
+import { Survey } from '../collect/survey';
+import { varzPoll } from '../collect/varz-poll';
 import type { AccountSources } from '../domain/cluster/diagnosis/accounts/sources';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { VarzReply } from '../domain/replies/servers';
 import { createAccountSources, type AccountSourcesDeps } from './account-sources';
 import type { ClusterDocuments } from './document-store';
 import { LinkPolls, LinkSurvey } from './link-survey';
@@ -27,12 +30,14 @@ export interface RuleSourcesDeps extends AccountSourcesDeps {
 /** Gathers what the rules need beside the model. */
 export class RuleSourcesReader {
   readonly #deps: RuleSourcesDeps;
+  readonly #varz: Survey<readonly VarzReply[]>;
   readonly #links = new LinkSurvey();
   readonly #linkPolls: LinkPolls;
   readonly #accounts: AccountSources;
 
   constructor(deps: RuleSourcesDeps) {
     this.#deps = deps;
+    this.#varz = new Survey({ period: 60_000, poll: varzPoll(deps.polls), onError: deps.onError });
     this.#linkPolls = new LinkPolls(deps.collector, deps.onError);
     this.#accounts = createAccountSources(deps);
   }
@@ -49,6 +54,7 @@ export class RuleSourcesReader {
       links,
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,
+      varz: this.#varz.read(model.now, model.link === 'live' && this.#deps.collector.isVisible),
       requestedDeletions: () => requestedDeletions(history.activity.rows.values()),
       failedMessages: history.failedMessages.all,
     };

@@ -12,6 +12,7 @@ export function sourcesOf(model: ClusterModel, facts: ClusterFacts, given: Parti
     links: () => survey.read(facts, model),
     thresholds: {},
     trends: null,
+    varz: null,
     requestedDeletions: () => new Set(),
     failedMessages: [],
     deviations: [],

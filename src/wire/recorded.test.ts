@@ -55,6 +55,15 @@ describe.each(recordings)('replies from nats-server $version', (recording) => {
       expect(reply.started).toBeLessThan(reply.server.time);
       expect(reply.configDigest === null).toBe(!is215);
       expect(reply.maxProcs).toBeGreaterThan(0);
+      expect(reply.settings.get('max_payload')).toBe('1048576');
+      expect(reply.certificates).toEqual([]);
+      if (is215)
+        expect(reply).toMatchObject({
+          syncInterval: 120_000,
+          slowLinks: { routes: 0 },
+          stalledClients: 0,
+          diskWait: 0,
+        });
     }
   });
 

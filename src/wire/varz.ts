@@ -2,10 +2,13 @@ import { accountId } from '../domain/base/ids';
 import type { VarzReply } from '../domain/replies/servers';
 import {
   counter,
+  entries,
   field,
   fields,
+  flag,
   limit,
   nameOrNull,
+  nanoseconds,
   optional,
   rows,
   size,
@@ -13,6 +16,8 @@ import {
   textOrNull,
   time,
   timeOrNull,
+  type Decoder,
+  type ReplyFields,
 } from './decode';
 import { systemFamily } from './family';
 import { metaFacts } from './raft';
@@ -21,6 +26,10 @@ import { metaFacts } from './raft';
 export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
   const websocket = optional(data, 'websocket', fields, {});
   const jetstream = optional(data, 'jetstream', fields, {});
+  const config = optional(jetstream, 'config', fields, {});
+  const syncInterval = optional(config, 'sync_always', flag, false)
+    ? 'always'
+    : optional(config, 'sync_interval', nanoseconds, null);
   return {
     server,
     started: field(data, 'start', time),
@@ -39,5 +48,44 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
     systemAccount: optional(data, 'system_account', nameOrNull(accountId), null),
     websocketOrigins: rows(websocket, 'allowed_origins', text),
     meta: optional(jetstream, 'meta', metaFacts, null),
+    totalConnections: optional(data, 'total_connections', counter, 0),
+    slowLinks: optional(data, 'slow_consumer_stats', slowLinks, null),
+    stalledClients: optional(data, 'stalled_clients', counter, null),
+    diskWait: optional(optional(data, 'disk_io_wait_stats', fields, {}), 'wait_time', nanoseconds, null),
+    certificates: certificates(data),
+    syncInterval,
+    settings: new Map([
+      ['max_payload', String(field(data, 'max_payload', limit))],
+      ['system_account', optional(data, 'system_account', text, '')],
+      ['sync_interval', typeof syncInterval === 'number' ? `${syncInterval / 1000}s` : (syncInterval ?? '')],
+      ['unique_tag', optional(config, 'unique_tag', text, '')],
+      ['strict', String(optional(config, 'strict', flag, false))],
+      ...optional(jetstream, 'limits', block('limits'), []),
+      ...optional(data, 'feature_flags', block('feature_flags'), []),
+    ]),
   };
 });
+
+function slowLinks(value: unknown): VarzReply['slowLinks'] {
+  const of = (kind: string) => optional(fields(value), kind, counter, 0);
+  return { routes: of('routes'), gateways: of('gateways'), leafs: of('leafs') };
+}
+
+/** The key in the reply, by the name of the block. */
+const listeners = { cluster: 'cluster', gateway: 'gateway', leafnodes: 'leaf', mqtt: 'mqtt', websocket: 'websocket' };
+
+function certificates(data: ReplyFields): VarzReply['certificates'] {
+  const blocks = Object.entries(listeners).map(([name, key]) => [name, optional(data, key, fields, {})] as const);
+  return [['tls', data] as const, ...blocks].flatMap(([name, listener]) => {
+    const notAfter = optional(listener, 'tls_cert_not_after', timeOrNull, null);
+    return notAfter === null ? [] : [{ block: name, notAfter }];
+  });
+}
+
+/** The numbers and flags of a block of settings. */
+function block(name: string): Decoder<readonly (readonly [string, string])[]> {
+  return entries((key, value) => [
+    `${name}.${text(key)}`,
+    typeof value === 'number' || typeof value === 'boolean' ? String(value) : '',
+  ]);
+}

@@ -33,6 +33,20 @@ export interface VarzReply {
   readonly systemAccount: AccountId | null;
   readonly websocketOrigins: readonly string[];
   readonly meta: MetaFacts | null;
+  /** Client connections since the start. */
+  readonly totalConnections: Count;
+  /** How often a route, gateway or leaf node connection was a slow consumer; 2.10+. */
+  readonly slowLinks: { readonly routes: Count; readonly gateways: Count; readonly leafs: Count } | null;
+  /** How often a publisher was held back for a slow receiver; `null` if not reported. */
+  readonly stalledClients: Count | null;
+  /** The total time that operations have queued for the disk; `null` if not reported. */
+  readonly diskWait: DurationMs | null;
+  /** One for each listener with TLS; from 2.11.12 and 2.12.4. `block`: its name in the configuration file. */
+  readonly certificates: readonly { readonly block: string; readonly notAfter: ServerMs }[];
+  /** `sync_interval`; `null` without JetStream, and before 2.10. */
+  readonly syncInterval: DurationMs | 'always' | null;
+  /** Settings that should be the same throughout a cluster, by their names in the configuration file. */
+  readonly settings: ReadonlyMap<string, string>;
 }
 
 /** ROUTEZ. Servers hold several routes to each peer (a pool since 2.10): group by `remote`. */

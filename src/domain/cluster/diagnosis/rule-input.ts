@@ -1,5 +1,6 @@
 import type { ConsumerKey, StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
+import type { VarzReply } from '../../replies/servers';
 import type { Thresholds } from '../../session/installation/thresholds';
 import type { ClusterFacts } from '../facts/facts';
 import type { ClusterModel } from '../model/cluster-model';
@@ -17,6 +18,8 @@ export interface RuleSources extends AccountSources {
   readonly thresholds: Thresholds;
   /** `null` until its code is loaded. */
   readonly trends: TrendHistory | null;
+  /** One reply for each process that responded. */
+  readonly varz: Surveyed<readonly VarzReply[]> | null;
   /** Routes, gateways and leaf nodes as of their latest poll. */
   readonly links: () => Surveyed<TopologyModel> | null;
   /** The streams that a client or Conclave is known to have asked to delete. */

@@ -3,28 +3,35 @@ import type { HealthError } from '../../../replies/servers';
 import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import { isUnhealthy } from '../../model/health';
 import { isInService, isOutOfService } from '../../model/presence';
-import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
-import { serverSubject } from '../subjects';
+import { bad, unknown, type FindingRule } from '../finding-rule';
+import { restartedServers } from '../restart-grace';
+import { serverDownId, serverSubject } from '../subjects';
+import { isDisabled, isWriteError } from './server-down';
 
-/** A server reports itself unhealthy for a reason not shown elsewhere, such as a stream that it cannot write. */
-export const serverUnhealthy: FindingRule = ({ model }) =>
-  [...model.servers.values()].flatMap<RuleResult>((server) => {
+/** A server reports itself unhealthy for a reason not shown elsewhere. After a start, it has time to recover. */
+export const serverUnhealthy: FindingRule = (input) => {
+  const { model } = input;
+  const restarted = restartedServers(input);
+  return [...model.servers.values()].flatMap((server) => {
     const { name, presence, health } = server;
     const id = `serverUnhealthy:${name}`;
-    if (!isInService(presence)) return [];
-    if (health === null) return unknown(id);
-    if (!isUnhealthy(health)) return [];
-    const [first, ...others] = health.errors.filter((error) => !isExplainedByModel(model, server, error));
-    if (first === undefined) return [];
+    if (!isInService(presence) || health === null) return unknown(id);
+    if (health.ok || isDisabled(server, input)) return [];
+    if (!isUnhealthy(health) || restarted.has(name)) return unknown(id);
+    const errors = health.errors.filter((error) => !isWriteError(error) && !isExplainedByModel(model, server, error));
+    if (errors[0] === undefined) return [];
     return bad({
       id,
       code: 'serverUnhealthy',
       severity: 'P2',
       subjects: [serverSubject(name)],
-      values: { reason: { text: first.text }, errors: others.length + 1 },
+      causedBy: [serverDownId(name)],
+      values: { reason: { text: errors[0].text }, errors: errors.length },
       since: health.since,
+      raiseAfter: 1,
     });
   });
+};
 
 /** Whether the model already shows the cause of the error. If so, it has its own finding or is transient. */
 function isExplainedByModel(

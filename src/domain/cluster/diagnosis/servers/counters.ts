@@ -1,0 +1,44 @@
+import { approximate, type Count } from '../../../base/count';
+import type { ServerId, ServerName } from '../../../base/ids';
+import type { DurationMs, LocalMs } from '../../../base/time';
+import type { ServerModel } from '../../model/cluster-model';
+
+interface Sample {
+  readonly at: LocalMs;
+  readonly value: number;
+}
+
+export interface Growth {
+  readonly by: number;
+  readonly within: DurationMs;
+}
+
+/** The recent values of one counter of each server's present process. */
+export class Counters {
+  readonly #servers = new Map<ServerName, { readonly id: ServerId | null; readonly samples: readonly Sample[] }>();
+
+  /** Records a value. Returns the growth since the last sample that is at least `window` old, or since the first. */
+  read({ name, id }: ServerModel, counter: Count, at: LocalMs, window: DurationMs): Growth | null {
+    const value = approximate(counter);
+    const known = this.#servers.get(name);
+    const last = known?.samples.at(-1);
+    const isContinued = known?.id === id && last !== undefined && last.at <= at && last.value <= value;
+    const earlier = isContinued ? known.samples.filter((sample) => sample.at < at) : [];
+    const outside = earlier.findLastIndex((sample) => at - sample.at >= window);
+    const kept = earlier.slice(Math.max(0, outside));
+    this.#servers.set(name, { id, samples: [...kept, { at, value }] });
+    const [first] = kept;
+    return first ? { by: value - first.value, within: at - first.at } : null;
+  }
+
+  /** Makes the next value a server's first. */
+  forget({ name }: ServerModel): void {
+    this.#servers.delete(name);
+  }
+}
+
+export const minute: DurationMs = 60_000;
+
+export function perMinute({ by, within }: Growth): number {
+  return Math.round((by * minute) / within);
+}

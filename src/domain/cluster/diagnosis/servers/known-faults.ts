@@ -1,0 +1,41 @@
+import { isAtLeast, parseVersion } from '../../../base/version';
+import type { FindingRule } from '../finding-rule';
+import { serversRule, type Complaint } from './servers-rule';
+
+interface KnownFault extends Pick<Complaint, 'code' | 'severity'> {
+  readonly from: string;
+  readonly fixed: string;
+}
+
+/**
+ * Faults that can lose data; the first that applies counts. Only those that strike in ordinary operation are a problem.
+ * The numbers are pull requests of https://github.com/nats-io/nats-server.
+ */
+const faults: readonly KnownFault[] = [
+  // Streams vanish after crashes, as Jepsen's analysis of NATS reports.
+  { from: '2.10.20', fixed: '2.10.23', code: 'versionLosesAssets', severity: 'P3' },
+  // 7939: updating a stream loses its consumers.
+  { from: '2.12.5', fixed: '2.12.6', code: 'versionLosesAssets', severity: 'P3' },
+  // 5939, 6456, 6727: after an aborted catch-up, or the removal of a peer.
+  { from: '2.9.0', fixed: '2.10.28', code: 'versionDiverges', severity: 'advice' },
+  // 6882: a work queue is reset after a crash. 7594: pending writes are lost after a pause.
+  { from: '2.10.28', fixed: '2.11.12', code: 'versionLosesMessages', severity: 'advice' },
+  // 8312: compaction corrupts compressed or encrypted blocks.
+  { from: '2.12.0', fixed: '2.12.12', code: 'versionLosesMessages', severity: 'advice' },
+  { from: '2.14.0', fixed: '2.14.3', code: 'versionLosesMessages', severity: 'advice' },
+  // 8413: a server misses that a stream or consumer was created again.
+  { from: '2.12.12', fixed: '2.12.14', code: 'versionDiverges', severity: 'advice' },
+  { from: '2.14.3', fixed: '2.14.4', code: 'versionDiverges', severity: 'advice' },
+];
+
+export function knownFault(): FindingRule {
+  return serversRule('knownFault', ({ server: { version, jetstream } }) => {
+    if (version === null) return 'unknown';
+    const has = (release: string) => {
+      const parsed = parseVersion(release);
+      return parsed !== null && isAtLeast(version, parsed);
+    };
+    const fault = jetstream === true ? faults.find(({ from, fixed }) => has(from) && !has(fixed)) : undefined;
+    return fault ? { code: fault.code, severity: fault.severity, values: { version, fixed: fault.fixed } } : 'good';
+  });
+}

@@ -1,0 +1,97 @@
+import type { ServerId, ServerName } from '../../../base/ids';
+import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
+import type { HealthError } from '../../../replies/servers';
+import type { ClusterModel, ServerModel } from '../../model/cluster-model';
+import { isSeenByLeader } from '../../model/seen-by-leader';
+import { bad, unknown, type FindingRule } from '../finding-rule';
+import type { RuleInput } from '../rule-input';
+import { serverDownId, serverSubject } from '../subjects';
+import { restartLoopId } from './restart-loop';
+import type { Verdict } from './servers-rule';
+
+/**
+ * A server is out of service: it does not respond, is leaving, or stores nothing. All of these are one finding, which
+ * thus lasts through the restart that repairs it. The meta and stream rules report the consequences.
+ */
+export function serverDown(): FindingRule {
+  /** A write error lasts as long as the process. */
+  const failedRuns = new Map<ServerName, ServerId | null>();
+  return (input) =>
+    [...input.model.servers.values()].flatMap((server) => {
+      const { name, health } = server;
+      const id = serverDownId(name);
+      const verdict = absenceOf(server, input.model) ?? storeFailureOf(server, input);
+      if (verdict === 'unknown') return unknown(id);
+      if (verdict === 'good') return health === null && failedRuns.get(name) === server.id ? unknown(id) : [];
+      if (verdict.code === 'writeError') failedRuns.set(name, server.id);
+      return bad({ id, subjects: [serverSubject(name)], causedBy: [restartLoopId(name)], raiseAfter: 1, ...verdict });
+    });
+}
+
+/** `null`: it is responding, and not leaving. */
+function absenceOf({ name, presence }: ServerModel, { metas }: ClusterModel): Verdict | null {
+  const common = { severity: 'P2', values: {} } as const;
+  if (presence.kind === 'answering') return presence.leaving ? { ...common, code: 'serverLeaving' } : null;
+  if (presence.kind === 'unknown') return 'unknown';
+  const leader = seenBy(metas, name);
+  // A server that joins may be listed as a peer before it responds, and a leader sees a dead one for 2.5 s more.
+  if (presence.kind === 'neverHeard')
+    return leader === null
+      ? { ...common, code: 'serverAbsent', since: lastContact(metas, name), raiseAfter: 2 }
+      : { ...common, code: 'serverUnheard', values: { leader }, raiseAfter: 3 };
+  const { since, announced, missed } = presence;
+  if (announced !== null) return { ...common, code: 'serverStopped', since };
+  // One missed poll is not a finding yet, but not a good poll either: it does not clear an open finding.
+  if (missed < 2) return 'unknown';
+  return leader === null
+    ? { ...common, code: 'serverSilent', since }
+    : { ...common, code: 'serverUnheard', values: { leader }, since };
+}
+
+/** JetStream is also off for a moment while a server shuts down, or is being removed (ms). */
+const disabledFor: DurationMs = 10_000;
+
+/**
+ * A server disables JetStream when its Raft log meets a full disk, and stops a replica at any other write error.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L619
+ */
+function storeFailureOf(server: ServerModel, input: RuleInput): Verdict {
+  const { outOfStorage, health, totalsAt } = server;
+  if (outOfStorage !== null) return { code: 'outOfStorage', severity: 'P1', values: {}, since: outOfStorage };
+  const error = health?.errors.find(isWriteError);
+  if (error) return { code: 'writeError', severity: 'P1', values: { reason: { text: error.text } } };
+  if (totalsAt === null || !isDisabled(server, input)) return 'good';
+  return { code: 'jetStreamDisabled', severity: 'P2', values: {}, holdFor: disabledFor, asOf: totalsAt };
+}
+
+export function isWriteError({ text }: HealthError): boolean {
+  return text.includes('write error');
+}
+
+/** Whether JetStream is off on a server that should run it. A removed server should not. */
+export function isDisabled(
+  { name, id, domain, jetstream, metaRole }: ServerModel,
+  { model, facts }: RuleInput,
+): boolean {
+  const totals = facts.servers.get(name)?.totals;
+  if (totals?.value.disabled !== true || totals.stamp.id !== id || metaRole === 'notMember') return false;
+  return jetstream === true || model.metas.get(domain)?.peers.some(({ server }) => server === name) === true;
+}
+
+/** The meta leader, if it sees a server that does not respond to Conclave. */
+function seenBy(metas: ClusterModel['metas'], name: ServerName): ServerName | null {
+  for (const { leadership, peers, asOf } of metas.values()) {
+    const peer = peers.find(({ server }) => server === name);
+    if (leadership.kind === 'led' && peer && isSeenByLeader(peer, asOf)) return leadership.by;
+  }
+  return null;
+}
+
+/** When the meta leader last saw a server. */
+function lastContact(metas: ClusterModel['metas'], name: ServerName): LocalMs | null {
+  for (const { peers, asOf } of metas.values()) {
+    const contact = peers.find(({ server }) => server === name)?.contact;
+    if (asOf !== null && contact && 'age' in contact) return localMs(asOf - contact.age);
+  }
+  return null;
+}

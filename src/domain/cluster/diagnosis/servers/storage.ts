@@ -1,0 +1,104 @@
+import { approximate, type Limit } from '../../../base/count';
+import type { ServerName } from '../../../base/ids';
+import type { DurationMs, LocalMs } from '../../../base/time';
+import type { JszTotals } from '../../../replies/jsz';
+import { storageForecast } from '../../trends/forecast';
+import type { StorageForecast } from '../../trends/trend';
+import type { FindingRule } from '../finding-rule';
+import { minute } from './counters';
+import { serversRule } from './servers-rule';
+
+export function storageRules(): readonly FindingRule[] {
+  return [
+    nearlyFull('storageFull', ({ storage, maxStorage }) => fillOf(storage, maxStorage)),
+    nearlyFull('memoryStoreFull', ({ memory, maxMemory }) => fillOf(memory, maxMemory)),
+    storageReserved(),
+    storageFullSoon(),
+  ];
+}
+
+type Fill = ReturnType<typeof fillOf>;
+
+/** `null` without a limit. */
+function fillOf(used: Limit, limit: Limit) {
+  if (used === 'unlimited' || limit === 'unlimited' || approximate(limit) <= 0) return null;
+  const share = approximate(used) / approximate(limit);
+  const values = { used: { bytes: approximate(used) }, limit: { bytes: approximate(limit) }, share: { share } };
+  return { weight: share, values };
+}
+
+const levels = [
+  ['P1', 'storage-critical'],
+  ['P2', 'storage-high'],
+  ['P3', 'storage-warning'],
+] as const;
+
+/** A server rejects writes at its own limit. The size of its disk cannot be seen over NATS. */
+function nearlyFull(code: 'storageFull' | 'memoryStoreFull', read: (totals: JszTotals) => Fill): FindingRule {
+  return serversRule(code, ({ server: { totals }, threshold, reaches }) => {
+    if (totals === null) return 'unknown';
+    const fill = read(totals);
+    if (fill === null) return 'good';
+    const severity = levels.find(([, name]) => fill.weight >= threshold(name))?.[0];
+    if (severity === undefined && !reaches(fill.weight, 'storage-warning')) return 'good';
+    return { code, severity: severity ?? 'P3', ...fill };
+  });
+}
+
+/** Each replica reserves its stream's `max_bytes`, whether or not it uses them. */
+function storageReserved(): FindingRule {
+  return serversRule('storageReserved', ({ server: { totals }, reaches }) => {
+    if (totals === null) return 'unknown';
+    const file = fillOf(totals.reservedStorage, totals.maxStorage);
+    const memory = fillOf(totals.reservedMemory, totals.maxMemory);
+    const isMemory = (memory?.weight ?? 0) > (file?.weight ?? 0);
+    const fill = isMemory ? memory : file;
+    if (fill === null || !reaches(fill.weight, 'storage-reserved')) return 'good';
+    return {
+      code: 'storageReserved',
+      severity: 'P3',
+      weight: fill.weight,
+      values: { ...fill.values, setting: isMemory ? 'max_memory_store' : 'max_file_store' },
+      causedBy: [isMemory ? 'memoryStoreFull' : 'storageFull'],
+    };
+  });
+}
+
+/** A forecast is trusted for this many times the period that it has observed: an hour after five minutes. */
+const reach = 12;
+/** A forecast that is nearer than this is more than a trend. */
+const imminent: DurationMs = 60 * minute;
+
+function storageFullSoon(): FindingRule {
+  const refined = new Map<ServerName, { readonly at: LocalMs; readonly forecast: StorageForecast | null }>();
+  return serversRule('storageFullSoon', ({ server, threshold }, { model, trends, isRaised }) => {
+    const fill = server.totals && fillOf(server.totals.storage, server.totals.maxStorage);
+    if (trends === null || server.totals === null) return 'unknown';
+    if (fill === null) return 'good';
+    const margin = isRaised('storageFullSoon') ? 1.5 : 1;
+    const isSoon = (forecast: StorageForecast | null): forecast is Extract<StorageForecast, { kind: 'full' }> =>
+      forecast?.kind === 'full' &&
+      forecast.in <= margin * Math.min(threshold('storage-full-within'), reach * forecast.observed);
+    // The streams' own limits can only postpone the end. Visiting them is costly, and so rare.
+    const rough = storageForecast(trends, [server], []);
+    if (rough === null) return 'unknown';
+    if (!isSoon(rough)) return 'good';
+    let known = refined.get(server.name);
+    if (known === undefined || Math.abs(model.now - known.at) >= minute) {
+      const streams = [...model.streams.values()].filter(({ replicas }) =>
+        replicas.some((one) => one.server === server.name),
+      );
+      known = { at: model.now, forecast: storageForecast(trends, [server], streams) };
+      refined.set(server.name, known);
+    }
+    const { forecast } = known;
+    if (!isSoon(forecast)) return 'good';
+    return {
+      code: 'storageFullSoon',
+      severity: forecast.in < imminent ? 'P2' : 'P3',
+      weight: -forecast.in,
+      values: { ...fill.values, left: { duration: forecast.in }, observed: { duration: forecast.observed } },
+      causedBy: ['storageFull'],
+    };
+  });
+}
