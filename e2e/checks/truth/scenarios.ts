@@ -41,6 +41,25 @@ const restoreAll: Scenario['run'] = async ({ world, look }) => {
   await look(12);
 };
 
+/** Cuts the route from the pages' server to another, while `metaLeader` leads. */
+function routeCut(name: string, metaLeader: string): Scenario {
+  return {
+    name,
+    floor: byStreams,
+    options: { separateRoutes: true },
+    async prepare({ cluster }) {
+      while ((await cluster.waitForMetaLeader()) !== metaLeader)
+        await askAs(cluster, 'admin', 'META.LEADER.STEPDOWN', { placement: { preferred: metaLeader } });
+    },
+    async run({ world: { cluster }, look }) {
+      cluster.cutRoute(own, 'n2');
+      await look(30);
+      cluster.joinRoute(own, 'n2');
+      await look(15);
+    },
+  };
+}
+
 const without =
   (how: 'kill' | 'freeze', choose: (world: World) => Promise<readonly string[]>, seconds = 20): Scenario['run'] =>
   async (stage) => {
@@ -132,17 +151,8 @@ export const scenarios: readonly Scenario[] = [
       await restoreAll(stage);
     },
   },
-  {
-    name: 'route-cut',
-    floor: byStreams,
-    options: { separateRoutes: true },
-    async run({ world: { cluster }, look }) {
-      cluster.cutRoute(own, 'n2');
-      await look(30);
-      cluster.joinRoute(own, 'n2');
-      await look(15);
-    },
-  },
+  routeCut('route-cut', 'n3'),
+  routeCut('route-cut-at-meta-leader', own),
   {
     name: 'refuses-max-bytes',
     floor: byStreams,
