@@ -15,6 +15,8 @@ export interface TestServiceOptions {
   readonly pages?: string;
   /** The content of its `config.json`. */
   readonly config?: object | undefined;
+  /** Further arguments. */
+  readonly args?: readonly string[];
 }
 
 /** The built program with a new state folder. It is stopped when the test ends. */
@@ -49,7 +51,7 @@ export async function startService({ config, ...options }: TestServiceOptions): 
   });
   const configFile = join(folder, 'config.json');
   if (config !== undefined) writeFileSync(configFile, JSON.stringify(config));
-  const args = config === undefined ? [] : ['--config', configFile];
+  const args = [...(options.args ?? []), ...(config === undefined ? [] : ['--config', configFile])];
   const settings = { pages: demoBuild.directory, ...options, folder, port, args };
   let running = await serveCluster(settings);
   cleanUps.push(() => running.stop('SIGKILL'));
