@@ -9,6 +9,7 @@ export const mainPages = {
   stream: ['streams/ORDERS/ORDERS', '[data-testid="raft-lane"]'],
   consumer: ['streams/ORDERS/ORDERS/consumers/billing', '[data-testid="consumer-title"]'],
   consumers: ['consumers', '[data-testid="consumer-row"]'],
+  expected: ['expected', '[data-testid="expected-none"], [data-testid="expected-row"]'],
   kv: ['kv', 'main:has([href$="/create/kv"]) [role="grid"]'],
   objects: ['objects', 'main:has([href$="/create/objects"]) [role="grid"]'],
   clients: ['clients', '[data-testid="client-row"]'],

@@ -41,6 +41,7 @@ export function ExpectedAssetActions({ asset }: { readonly asset: ExpectedAsset 
         <p className="type-small text-text-2">
           {t(consumer === null && state !== 'new' ? 'expected:onlyListStream' : 'expected:onlyList')}
         </p>
+        {saved !== null && <p className="type-small text-text-2">{t('expected:dropForgets')}</p>}
         {notice}
       </Section>
     </>

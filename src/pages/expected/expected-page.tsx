@@ -55,7 +55,7 @@ export function ExpectedPage() {
   if (status !== null && status.kind !== 'saved')
     return (
       <Page title={t('expected:title')} lead={t('expected:lead')}>
-        <div className="rounded-panel border border-line bg-panel">
+        <div data-testid="expected-none" className="rounded-panel border border-line bg-panel">
           <EmptyState
             title={t(`expected:${status.kind}.title`)}
             action={SaveExpected === undefined ? t('expected:readOnly') : <SaveExpected replaces={null} />}

@@ -57,7 +57,11 @@ export function StreamsPage() {
       title={t('streams:title')}
       lead={
         <>
-          <span>{streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}</span>{' '}
+          <span>{streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}</span>
+          {' · '}
+          <a href={paths.expected(key)} className="underline">
+            {t('expected:title')}
+          </a>{' '}
           <PartialChip cluster={cluster} of={['placement']} />
         </>
       }
@@ -75,7 +79,6 @@ export function StreamsPage() {
             ]}
             onValue={(value) => set({ health: value })}
           />
-          <ButtonLink href={paths.expected(key)}>{t('expected:title')}</ButtonLink>
           {RestoreStream !== undefined && (
             <ButtonLink href={paths.restore(key, { account })}>{t('streams:restore')}</ButtonLink>
           )}

@@ -79,6 +79,7 @@ export default {
   drop: 'Drop from the list',
   onlyList: 'This changes only the list, not the cluster.',
   onlyListStream: 'This changes only the list, not the cluster. A stream is dropped together with its consumers.',
+  dropForgets: 'Once it is dropped, its settings are lost and it cannot be created again here.',
   again: {
     start: 'Create again…',
     empty: 'It comes back empty',
@@ -92,15 +93,15 @@ export default {
     label: 'Where it starts',
     resume: 'Where it left off',
     position:
-      'It starts at sequence {{sequence}}, its position as of {{time}}. Later messages that it had already processed are delivered again. Those that have left the stream are not.',
+      'It starts at sequence {{sequence}}, its position as of {{time}}. Later messages that it had already processed are delivered again. Messages that have left the stream cannot be.',
     workQueue: 'It starts at the first message, because a work queue holds only messages that are not acknowledged.',
     newStream:
       'It starts at the first message. The stream was created again or has lost its messages, so the old position no longer applies.',
-    unknown: 'No position is known, so it starts by its saved deliver policy, {{policy}}.',
+    unknown: 'No position is known, so it starts by its saved deliver policy, “{{policy}}”.',
     streamMissing: 'Its stream has to exist before it can be created again.',
-    saved: 'By its saved deliver policy, {{policy}}',
+    saved: 'By its saved deliver policy, “{{policy}}”',
     savedHelp: 'As a new consumer would. It may repeat or skip messages.',
     otherPolicy:
-      'This changes its deliver policy. An application that creates or updates the consumer with the policy {{policy}} will get an error.',
+      'This changes its deliver policy. An application that creates or updates the consumer with the policy “{{policy}}” will get an error.',
   },
 } as const;

@@ -74,6 +74,7 @@ export default {
   drop: '从列表中移除',
   onlyList: '这只会更改列表，不会更改集群。',
   onlyListStream: '这只会更改列表，不会更改集群。流会连同其消费者一起被移除。',
+  dropForgets: '移除后其设置将丢失，无法再在此重新创建。',
   again: {
     start: '重新创建…',
     empty: '重新创建后它是空的',
@@ -89,10 +90,10 @@ export default {
       '它从序列号 {{sequence}} 开始，即截至 {{time}} 的位置。其后已处理过的消息会再次投递，已离开流的消息则不会。',
     workQueue: '它从第一条消息开始，因为工作队列只保留未确认的消息。',
     newStream: '它从第一条消息开始。该流已被重新创建或丢失了消息，原来的位置不再适用。',
-    unknown: '位置未知，因此它按已保存的投递策略 {{policy}} 开始。',
+    unknown: '位置未知，因此它按已保存的投递策略 “{{policy}}” 开始。',
     streamMissing: '它的流必须先存在，才能重新创建它。',
-    saved: '按已保存的投递策略 {{policy}}',
+    saved: '按已保存的投递策略 “{{policy}}”',
     savedHelp: '与新消费者相同。它可能重复或跳过消息。',
-    otherPolicy: '这会改变它的投递策略。以策略 {{policy}} 创建或更新该消费者的应用会收到错误。',
+    otherPolicy: '这会改变它的投递策略。以策略 “{{policy}}” 创建或更新该消费者的应用会收到错误。',
   },
 } as const;

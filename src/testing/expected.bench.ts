@@ -1,0 +1,64 @@
+import './engine/websocket';
+import { expect, onTestFinished, test } from 'vitest';
+import { report } from '../../e2e/bench/results';
+import { checkList } from '../domain/actions/expected/check';
+import { listDocument, readList, tracesDocument } from '../domain/actions/expected/documents';
+import { editList } from '../domain/actions/expected/edit';
+import { expectedAssets } from '../domain/actions/expected/rows';
+import { memoryAuditStore } from '../engine/audit-store';
+import { memoryDocumentStore } from '../engine/document-store';
+import { memoryInventoryStore } from '../engine/inventory-store';
+import { memoryKnownClusterStore } from '../engine/known-cluster-store';
+import { SessionHolder } from '../engine/session-holder';
+import { systemClock } from '../engine/system-clock';
+import { connectTransport } from '../transport/connect';
+import { held } from './held-memory';
+import { generateCluster } from './scripted-server/cluster';
+import { startScriptedServer } from './scripted-server/scripted-server';
+
+const streams = 10_000;
+
+function timed<Value>(what: string, work: () => Value): Value {
+  const start = performance.now();
+  const value = work();
+  report(`expected assets: ${what}`, 'ms', [performance.now() - start]);
+  return value;
+}
+
+async function largeModel() {
+  const cluster = generateCluster({ servers: 5, streams, accounts: 20, r3Share: 0.3, consumersPerStream: 2 });
+  const server = await startScriptedServer({ cluster });
+  onTestFinished(() => server.close());
+  const holder = new SessionHolder(
+    {
+      ...{ entry: 'read', build: 'test', clock: systemClock(), connectTransport, commands: null },
+      ...{ clusters: memoryKnownClusterStore(), inventory: memoryInventoryStore(), audit: memoryAuditStore() },
+      ...{ documents: memoryDocumentStore(), history: null, keys: null, locks: null },
+    },
+    { onSignIn: () => undefined, onFault: () => undefined },
+  );
+  holder.signIn({ urls: server.urls, credentials: { kind: 'anonymous' }, inboxPrefix: null, accountPrefix: '' });
+  await expect.poll(() => holder.view?.model.consumers.size, { timeout: 100_000 }).toBe(2 * streams);
+  const { model } = holder.view!;
+  holder.stop();
+  return model;
+}
+
+test('the list of 10,000 streams and 20,000 consumers', async () => {
+  const model = await largeModel();
+  const stored = timed('save', () => {
+    const saved = editList(null, { kind: 'save' }, model, { at: model.now, by: null });
+    if (!saved.ok) throw new Error(saved.error.reason);
+    return Buffer.from(JSON.stringify(listDocument(saved.value)));
+  });
+  report('expected assets: the stored list', 'kB', [stored.length / 1000]);
+  const before = held();
+  const list = timed('load', () => readList(JSON.parse(stored.toString())));
+  const check = () => checkList(list, model, new Map());
+  timed('a check of new configurations', check);
+  timed('a check of known ones', check);
+  report('expected assets: memory', 'MiB', [(held() - before) / 2 ** 20], { max: 10 });
+  report('expected assets: the stored positions', 'kB', [JSON.stringify(tracesDocument(list)).length / 1000]);
+  const rows = timed('the page’s rows', () => [...expectedAssets(list, model)]);
+  expect(rows.filter(({ state }) => state === 'matching')).toHaveLength(3 * streams);
+});
