@@ -51,14 +51,14 @@ test('the list of 10,000 streams and 20,000 consumers', async () => {
     if (!saved.ok) throw new Error(saved.error.reason);
     return Buffer.from(JSON.stringify(listDocument(saved.value)));
   });
-  report('expected assets: the stored list', 'kB', [stored.length / 1000]);
+  report('expected assets: the stored list', 'KiB', [stored.length / 1024]);
   const before = held();
   const list = timed('load', () => readList(JSON.parse(stored.toString())));
   const check = () => checkList(list, model, new Map());
   timed('a check of new configurations', check);
   timed('a check of known ones', check);
-  report('expected assets: memory', 'MiB', [(held() - before) / 2 ** 20], { max: 10 });
-  report('expected assets: the stored positions', 'kB', [JSON.stringify(tracesDocument(list)).length / 1000]);
+  report('expected assets: memory', 'KiB', [(held() - before) / 1024], { max: 10 * 1024 });
+  report('expected assets: the stored positions', 'KiB', [JSON.stringify(tracesDocument(list)).length / 1024]);
   const rows = timed('the page’s rows', () => [...expectedAssets(list, model)]);
   expect(rows.filter(({ state }) => state === 'matching')).toHaveLength(3 * streams);
 });
