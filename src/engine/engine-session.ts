@@ -315,9 +315,7 @@ export class EngineSession {
       identity: () => this.#identity,
       usage: () => this.usage(),
       clientActivity: () => this.#clientActivity?.get() ?? null,
-      polls,
-      request,
-      host: this.#host,
+      ...{ polls, request, host: this.#host },
       documents: () => this.#kept?.documents ?? null,
     };
     this.#clientActivity = lazy(async () => new (await import('./client-activity')).ClientActivity(deps));
@@ -331,19 +329,13 @@ export class EngineSession {
     const audit = new Audit({ store: engine.audit, shared, onChange, onError });
     const recall = (inventory: Inventory) => this.#host.recall(inventory);
     this.#audit = audit;
-    this.#storage = new Lazy(
-      async () => {
-        const { ClusterStorage } = await import('./cluster-storage');
-        const onStored = () => {
-          onStatus();
-          onChange();
-        };
-        const history = this.#history;
-        return new ClusterStorage({ engine, history, shared, audit, recall, onChange: onStored, onOther, onError });
-      },
-      onChange,
-      onError,
-    );
+    const onStored = () => {
+      onStatus();
+      onChange();
+    };
+    const deps = { engine, history: this.#history, shared, audit, recall, onChange: onStored, onOther, onError };
+    const load = async () => new (await import('./cluster-storage')).ClusterStorage(deps);
+    this.#storage = new Lazy(load, onChange, onError);
     this.#host.flush();
   }
 }
