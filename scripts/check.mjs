@@ -41,7 +41,7 @@ const checks = {
   },
   // A healthy cluster shows no problems for ten minutes.
   calm: { files: ['calm.check'], kind: 'browser' },
-  // Checks what pages show in twenty failure scenarios.
+  // Checks what pages show in some twenty failure scenarios.
   truth: { files: ['truth.check'], kind: 'browser' },
   // Compares the numbers on the pages with those of the nats CLI.
   parity: { files: ['parity.check'], kind: 'browser' },

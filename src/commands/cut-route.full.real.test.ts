@@ -6,7 +6,8 @@ import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Command } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
-import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
+import { isProblem } from '../domain/cluster/diagnosis/incident';
+import { startTestPage, type TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 
 describeLines('2.12')('a page connected to one end of a cut route, on %s', (line) => {
@@ -35,7 +36,6 @@ describeLines('2.12')('a page connected to one end of a cut route, on %s', (line
     });
     expect(answer).toMatchObject({ ok: true });
     const servers = page.watch('servers');
-    const whole = page.watch('cluster');
     await servers.until((rows) => rows.filter(({ presence }) => presence.kind === 'answering').length === 5, 'five');
     cluster.cutRoute(here, there);
     await servers.until(
@@ -57,8 +57,20 @@ describeLines('2.12')('a page connected to one end of a cut route, on %s', (line
       { what: 'a refusal, since its leader still has contact with it', timeoutMs: 40_000 },
     );
     const incidents = page.watch('incidents');
-    const unresponsive = () => incidents.rows().find(({ id }) => id === `serverDown:${there}`)?.findings[0];
-    await incidents.until(() => unresponsive()?.values['leader'] === leader, 'a finding that says so', 30_000);
+    const causes = () =>
+      incidents
+        .rows()
+        .filter(isProblem)
+        .map(({ findings: [cause] }) => cause);
+    await incidents.until(
+      () =>
+        causes()
+          .map(({ code }) => code)
+          .join() === 'routeMissing',
+      'one incident',
+      60_000,
+    );
+    expect(causes()[0]?.subjects.map(({ name }) => name)).toEqual([here, there]);
     // The server itself is as healthy as before.
     expect(await cluster.monitor(there, '/jsz')).toMatchObject({ meta_cluster: { leader } });
   }, 120_000);

@@ -94,7 +94,7 @@ export class TestTopology {
   poll(cluster: TestCluster, ms: number): readonly Observation[] {
     const up = this.servers.filter(({ name }) => cluster.up.includes(serverName(name)));
     return [
-      ...up.flatMap((server) => this.#wordsOf(server, ms)),
+      ...up.flatMap((server) => this.#wordsOf(server, ms, () => cluster.info(server.name, ms))),
       ...(['routes', 'gateways', 'leafs'] as const).flatMap((request) => cluster.liveness(ms, { request })),
     ];
   }
@@ -113,8 +113,7 @@ export class TestTopology {
     return assembleTopology({ reports: facts.links, servers: this.rows(), now: at(now) }, previous);
   }
 
-  #wordsOf(server: TestServer, ms: number): readonly Observation[] {
-    const info = (seq: number) => infoOf(server, ms, seq);
+  #wordsOf(server: TestServer, ms: number, info = (seq: number) => infoOf(server, ms, seq)): readonly Observation[] {
     const routes = this.#seenBy('route', server).flatMap(({ link, remote }) => routesOf(server, link, remote));
     const gateways = this.#seenBy('gateway', server).map((seen) => ({ ...seen, facts: gatewayOf(seen) }));
     const leafs = this.#seenBy('leaf', server).flatMap(({ link, remote, isFrom }) =>

@@ -195,24 +195,23 @@ it('a removed server that runs, a peer that is gone, a lost quorum and the rescu
   await elect(cluster, 'n1');
   const { prove } = await watch(cluster, 'n1', { 'meta-peer-gone-for': 10_000 });
   const remove = (peer: string) => ask(cluster, 'n1', 'admin', '$JS.API.SERVER.REMOVE', { peer });
-  await prove({
-    code: 'metaPeerGone',
-    severity: 'P2',
-    cause: () => cluster.kill('n4'),
-    repair: () => remove('n4'),
-  });
-  await prove({
-    code: 'metaNotPeer',
-    severity: 'P2',
-    cause: () => cluster.start('n4'),
-    repair: () => cluster.kill('n4'),
-  });
-  await prove({
-    code: 'metaOneShort',
-    severity: 'P2',
-    cause: () => cluster.kill('n3'),
-    repair: () => cluster.start('n3'),
-  });
+  await remove('n4');
+  const [killed, back] = [signal(), signal()];
+  await Promise.all([
+    prove({
+      code: 'metaNotPeer',
+      severity: 'P2',
+      cause: () => cluster.restart('n4'),
+      repair: () => cluster.kill('n4'),
+    }),
+    prove({ code: 'metaOneShort', severity: 'P2', cause: () => killed.promise, repair: () => back.promise }),
+    prove({
+      code: 'metaPeerGone',
+      severity: 'P2',
+      cause: () => cluster.kill('n3').then(killed.resolve),
+      repair: () => cluster.start('n3').then(back.resolve),
+    }),
+  ]);
   const rescue = signal();
   await Promise.all([
     prove({

@@ -24,7 +24,7 @@ export default {
   },
   serverUnheard: {
     title: '{{subject}} is not responding',
-    evidence: 'It is still running and connected to meta leader {{leader}}.',
+    evidence: 'It is still running and in contact with {{seenBy}}.',
     risk: 'Conclave cannot see its streams, and some clients may not reach them.',
     steps: 'Check the routes to this server.',
     avoid: 'Do not restart or remove it.',

@@ -22,7 +22,7 @@ export default {
   },
   serverUnheard: {
     title: '{{subject}} 无响应',
-    evidence: '仍在运行，且与元组领导者 {{leader}} 保持连接。',
+    evidence: '仍在运行，且与 {{seenBy}} 保持联系。',
     risk: 'Conclave 看不到其上的流，部分客户端可能也无法访问。',
     steps: '请检查到此服务器的路由。',
     avoid: '不要重启或移除它。',

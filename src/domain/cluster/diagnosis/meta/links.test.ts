@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../../testing/builders';
 import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
 import { TestTopology } from '../../../../testing/topology';
+import { groupByCause } from '../causes';
 
 const names = ['n1', 'n2', 'n3'];
 const three = aCluster().withServers(...names);
@@ -173,6 +174,25 @@ ruleTable([
     clearsWithin: 100_000,
   },
 ]);
+
+describe('a broken route', () => {
+  const streams = three.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n3', 'n1', 'n2']).withStream('C', ['n2']);
+  const lost = { active: 20_000, current: false, lag: 5000 };
+  const seenFromN3 = streams
+    .withMetaRow('n2', lost)
+    .changeStream('A', { rows: { n2: lost }, lastSeq: 9000, positions: { n2: 100 } });
+
+  it.each<[string, ClusterState]>([
+    ['Conclave is connected to one end', cutOffFromN2(streams.changeStream('A', { rows: { n2: lost } }))],
+    ['both ends respond', linked(seenFromN3, cut('n1', 'n2'))],
+  ])('is one incident that names its servers if %s', (_, state) => {
+    const { findings } = new Watch().keep(linked(streams, mesh), 20_000).keep(state, 400_000).replay;
+    expect(findings.length).toBeGreaterThan(1);
+    expect(groupByCause(findings, []).map(({ cause }) => cause)).toMatchObject([
+      { code: 'routeMissing', subjects: [{ name: 'n1' }, { name: 'n2' }] },
+    ]);
+  });
+});
 
 describe('a leaf node that does not return', () => {
   it('is forgotten', () => {

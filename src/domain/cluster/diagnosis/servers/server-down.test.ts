@@ -60,7 +60,7 @@ ruleTable([
   {
     code: 'serverUnheard',
     severity: 'P2',
-    says: 'n3 is not responding | It is still running and connected to meta leader n1.',
+    says: 'n3 is not responding | It is still running and in contact with n1.',
     good,
     bad: three.kill('n3').withMetaRow('n3', { active: 300, current: true }),
     unknown: linkDown,

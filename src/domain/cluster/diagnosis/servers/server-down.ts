@@ -2,10 +2,9 @@ import type { ServerId, ServerName } from '../../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
 import type { HealthError } from '../../../replies/servers';
 import type { ClusterModel, ServerModel } from '../../model/cluster-model';
-import { isSeenByLeader } from '../../model/seen-by-leader';
 import { bad, unknown, type FindingRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
-import { serverDownId, serverSubject } from '../subjects';
+import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
 import { restartLoopId } from './restart-loop';
 import type { Verdict } from './servers-rule';
 
@@ -29,23 +28,29 @@ export function serverDown(): FindingRule {
 }
 
 /** `null`: it is responding, and not leaving. */
-function absenceOf({ name, presence }: ServerModel, { metas }: ClusterModel): Verdict | null {
+function absenceOf({ name, presence, seenBy }: ServerModel, { metas, servers }: ClusterModel): Verdict | null {
   const common = { severity: 'P2', values: {} } as const;
   if (presence.kind === 'answering') return presence.leaving ? { ...common, code: 'serverLeaving' } : null;
   if (presence.kind === 'unknown') return 'unknown';
-  const leader = seenBy(metas, name);
+  const unheard: Verdict | null =
+    seenBy === undefined
+      ? null
+      : {
+          ...common,
+          code: 'serverUnheard',
+          values: { seenBy },
+          causedBy: [routeBrokenId(servers.get(seenBy)?.cluster ?? null)],
+        };
   // A server that joins may be listed as a peer before it responds, and a leader sees a dead one for 2.5 s more.
   if (presence.kind === 'neverHeard')
-    return leader === null
+    return unheard === null
       ? { ...common, code: 'serverAbsent', since: lastContact(metas, name), raiseAfter: 2 }
-      : { ...common, code: 'serverUnheard', values: { leader }, raiseAfter: 3 };
+      : { ...unheard, raiseAfter: 3 };
   const { since, announced, missed } = presence;
   if (announced !== null) return { ...common, code: 'serverStopped', since };
   // One missed poll is not a finding yet, but not a good poll either: it does not clear an open finding.
   if (missed < 2) return 'unknown';
-  return leader === null
-    ? { ...common, code: 'serverSilent', since }
-    : { ...common, code: 'serverUnheard', values: { leader }, since };
+  return { ...(unheard ?? { ...common, code: 'serverSilent' }), since };
 }
 
 /** JetStream is also off for a moment while a server shuts down, or is being removed (ms). */
@@ -76,15 +81,6 @@ export function isDisabled(
   const totals = facts.servers.get(name)?.totals;
   if (totals?.value.disabled !== true || totals.stamp.id !== id || metaRole === 'notMember') return false;
   return jetstream === true || model.metas.get(domain)?.peers.some(({ server }) => server === name) === true;
-}
-
-/** The meta leader, if it sees a server that does not respond to Conclave. */
-function seenBy(metas: ClusterModel['metas'], name: ServerName): ServerName | null {
-  for (const { leadership, peers, asOf } of metas.values()) {
-    const peer = peers.find(({ server }) => server === name);
-    if (leadership.kind === 'led' && peer && isSeenByLeader(peer, asOf)) return leadership.by;
-  }
-  return null;
 }
 
 /** When the meta leader last saw a server. */

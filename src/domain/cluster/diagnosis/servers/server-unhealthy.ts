@@ -5,7 +5,7 @@ import { isUnhealthy } from '../../model/health';
 import { isInService, isOutOfService } from '../../model/presence';
 import { bad, unknown, type FindingRule } from '../finding-rule';
 import { restartedServers } from '../restart-grace';
-import { serverDownId, serverSubject } from '../subjects';
+import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
 import { isDisabled, isWriteError } from './server-down';
 
 /** A server reports itself unhealthy for a reason not shown elsewhere. After a start, it has time to recover. */
@@ -25,7 +25,7 @@ export const serverUnhealthy: FindingRule = (input) => {
       code: 'serverUnhealthy',
       severity: 'P2',
       subjects: [serverSubject(name)],
-      causedBy: [serverDownId(name)],
+      causedBy: [serverDownId(name), routeBrokenId(server.cluster)],
       values: { reason: { text: errors[0].text }, errors: errors.length },
       since: health.since,
       raiseAfter: 1,
