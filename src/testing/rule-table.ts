@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FindingCode } from '../domain/cluster/diagnosis/codes';
 import type { Severity } from '../domain/cluster/diagnosis/finding';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
+import { createRules } from '../domain/cluster/diagnosis/rules';
 import type { Observation } from '../domain/replies/observation';
 import { describeFinding } from '../widgets/findings/finding-text';
 import { TestCluster } from './builders';
@@ -37,10 +38,14 @@ export interface RuleCase {
   readonly clearsWithin?: number;
 }
 
-/** Polls every 2 s on a running clock, with all rules. */
+/** Polls every 2 s on a running clock. */
 export class Watch {
-  readonly replay = new Replay();
+  readonly replay: Replay;
   ms = 0;
+
+  constructor(rules = createRules) {
+    this.replay = new Replay(undefined, rules());
+  }
 
   /** Keeps a state for `duration` ms, or until `stop` says so. */
   keep(state: ClusterState, duration: number, stop = () => false): this {
@@ -59,17 +64,20 @@ export class Watch {
   }
 }
 
-/** Tests that each finding is raised within its stated time, holds, clears, and is left alone while unknown. */
-export function ruleTable(cases: readonly RuleCase[]): void {
+/**
+ * Tests that each finding is raised within its stated time, holds, clears, and is left alone while unknown. Long periods
+ * pass faster with the `rules` of one family.
+ */
+export function ruleTable(cases: readonly RuleCase[], rules = createRules): void {
   for (const { code, severity, when, says, good, bad, repaired = good, unknown, harmless = {}, ...rest } of cases) {
     const { clearsWithin = 60_000 } = rest;
     const raised = () => {
-      const watch = new Watch().keep(good, 20_000);
+      const watch = new Watch(rules).keep(good, 20_000);
       expect(watch.find(code)).toBeUndefined();
       return watch.keep(bad, statedTime(code), () => watch.find(code)?.severity === severity);
     };
     const isEverRaised = (state: ClusterState) => {
-      const watch = new Watch().keep(good, 20_000);
+      const watch = new Watch(rules).keep(good, 20_000);
       return watch.keep(state, statedTime(code) + 20_000, () => watch.find(code) !== undefined).find(code);
     };
 
@@ -85,7 +93,7 @@ export function ruleTable(cases: readonly RuleCase[]): void {
       });
 
       it('holds with the same id and start', () => {
-        const watch = new Watch().keep(good, 20_000);
+        const watch = new Watch(rules).keep(good, 20_000);
         let first: object | undefined;
         watch.keep(bad, statedTime(code) + 60_000, () => {
           const finding = watch.find(code);

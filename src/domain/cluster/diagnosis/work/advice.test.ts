@@ -3,6 +3,7 @@ import { aCluster } from '../../../../testing/builders';
 import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import { twoStreams, work, worker, type StreamChange } from '../../../../testing/work-states';
 import type { FindingCode } from '../codes';
+import { workRules } from './rules';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const replicated = three.withStream('S', ['n1', 'n2', 'n3']);
@@ -20,7 +21,7 @@ const bucket = (bytes: number, cluster = three.withStream('KV_carts', ['n1'])) =
   work({ UP: { config: { maxMessagesPerSubject: 10 }, state: { bytes } } }, cluster);
 const filters = Array.from({ length: 300 }, (_, index) => `S.${index}`);
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   advice('streamNoLimit', /^APP \/ S has no limit \| S sets no /, stream({ config: unbounded }), {
     harmless: { 'a work queue': stream({ config: { ...unbounded, retention: 'workqueue' } }) },
   }),
@@ -54,11 +55,12 @@ ruleTable([
       harmless: { 'an R1 stream': stream({ consumers: [worker({}, { replicas: 1 })] }) },
     },
   ),
-]);
+];
+ruleTable(cases, workRules);
 
 it('advice about many streams is one finding', () => {
   const names = Array.from({ length: 40 }, (_, index) => `S${index}`);
   const many = names.reduce((cluster, name) => cluster.withStream(name, ['n1'], { config: true }), three);
-  const findings = new Watch().keep(many, 20_000).replay.advice.filter(({ code }) => code === 'streamNoLimit');
+  const findings = new Watch(workRules).keep(many, 20_000).replay.advice.filter(({ code }) => code === 'streamNoLimit');
   expect(findings.map(({ count, subjects }) => [count, subjects.length])).toEqual([[40, 12]]);
 });

@@ -42,10 +42,14 @@ export class Case<Of extends Row, Kept = never> {
     return this.sources.model;
   }
 
+  /** Whether its metadata or its stream's has settings for monitoring. */
+  get hasMetadata(): boolean {
+    return (this.#hasMetadata ??= hasMonitorMetadata(this.row.config) || hasMonitorMetadata(this.stream.config));
+  }
+
   threshold(name: ThresholdName): number {
     const { thresholds } = this.sources;
-    this.#hasMetadata ??= hasMonitorMetadata(this.row.config) || hasMonitorMetadata(this.stream.config);
-    return this.#hasMetadata
+    return this.hasMetadata
       ? thresholdFor(thresholds, name, this.row.config, this.stream.config)
       : thresholdFor(thresholds, name);
   }

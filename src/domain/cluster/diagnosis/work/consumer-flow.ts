@@ -30,7 +30,7 @@ export function consumerFlow(): FindingRule {
     if (pending === 0 && row.ackPending === 0) return null;
     const progress = advanceProgress(earlier?.progress, row, stamp.at);
     const backlog =
-      pending === 0 || row.paused
+      row.paused || pending < one.threshold('backlog-growth-warn') / 10
         ? undefined
         : advanceGrowth(earlier?.backlog, stamp.at, pending, one.threshold('growth-window'));
     one.kept = { progress, backlog };
@@ -40,7 +40,7 @@ export function consumerFlow(): FindingRule {
       stalled(one, progress) ??
       notPulled(one, progress) ??
       floorStuck(one, progress) ??
-      fallingBehind(one, backlog) ??
+      fallingBehind(one, progress, backlog) ??
       redelivering(one) ??
       atMaxWaiting(one)
     );
@@ -117,8 +117,10 @@ function floorStuck(one: FlowCase, { floorAt }: Progress): Verdict | null {
   return { code: 'ackFloorStuck', severity: 'P3', values, since: floorAt };
 }
 
-function fallingBehind(one: FlowCase, backlog: Growth | undefined): Verdict | null {
+function fallingBehind(one: FlowCase, { activeAt }: Progress, backlog: Growth | undefined): Verdict | null {
   if (backlog === undefined || backlog.rate <= 0) return null;
+  // How long it may go without any client is a threshold of its own.
+  if (activeAt !== null && one.stamp.at - activeAt >= one.threshold('growth-window') / 2) return null;
   const { from, value, since, at, rate } = backlog;
   if (value - from < one.threshold('backlog-growth-warn')) return null;
   const growth = { growth: value - from, during: { duration: at - since }, perMinute: Math.ceil(rate * 60_000) };

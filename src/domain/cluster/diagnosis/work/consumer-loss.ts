@@ -16,6 +16,7 @@ interface Watch {
   /** The consumer has had a backlog without a delivery since then. */
   readonly stillSince: LocalMs;
   readonly deliveries: Count;
+  readonly isCritical?: boolean;
   /** The exposure at the start of the current comparison. */
   readonly mark: { readonly at: LocalMs; readonly share: number; readonly deliveries: Count } | null;
 }
@@ -37,17 +38,20 @@ export function consumerLoss(): FindingRule {
     const [age, size] = [byAge(one, unread, stamp.at - stillSince), bySize(stream, unread)];
     const worst = age === null || (size !== null && size.share > age.share) ? size : age;
     if (worst === null || !one.reaches(worst.share, one.threshold('unread-warn'))) {
-      if (age !== null) one.kept = { stillSince, deliveries, mark: null };
+      // With a filter, a few unread messages may be the stream's oldest.
+      if (age !== null && row.config.filterSubjects.length > 0) one.kept = { stillSince, deliveries, mark: null };
       return null;
     }
     const { code, share, values } = worst;
     const mark = earlier?.mark ?? null;
     const isDue = mark !== null && stamp.at - mark.at >= comparedOver;
-    one.kept = { stillSince, deliveries, mark: mark === null || isDue ? { at: stamp.at, share, deliveries } : mark };
+    const isCritical = share >= one.threshold('unread-critical') * (earlier?.isCritical === true ? 0.95 : 1);
+    const next = mark === null || isDue ? { at: stamp.at, share, deliveries } : mark;
+    one.kept = { stillSince, deliveries, isCritical, mark: next };
     if (raised === null && (!isDue || (deliveries !== mark.deliveries && share < mark.share))) return null;
     return {
       code,
-      severity: share >= one.threshold('unread-critical') ? 'P1' : 'P2',
+      severity: isCritical ? 'P1' : 'P2',
       values: { ...values, unread, share: { share: Math.min(1, share) } },
       causedBy: standstillIds(row, stream),
     };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../../../testing/builders';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import {
   busy,
   monitored,
@@ -15,6 +15,7 @@ import { accountId, consumerKey, consumerName, domainName, streamKey, streamName
 import type { ReportedConsumer, ReportedConsumerConfig } from '../../../replies/jsz';
 import { groupByCause } from '../causes';
 import type { FailureAdvisory } from '../rule-input';
+import { workRules } from './rules';
 
 type Change = Partial<ReportedConsumer>;
 
@@ -50,7 +51,7 @@ function failed(event: FailureAdvisory['event']) {
 const limited = { maxDeliver: 3, other: monitored({ 'failed-within': '3m' }) };
 const pinned = { other: { ...monitored({ pinned: 'true' }), priority_groups: ['jobs'] } };
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'consumerStalled',
     severity: 'P2',
@@ -127,11 +128,14 @@ ruleTable([
     severity: 'P3',
     says: /The backlog of worker has grown by 6,000 in 10\smin, lately by 600 a minute\./,
     good,
-    bad: consumer((ms, elapsed) => ({ ...busy(ms), pending: 1 + elapsed / 100 })),
+    bad: consumer((ms, elapsed) => ({ ...busy(ms), pending: 100 + elapsed / 100 })),
     unknown,
     harmless: {
-      'one burst': consumer((ms, elapsed) => ({ ...busy(ms), pending: elapsed < 60_000 ? 1 : 50_000 })),
-      'slight growth': consumer((ms, elapsed) => ({ ...busy(ms), pending: 1 + elapsed / 2000 })),
+      'a consumer that runs once a day': consumer((_, elapsed) => ({ waiting: 0, pending: 1 + elapsed / 100 }), {
+        other: monitored({ 'no-pulls-after': '25h' }),
+      }),
+      'one burst': consumer((ms, elapsed) => ({ ...busy(ms), pending: elapsed < 60_000 ? 100 : 50_000 })),
+      'slight growth': consumer((ms, elapsed) => ({ ...busy(ms), pending: 100 + elapsed / 2000 })),
     },
   },
   {
@@ -243,7 +247,8 @@ ruleTable([
     bad: consumer({ pinnedGroups: 0 }, pinned),
     unknown,
   },
-]);
+];
+ruleTable(cases, workRules);
 
 describe('the thresholds of nats server check consumer', () => {
   const figures = { ackPending: 3, redelivered: 2, waiting: 4, delivered: position(9, -60_000) };
@@ -255,7 +260,9 @@ describe('the thresholds of nats server check consumer', () => {
     ['last-ack-critical', '30m', '2h'],
   ])('%s is crossed at %s, not at %s', (setting, crossed, kept) => {
     const find = (value: string) =>
-      new Watch().keep(consumer(figures, { other: monitored({ [setting]: value }) }), 30_000).find('consumerThreshold');
+      new Watch(workRules)
+        .keep(consumer(figures, { other: monitored({ [setting]: value }) }), 30_000)
+        .find('consumerThreshold');
     expect(find(crossed)?.values).toMatchObject({ setting });
     expect(find(kept)).toBeUndefined();
   });
@@ -269,19 +276,19 @@ describe('one cause', () => {
 
   it('holds the full work queue behind a stalled consumer', () => {
     const queue = () => ({ config: { retention: 'workqueue', discard: 'new', maxMessages: 100 } }) as const;
-    const watch = new Watch().keep(consumer(blocked, { maxAckPending: 5 }, queue), 90_000);
+    const watch = new Watch(workRules).keep(consumer(blocked, { maxAckPending: 5 }, queue), 90_000);
     expect(causes(watch)).toEqual([['consumerStalled', 'streamFull']]);
   });
 
   it('holds the messages that a consumer without a subscriber loses', () => {
-    const watch = new Watch().keep(consumer({ waiting: 0, pending: 100 }, push, atLimit), 90_000);
+    const watch = new Watch(workRules).keep(consumer({ waiting: 0, pending: 100 }, push, atLimit), 90_000);
     expect(causes(watch)).toEqual([['consumerUnbound', 'consumerOverrun']]);
   });
 
   it('is assumed when many consumers of an account stop, and those that were first join it', () => {
     const stopped = (count: number) =>
       work({ S: { consumers: Array.from({ length: count }, (_, index) => worker(left, push, `c${index}`)) } });
-    const watch = new Watch().keep(stopped(1), 90_000).keep(stopped(30), 90_000);
+    const watch = new Watch(workRules).keep(stopped(1), 90_000).keep(stopped(30), 90_000);
     expect(causes(watch)).toEqual([['consumerUnbound', 'consumerUnbound']]);
     expect(watch.replay.findings.map(({ count }) => count).sort()).toEqual([1, 30]);
     expect(watch.keep(unknown, 60_000).replay.findings.filter(({ code }) => code === 'consumerUnbound')).toHaveLength(
@@ -293,6 +300,13 @@ describe('one cause', () => {
 it('the time in which its server was down does not count against a consumer', () => {
   const waiting = consumer(left, push);
   expect(
-    new Watch().keep(waiting, 40_000).keep(unknown, 120_000).keep(waiting, 40_000).find('consumerUnbound'),
+    new Watch(workRules).keep(waiting, 40_000).keep(unknown, 120_000).keep(waiting, 40_000).find('consumerUnbound'),
   ).toBeUndefined();
+});
+
+it('a consumer that hovers around the critical share stays at P1', () => {
+  const hovering = (pending: number) => consumer((ms) => ({ ...busy(ms), pending }), {}, atLimit);
+  const watch = new Watch(workRules).keep(hovering(96), 60_000);
+  expect(watch.keep(hovering(93), 20_000).find('consumerOverrun')?.severity).toBe('P1');
+  expect(watch.keep(hovering(85), 20_000).find('consumerOverrun')?.severity).toBe('P2');
 });

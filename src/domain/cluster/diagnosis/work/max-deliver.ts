@@ -54,9 +54,12 @@ export function maxDeliver(): FindingRule {
  * Advisories reach only the consumer's account. But a failed message still counts as redelivered and no longer as
  * outstanding, which the system account can see.
  */
-function tallyOf({ row, stamp, earlier }: Case<ConsumerModel, Tally>, from: number): Tally {
+function tallyOf(one: Case<ConsumerModel, Tally>, from: number): Tally {
+  const { row, stamp } = one;
   const redelivered = approximate(row.redelivered);
-  if (earlier === undefined) return { old: redelivered, failed: 0, lastAt: null };
+  // All failures of a new consumer are recent.
+  const isNew = row.created !== null && one.local(row.created) >= from;
+  const { earlier = { old: isNew ? 0 : redelivered, failed: 0, lastAt: null } } = one;
   const { failed, lastAt } = (earlier.lastAt ?? from) >= from ? earlier : { failed: 0, lastAt: null };
   const old = Math.min(earlier.old, redelivered);
   const added = redelivered - approximate(row.ackPending) - old;

@@ -113,7 +113,8 @@ function resultsOf(rule: string, suspects: ReadonlyMap<string, Suspect>, { isRai
     groups.set(suspect.group, members.set(`${rule}:${key}`, suspect));
   }
   return [...groups].flatMap(([group, members]) => {
-    if (members.size <= maxSingleFindings) return [...members].flatMap(([id, one]) => resultOf(id, [one]));
+    const isAdvice = members.values().next().value?.verdict.severity === 'advice';
+    if (members.size <= maxSingleFindings && !isAdvice) return [...members].flatMap(([id, one]) => resultOf(id, [one]));
     // Those that were raised before it became many have not ended.
     const open = [...members].filter(([id]) => isRaised(id));
     return [...resultOf(group, [...members.values()]), ...open.flatMap(([id, one]) => resultOf(id, [one], [group]))];

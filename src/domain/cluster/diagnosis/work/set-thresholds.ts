@@ -44,9 +44,20 @@ export function streamThresholds(): FindingRule {
   });
 }
 
+const consumerSettings = [
+  'unprocessed-critical',
+  'outstanding-ack-critical',
+  'redelivery-critical',
+  'waiting-critical',
+  'last-ack-critical',
+  'last-delivery-critical',
+] as const;
+type ConsumerSetting = (typeof consumerSettings)[number];
+
 export function consumerThresholds(): FindingRule {
   return eachConsumer<never>('consumerThreshold', (one) => {
-    const { row, stream } = one;
+    const { row, stream, sources } = one;
+    if (!one.hasMetadata && !consumerSettings.some((name) => name in sources.thresholds)) return null;
     const values =
       countCheck(one, 'unprocessed-critical', approximate(row.pending ?? 0)) ??
       countCheck(one, 'outstanding-ack-critical', approximate(row.ackPending)) ??
@@ -77,13 +88,13 @@ function unpinned(one: Case<ConsumerModel>): Verdict | null {
   };
 }
 
-function countCheck(one: Case<ConsumerModel>, setting: ThresholdName, actual: number) {
+function countCheck(one: Case<ConsumerModel>, setting: ConsumerSetting, actual: number) {
   const limit = one.threshold(setting);
   return limit > 0 && one.reaches(actual, limit) ? { setting, actual, limit } : null;
 }
 
 /** A new leader does not know these times, so they count from when it took over at the earliest. */
-function ageCheck(one: Case<ConsumerModel>, setting: ThresholdName, last: ServerMs | null) {
+function ageCheck(one: Case<ConsumerModel>, setting: ConsumerSetting, last: ServerMs | null) {
   const limit = one.threshold(setting);
   const { created, group } = one.row;
   if (limit <= 0 || group.leadership.kind !== 'led') return null;

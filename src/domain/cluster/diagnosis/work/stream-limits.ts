@@ -11,6 +11,9 @@ import { eachStream } from './row-rule';
 /** A forecast reaches at most this many times as far ahead as the growth has lasted. */
 const maxExtrapolation = 12;
 
+/** A queue that is read slowly is a few messages short of its limit at every other poll. */
+const stillFull = 0.98;
+
 /** A stream with `discard: new` rejects messages at its limit, or will. With `discard: old` it only makes room. */
 export function streamLimits(): FindingRule {
   return eachStream<Growth>('streamFull', (one) => {
@@ -28,9 +31,9 @@ export function streamLimits(): FindingRule {
 
 function limitVerdict(one: Case<StreamModel, Growth>, fill: Fill): Verdict | null {
   const { row } = one;
-  if (row.intake === 'full')
-    return { code: 'streamFull', severity: 'P2', values: fillValues(fill), holdFor: confirmed };
   const rejects = row.config?.discard === 'new';
+  if (row.intake === 'full' || (rejects && one.raised === 'streamFull' && fill.share >= stillFull))
+    return { code: 'streamFull', severity: 'P2', values: fillValues(fill), holdFor: confirmed };
   const left = timeLeft(one, fill);
   if (left !== null) {
     const values = { ...fillValues(fill), left: { duration: left } };

@@ -22,7 +22,8 @@ export function streamWithoutConsumer(): FindingRule {
     if (messages <= 0) return null;
     const code = isQueue ? 'workQueueNoConsumer' : 'interestNoConsumer';
     const values = { messages, since: { time: since } };
-    return { code, severity: 'P2', values, holdFor: one.threshold('no-consumer-after') };
+    const causedBy = [`expectedMissing:${one.row.key}`, `expectedMissing:${one.row.account}`];
+    return { code, severity: 'P2', values, causedBy, holdFor: one.threshold('no-consumer-after') };
   });
 }
 

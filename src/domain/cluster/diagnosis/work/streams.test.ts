@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import {
   link,
   monitored,
@@ -11,6 +11,7 @@ import {
   type StreamChange,
 } from '../../../../testing/work-states';
 import type { ReportedStreamConfig, SourceFacts } from '../../../replies/jsz';
+import { workRules } from './rules';
 
 const good = work({});
 const stream = (S: StreamChange) => work({ S });
@@ -27,6 +28,11 @@ const mirror = (change: Partial<SourceFacts> = {}, rest: StreamChange = {}): Str
   mirror: link(change),
   ...rest,
 });
+const behindUpstream = (settings: object) =>
+  work({
+    S: mirror({}, { config: { mirrorOf: 'UP', other: { mirror: { name: 'UP', ...settings } } } }),
+    UP: { state: { messages: 50_000, lastSeq: 50_000 } },
+  });
 const source: StreamChange = { config: { sourcesOf: ['UP'] }, sources: [link()] };
 const recreated: StreamChange = { created: serverTime(20_000), state: { messages: 3, lastSeq: 3 } };
 const older = twoStreams.changeServer('n1', { version: '2.14.10' });
@@ -38,7 +44,7 @@ const leaking = (waiting: number) =>
     S: { config: quickLeak, consumers: ephemerals(Math.min(12, 5 + Math.floor(elapsed / 20_000)), waiting) },
   }));
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'streamFull',
     severity: 'P2',
@@ -169,6 +175,16 @@ ruleTable([
     harmless: { 'a mirror that is catching up': work((ms) => ({ S: mirror({ lag: 1e6 - ms }) })) },
   },
   {
+    code: 'streamLagging',
+    severity: 'P3',
+    when: 'the mirror reports no lag',
+    says: /Its lag in messages is 49,900\.$/,
+    good: stream(mirror()),
+    bad: behindUpstream({}),
+    unknown,
+    harmless: { 'a mirror with a filter': behindUpstream({ filter_subject: 'UP.rare' }) },
+  },
+  {
     code: 'upstreamRecreated',
     severity: 'P1',
     says: /no longer matches an upstream \| UP was .* up to sequence 100\. Its last sequence is now 3\.$/,
@@ -203,7 +219,8 @@ ruleTable([
     bad: stream({ config: { other: monitored({ 'msgs-critical': '100' }) } }),
     unknown,
   },
-]);
+];
+ruleTable(cases, workRules);
 
 describe('the thresholds of nats server check stream', () => {
   it.each([
@@ -218,24 +235,26 @@ describe('the thresholds of nats server check stream', () => {
     [{ 'min-sources': '2', 'max-sources': '2' }, null],
   ])('%o, with 100 messages, 10 subjects and 2 sources: %s', (settings, expected) => {
     const state = stream({ config: { sourcesOf: ['A', 'B'], other: monitored(settings) }, state: { subjects: 10 } });
-    const finding = new Watch().keep(state, 30_000).find('streamThreshold');
+    const finding = new Watch(workRules).keep(state, 30_000).find('streamThreshold');
     expect(finding ? `${finding.severity} ${finding.values['setting'] as string}` : null).toBe(expected);
   });
 });
 
 it('a full stream is not green', () => {
-  const { replay } = new Watch().keep(stream({ config: rejecting }), 2000);
+  const { replay } = new Watch(workRules).keep(stream({ config: rejecting }), 2000);
   expect(replay.stream('S')).toMatchObject({ health: 'healthy', intake: 'full', mark: 'warn' });
 });
 
 it('a stream keeps its finding from nearly full to full', () => {
-  const watch = new Watch().keep(stream({ config: rejecting, state: { messages: 95 } }), 150_000);
+  const watch = new Watch(workRules).keep(stream({ config: rejecting, state: { messages: 95 } }), 150_000);
   const { id, firstSeen } = watch.find('streamNearlyFull')!;
   expect(watch.keep(stream({ config: rejecting }), 12_000).find('streamFull')).toMatchObject({ id, firstSeen });
+  watch.keep(stream({ config: rejecting, state: { messages: 99 } }), 30_000);
+  expect(watch.find('streamFull')).toMatchObject({ phase: 'open' });
 });
 
 it('a mirror’s skipped messages stay a problem when the new upstream passes its position', () => {
-  const watch = new Watch().keep(work({ S: mirror(), UP: recreated }), 40_000);
+  const watch = new Watch(workRules).keep(work({ S: mirror(), UP: recreated }), 40_000);
   const passed = { state: { lastSeq: 500 } };
   watch.keep(work({ S: mirror({}, passed), UP: { ...recreated, ...passed } }), 60_000);
   expect(watch.find('upstreamRecreated')).toMatchObject({ phase: 'open', values: { position: 100 } });

@@ -1,4 +1,5 @@
-import { approximate } from '../../../base/count';
+import { isRecord } from '../../../../lib/is-record';
+import { approximate, subtract } from '../../../base/count';
 import { domainName, streamKey, streamName } from '../../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
 import type { SourceFacts } from '../../../replies/jsz';
@@ -6,7 +7,7 @@ import type { ClusterModel, StreamModel } from '../../model/cluster-model';
 import { upstreamStalledAfter } from '../../model/health';
 import { isOutOfService } from '../../model/presence';
 import type { FindingRule } from '../finding-rule';
-import { serverDownId } from '../subjects';
+import { routeBrokenId, serverDownId } from '../subjects';
 import type { Case } from './case';
 import { eachStream } from './row-rule';
 
@@ -64,16 +65,29 @@ export function upstreamStalled(): FindingRule {
     one.kept = outage;
     if (one.raised === null && outage.lastAt - outage.since < limit) return null;
     const { upstream, since, error } = outage;
-    const isHidden = link?.external !== undefined && upstreamOf(model, row, link) === undefined;
-    const down = isHidden ? [...model.servers.values()].filter(({ presence }) => isOutOfService(presence)) : [];
     return {
       code: 'streamStalled',
       severity: 'P2',
       values: { upstream, since: { time: since }, error: error === null ? [] : { text: error } },
       since,
-      causedBy: [`upstreamRecreated:${row.key}`, ...down.map(({ name }) => serverDownId(name))],
+      causedBy: [
+        `upstreamRecreated:${row.key}`,
+        routeBrokenId(row.cluster),
+        ...(link ? causesOf(model, row, link) : []),
+      ],
     };
   });
+}
+
+function causesOf(model: ClusterModel, stream: StreamModel, link: SourceFacts): readonly string[] {
+  if (link.external === undefined) {
+    const upstream = streamKey(stream.domain, stream.account, streamName(link.name));
+    return [`expectedMissing:${upstream}`, `expectedMissing:${stream.account}`];
+  }
+  if (upstreamOf(model, stream, link) !== undefined) return [];
+  // It could be on any server that is down, or on a leaf node outside the system account.
+  const down = [...model.servers.values()].filter(({ presence }) => isOutOfService(presence));
+  return ['leafMissing:', ...down.map(({ name }) => serverDownId(name))];
 }
 
 function outageOf({ model, stamp, earlier }: Case<StreamModel, Outage>, link: SourceFacts): Outage {
@@ -96,7 +110,7 @@ export function upstreamLag(): FindingRule {
     const worst = links.reduce((most, link) => (link.lag > most.lag ? link : most));
     // Without contact, the lag is that of the last message received.
     if (!isInContact(worst)) return 'unknown';
-    const lag = approximate(worst.lag);
+    const lag = Math.max(approximate(worst.lag), mirrorGap(one.model, row));
     if (lag === 0 || !one.reaches(lag, one.threshold('lag-critical'))) return null;
     const isDue = earlier !== undefined && stamp.at - earlier.at >= one.threshold('sustained-for');
     one.kept = earlier === undefined || isDue ? { at: stamp.at, lag } : earlier;
@@ -104,4 +118,20 @@ export function upstreamLag(): FindingRule {
     const causedBy = [`streamStalled:${row.key}`, `streamFull:${row.key}`];
     return { code: 'streamLagging', severity: 'P3', values: { upstream: labelOf(worst), lag }, causedBy };
   });
+}
+
+const selections = ['filter_subject', 'subject_transforms', 'opt_start_seq', 'opt_start_time'];
+
+/**
+ * The reported lag is that of the last message when it was sent, so it is too low on a slow link and stands still on a
+ * blocked one. A mirror of a whole stream can be compared with its upstream instead.
+ */
+function mirrorGap(model: ClusterModel, stream: StreamModel): number {
+  const { mirror, state, config } = stream;
+  const settings = config?.other['mirror'];
+  if (!mirror || !state || !isRecord(settings) || selections.some((name) => name in settings)) return 0;
+  const upstream = upstreamOf(model, stream, mirror)?.state;
+  return upstream
+    ? Math.min(approximate(subtract(upstream.lastSeq, state.lastSeq)), approximate(upstream.messages))
+    : 0;
 }
