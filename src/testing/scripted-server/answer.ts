@@ -109,6 +109,8 @@ function pinged(cluster: ScriptedCluster, up: readonly ScriptedNode[], what: str
       return each(up, (node) => statsz(cluster, node));
     case 'JSZ':
       return each(up, (node) => jsz(cluster, node, options(body)));
+    case 'VARZ':
+      return each(up, (node) => varz(cluster, node));
     case 'HEALTHZ':
       return each(up, (node) => healthz(cluster, node));
     case 'ROUTEZ':

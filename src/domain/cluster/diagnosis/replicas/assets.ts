@@ -1,6 +1,7 @@
 import type { DomainName, ServerName } from '../../../base/ids';
 import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
 import { isOutOfService } from '../../model/presence';
+import { isNearlyFull } from '../../model/storage';
 import type { FindingCandidate } from '../finding-rule';
 import { consumerSubject, routeBrokenId, serverDownId, streamSubject } from '../subjects';
 import type { Some } from './suspects';
@@ -51,7 +52,9 @@ export function serverCauses(model: ClusterModel, servers: Iterable<ServerName>)
   const ids = [...new Set(servers)].flatMap((name) => {
     const server = model.servers.get(name);
     if (server?.presence.kind !== 'answering' || isOutOfService(server.presence)) return [serverDownId(name)];
-    return [serverDownId(name), `storageFull:${name}`, `serverUnhealthy:${name}`, routeBrokenId(server.cluster)];
+    const { totals, cluster } = server;
+    const full = totals && isNearlyFull(totals.storage, totals.maxStorage) ? ['storageFull'] : [];
+    return [serverDownId(name), ...full, `serverUnhealthy:${name}`, routeBrokenId(cluster)];
   });
   return [...new Set(ids)];
 }
