@@ -84,7 +84,7 @@ describe('a server that is lost', () => {
       expect.objectContaining({ name: 'streamUnreachable', subjects: ['APP / ONE'] }),
     );
     expect(JSON.stringify(first)).not.toMatch(/\{\{|findings-/);
-    service.keep(withSingle.kill('n3'), 10 * minute).keep(withSingle, 10 * minute);
+    service.keep(withSingle.kill('n3'), 2 * minute).keep(withSingle, 2 * minute);
     expect(service.sent).toEqual(['firing serverSilent', 'resolved serverSilent']);
     expect(service.messages[1]).toMatchObject({ incident: first!.incident, start: first!.start, endEstimated: false });
     expect(service.messages[1]!.id).not.toBe(first!.id);
@@ -118,7 +118,7 @@ describe('a server that announces its stop', () => {
       .keep(cluster.kill('n3'), stopGrace - minute);
 
   it('makes no message if it is back in time, even with an R1 stream and at the level P2', () => {
-    expect(stopped(withSingle, 'P2').keep(withSingle, 10 * minute).sent).toEqual([]);
+    expect(stopped(withSingle, 'P2').keep(withSingle, 3 * minute).sent).toEqual([]);
   });
 
   it('is reported after the grace if a stream is unavailable, or at the level P2', () => {

@@ -5,6 +5,7 @@ import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import { bad, unknown, type FindingRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
+import { cleanStops } from './clean-stops';
 import { restartLoopId } from './restart-loop';
 import type { Verdict } from './servers-rule';
 
@@ -15,11 +16,12 @@ import type { Verdict } from './servers-rule';
 export function serverDown(): FindingRule {
   /** A write error lasts as long as the process. */
   const failedRuns = new Map<ServerName, ServerId | null>();
+  const isCleanStop = cleanStops();
   return (input) =>
     [...input.model.servers.values()].flatMap((server) => {
       const { name, health } = server;
       const id = serverDownId(name);
-      const verdict = absenceOf(server, input.model) ?? storeFailureOf(server, input);
+      const verdict = absenceOf(server, input.model, isCleanStop(server, input)) ?? storeFailureOf(server, input);
       if (verdict === 'unknown') return unknown(id);
       if (verdict === 'good') return health === null && failedRuns.get(name) === server.id ? unknown(id) : [];
       if (verdict.code === 'writeError') failedRuns.set(name, server.id);
@@ -28,7 +30,11 @@ export function serverDown(): FindingRule {
 }
 
 /** `null`: it is responding, and not leaving. */
-function absenceOf({ name, presence, seenBy }: ServerModel, { metas, servers }: ClusterModel): Verdict | null {
+function absenceOf(
+  { name, presence, seenBy }: ServerModel,
+  { metas, servers }: ClusterModel,
+  isCleanStop: boolean,
+): Verdict | null {
   const common = { severity: 'P2', values: {} } as const;
   if (presence.kind === 'answering') return presence.leaving ? { ...common, code: 'serverLeaving' } : null;
   if (presence.kind === 'unknown') return 'unknown';
@@ -47,7 +53,7 @@ function absenceOf({ name, presence, seenBy }: ServerModel, { metas, servers }: 
       ? { ...common, code: 'serverAbsent', since: lastContact(metas, name), raiseAfter: 2 }
       : { ...unheard, raiseAfter: 3 };
   const { since, announced, missed } = presence;
-  if (announced !== null) return { ...common, code: 'serverStopped', since };
+  if (announced !== null || isCleanStop) return { ...common, code: 'serverStopped', since };
   // One missed poll is not a finding yet, but not a good poll either: it does not clear an open finding.
   if (missed < 2) return 'unknown';
   return { ...(unheard ?? { ...common, code: 'serverSilent' }), since };
