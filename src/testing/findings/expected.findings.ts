@@ -6,12 +6,12 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { fillDemo } from '../../../scripts/demo/fill.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import { createCommands } from '../../commands/create-commands';
 import type { ExpectedAsset } from '../../domain/actions/expected/rows';
 import { startupGracePeriod } from '../../domain/cluster/assembly/forget';
 import { watchFindings } from './prove';
 
-const withCommands = { commands: () => Promise.resolve(createCommands) };
+/** A read-only engine cannot save a list. */
+const withCommands = { commands: () => Promise.reject(new Error('these tests run no action')) };
 
 test('expected assets that are deleted, expire or are changed', { timeout: 360_000 }, async () => {
   const { path } = await ensureNatsServer({ line: newestLine });
