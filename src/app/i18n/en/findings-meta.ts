@@ -1,7 +1,3 @@
-const apiSteps =
-  'On Clients, look for applications that send many messages or have just reconnected.\nStop them from polling stream or consumer info and from creating consumers in a loop.\nOn Servers, check the CPU and memory of the meta leader.';
-const apiAvoid = 'Do not step down the meta leader: the load follows it. Postpone bulk changes.';
-
 /** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
 export default {
   metaLeaderless: {
@@ -111,15 +107,17 @@ export default {
     title: 'JetStream API requests are queuing up on {{subject}}',
     evidence: 'Requests waiting on {{server}}: {{pending}}.',
     risk: 'Clients time out and retry, which adds to the queue. At its limit, all waiting requests are dropped.',
-    steps: apiSteps,
-    avoid: apiAvoid,
+    steps:
+      'On Clients, look for applications that send many messages or have just reconnected.\nStop them from polling stream or consumer info and from creating consumers in a loop.\nOn Servers, check the CPU and memory of the meta leader.',
+    avoid: 'Do not step down the meta leader: the load follows it. Postpone bulk changes.',
   },
   apiLimitReached: {
     title: '{{subject}} dropped JetStream API requests',
     evidence: 'The queue on {{server}} last reached its limit at {{at}}. Requests dropped then: {{dropped}}.',
     risk: 'Dropped requests get no response, so creating, changing and looking up streams and consumers fails at random.',
-    steps: apiSteps,
-    avoid: apiAvoid,
+    steps:
+      'On Clients, look for applications that send many messages or have just reconnected.\nStop them from polling stream or consumer info and from creating consumers in a loop.\nOn Servers, check the CPU and memory of the meta leader.',
+    avoid: 'Do not step down the meta leader: the load follows it. Postpone bulk changes.',
   },
   routeMissing: {
     title: 'Running servers have no route to each other: {{routes}}',

@@ -1,7 +1,3 @@
-const apiSteps =
-  '在“客户端”页面查找发送大量消息或刚刚重连的应用。\n让它们停止轮询流或消费者信息，并停止循环创建消费者。\n在“服务器”页面检查元组领导者的 CPU 和内存。';
-const apiAvoid = '不要让元组领导者让位：负载会随之转移。请推迟批量更改。';
-
 export default {
   metaLeaderless: {
     title: '元组没有领导者',
@@ -107,15 +103,17 @@ export default {
     title: 'JetStream API 请求正在 {{subject}} 上积压',
     evidence: '{{server}} 上等待中的请求数：{{pending}}。',
     risk: '客户端超时后重试，会使队列更长。队列达到上限时，所有等待中的请求都会被丢弃。',
-    steps: apiSteps,
-    avoid: apiAvoid,
+    steps:
+      '在“客户端”页面查找发送大量消息或刚刚重连的应用。\n让它们停止轮询流或消费者信息，并停止循环创建消费者。\n在“服务器”页面检查元组领导者的 CPU 和内存。',
+    avoid: '不要让元组领导者让位：负载会随之转移。请推迟批量更改。',
   },
   apiLimitReached: {
     title: '{{subject}} 丢弃了 JetStream API 请求',
     evidence: '{{server}} 上的队列最近一次于 {{at}} 达到上限。当时丢弃的请求数：{{dropped}}。',
     risk: '被丢弃的请求不会得到响应，因此创建、更改和查询流及消费者会随机失败。',
-    steps: apiSteps,
-    avoid: apiAvoid,
+    steps:
+      '在“客户端”页面查找发送大量消息或刚刚重连的应用。\n让它们停止轮询流或消费者信息，并停止循环创建消费者。\n在“服务器”页面检查元组领导者的 CPU 和内存。',
+    avoid: '不要让元组领导者让位：负载会随之转移。请推迟批量更改。',
   },
   routeMissing: {
     title: '运行中的服务器之间没有路由：{{routes}}',
