@@ -70,7 +70,7 @@ test('expected assets that are deleted, expire or are changed', { timeout: 360_0
       repair: () => addConsumer('EXPIRING'),
     }),
     prove({
-      code: 'settingsDiffer',
+      code: 'assetDiffers',
       severity: 'P3',
       subject: 'CHANGED',
       cause: () => askApp(cluster, 'STREAM.UPDATE.CHANGED', config('CHANGED', { max_msgs: 10 })),

@@ -40,7 +40,7 @@ export default {
       'Check on the Activity page whether it was deleted. Servers also delete a consumer that reaches its inactive threshold.\nIf it is still needed, choose Create again on the Expected assets page, which shows where the consumer will start.\nIf it is no longer needed, drop the consumer from the list.',
     avoid: 'Do not create it by hand with the deliver policy New: that skips every message it has not processed.',
   },
-  settingsDiffer: {
+  assetDiffers: {
     title_one: '{{subject}} is set differently than expected',
     title_other: '{{subject}} are set differently than expected',
     evidence: 'Saved and current settings of {{first}}: {{changes}}.',

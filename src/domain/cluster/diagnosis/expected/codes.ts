@@ -4,5 +4,5 @@ export const expectedCodes = [
   'streamMissing',
   'consumerDeleted',
   'consumerMissing',
-  'settingsDiffer',
+  'assetDiffers',
 ] as const;

@@ -64,7 +64,7 @@ ruleTable([
   },
   {
     ...states,
-    code: 'settingsDiffer',
+    code: 'assetDiffers',
     severity: 'P3',
     says: /^APP \/ ORDERS is set differently than expected \| .*max_age: 1h → —\.$/,
     bad: having(deviation('ORDERS', null, null)),

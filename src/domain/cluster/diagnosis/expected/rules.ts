@@ -10,7 +10,7 @@ const maxStreamsApart = 10;
 type Group = readonly [Deviation, ...Deviation[]];
 
 export function expectedRules(): readonly ScheduledRule[] {
-  return [slowly(missing), slowly(settingsDiffer)];
+  return [slowly(missing), slowly(assetDiffers)];
 }
 
 /** A stream and its consumers share a finding, which therefore lasts until the last of them is back. */
@@ -39,12 +39,12 @@ const missing: FindingRule = (input) => {
   });
 };
 
-const settingsDiffer: FindingRule = (input) => {
+const assetDiffers: FindingRule = (input) => {
   const changed = input.deviations.filter(({ gone }) => gone === null);
-  return grouped('settingsDiffer', changed, input).flatMap(([id, group]) => {
+  return grouped('assetDiffers', changed, input).flatMap(([id, group]) => {
     const changes = group[0].changes.map(({ field, from, to }) => `${field}: ${from ?? '—'} → ${to ?? '—'}`);
     const values = { first: subjectOf(group[0]).name, changes: { text: changes.join('; ') } };
-    return bad({ id, code: 'settingsDiffer', severity: 'P3', ...subjectsOf(group), values });
+    return bad({ id, code: 'assetDiffers', severity: 'P3', ...subjectsOf(group), values });
   });
 };
 
