@@ -73,7 +73,8 @@ test('a known rate and the backlog that it leaves show in the charts and lists',
 
 test('a stalled consumer stands out in the list and replaces the tiles', { tag: '@full' }, async ({ page }) => {
   const manager = await orders.jetstreamManager();
-  const config = { durable_name: 'stuck', ack_policy: 'explicit', max_ack_pending: 1, ack_wait: 5e9 };
+  const metadata = { 'io.nats.monitor.stalled-after': '5s' };
+  const config = { durable_name: 'stuck', ack_policy: 'explicit', max_ack_pending: 1, ack_wait: 5e9, metadata };
   await orders.request('$JS.API.CONSUMER.CREATE.ORDERS.stuck', JSON.stringify({ stream_name: 'ORDERS', config }));
   await (await orders.jetstream().consumers.get('ORDERS', 'stuck')).next();
   await goTo(page, 'consumers');

@@ -182,7 +182,7 @@ const streamProofs: readonly Proof[] = [
     },
   ],
   [
-    'streamStalled',
+    'upstreamMissing',
     'P2',
     'ORPHAN',
     { upstream: 'UP_ORPHAN' },
@@ -195,7 +195,7 @@ const streamProofs: readonly Proof[] = [
     },
   ],
   [
-    'streamStalled',
+    'upstreamMissing',
     'P2',
     'WIDOW',
     { upstream: 'UP_WIDOW' },
@@ -509,6 +509,14 @@ describe('on nats-server 2.10', concurrently, () => {
     } finally {
       await leaf.stop();
     }
+  });
+
+  it('streamStalled', async () => {
+    const values = await prove('streamStalled', 'P2', 'REFUSED', async (app, name) => {
+      await app.stream(name, { sources: [{ name: 'LATE', external: { api: '$JS.edge1.API' } }] });
+      return () => app.request('$JS.edge1.API.STREAM.CREATE.LATE', { name: 'LATE' });
+    });
+    expect(values).toMatchObject({ upstream: 'LATE ($JS.edge1.API)', error: { text: 'stream not found' } });
   });
 
   it('upstreamRecreated of a source', async () => {

@@ -4,7 +4,7 @@ export default {
   streamFull: {
     title_one: '{{subject}} is full and rejecting messages',
     title_other: '{{subject}} are full and rejecting messages',
-    evidence: '{{name}} holds {{used}}, its {{limit}} is {{max}}, and its discard policy is New.',
+    evidence: '{{name}} has reached its {{limit}}: {{used}} of {{max}}. Its discard policy is New.',
     risk: 'New messages are rejected, and are lost unless their publishers try again. In a bucket, writes fail.',
     steps:
       'On the stream’s page, look for consumers that have not processed its messages.\nRaise {{limit}} with Edit on the stream’s page, if its servers and account have room.\nOr free up space: get the consumers working, or purge what is no longer needed.',
@@ -81,6 +81,15 @@ export default {
     steps:
       'Check that {{upstream}} exists and has a leader.\nIf it is in another account or domain, check the leaf node connection, and the exports of its API, delivery and flow control subjects.\nAllow two minutes for the next retry. If nothing arrives, step down the leader of {{name}}, which sets up the link again.',
     avoid: 'Do not purge either stream. Do not create the upstream again empty: its sequences would no longer match.',
+  },
+  upstreamMissing: {
+    title_one: '{{subject}} reads from a stream that does not exist',
+    title_other: '{{subject}} read from streams that do not exist',
+    evidence: '{{name}} has the upstream {{upstream}}, and its account has no stream of that name.',
+    risk: 'Its readers get no new messages from there. It may hold all that is left of the upstream’s messages.',
+    steps:
+      'Check in Activity whether {{upstream}} was deleted, and by whom.\nIf it should exist, restore it from a backup.\nOtherwise remove it from the configuration of {{name}}.',
+    avoid: 'Do not create a deleted upstream again empty: its sequences would no longer match.',
   },
   streamLagging: {
     title_one: '{{subject}} is lagging behind an upstream',

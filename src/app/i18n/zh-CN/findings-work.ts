@@ -1,7 +1,7 @@
 export default {
   streamFull: {
     title_other: '{{subject}} 已满，正在拒绝消息',
-    evidence: '{{name}} 已存 {{used}}，其 {{limit}} 为 {{max}}，丢弃策略为 New。',
+    evidence: '{{name}} 已达到 {{limit}}：{{used}} / {{max}}。其丢弃策略为 New。',
     risk: '新消息会被拒绝，发布者不重试就会丢失。存储桶的写入会失败。',
     steps:
       '在流页面查看是否有消费者尚未处理其消息。\n如果服务器和账户还有空间，请在流页面用“编辑”提高 {{limit}}。\n或者释放空间：让消费者恢复工作，或清除不再需要的消息。',
@@ -65,6 +65,14 @@ export default {
     steps:
       '确认 {{upstream}} 存在且有领导者。\n如果它在其他账户或域中，请检查叶子节点连接，以及其 API、投递和流量控制主题的导出。\n等待两分钟让它重试。如果仍无消息，请让 {{name}} 的领导者让位，以重新建立连接。',
     avoid: '不要清除任何一方的流。不要把上游重建为空流：序列号将不再匹配。',
+  },
+  upstreamMissing: {
+    title_other: '{{subject}} 读取的流不存在',
+    evidence: '{{name}} 的上游是 {{upstream}}，但其账户中没有这个名称的流。',
+    risk: '读取方收不到来自该上游的新消息。上游的消息可能只剩下它保存的这些。',
+    steps:
+      '在“活动”中查看 {{upstream}} 是否被删除，以及由谁删除。\n如果它应当存在，请从备份恢复。\n否则请把它从 {{name}} 的配置中移除。',
+    avoid: '不要把已删除的上游重建为空流：序列号将不再匹配。',
   },
   streamLagging: {
     title_other: '{{subject}} 滞后于某个上游',

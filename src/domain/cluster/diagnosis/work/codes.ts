@@ -8,6 +8,7 @@ export const workCodes = [
   'streamConsumerLimit',
   'ephemeralLeak',
   'streamStalled',
+  'upstreamMissing',
   'streamLagging',
   'upstreamRecreated',
   'streamThreshold',

@@ -67,7 +67,8 @@ function byAge({ stream, stamp }: Case<ConsumerModel, Watch>, unread: number, st
   if (!config || config.maxAge === 'unlimited' || state?.firstTime == null || state.lastTime === null) return null;
   const messages = approximate(state.messages);
   if (messages === 0) return null;
-  const now = Math.min(asOf ?? stamp.at, stamp.at) - clockShift;
+  // Streams are polled more often than consumers.
+  const now = (asOf ?? stamp.at) - clockShift;
   const position = messages === 1 ? 1 : Math.min(1, (unread - 1) / (messages - 1));
   const estimate = now - state.lastTime + position * (state.lastTime - state.firstTime);
   const age = Math.min(Math.max(estimate, still), now - state.firstTime, config.maxAge);

@@ -310,3 +310,14 @@ it('a consumer that hovers around the critical share stays at P1', () => {
   expect(watch.keep(hovering(93), 20_000).find('consumerOverrun')?.severity).toBe('P1');
   expect(watch.keep(hovering(85), 20_000).find('consumerOverrun')?.severity).toBe('P2');
 });
+
+it('a short max_age is judged by the stream’s latest report, although its consumers’ are older', () => {
+  const state = work((ms) => ({
+    S: {
+      config: { maxAge: 30_000 },
+      state: { firstTime: serverTime(ms - 29_500), lastTime: serverTime(ms), consumers: 1 },
+      consumers: ms % 16_000 === 0 ? [worker({ pending: 100 })] : null,
+    },
+  }));
+  expect(new Watch(workRules).keep(state, 60_000).find('consumerExpiring')?.severity).toBe('P1');
+});

@@ -66,7 +66,7 @@ export function upstreamStalled(): FindingRule {
     if (one.raised === null && outage.lastAt - outage.since < limit) return null;
     const { upstream, since, error } = outage;
     return {
-      code: 'streamStalled',
+      code: link && isMissing(model, row, link) ? 'upstreamMissing' : 'streamStalled',
       severity: 'P2',
       values: { upstream, since: { time: since }, error: error === null ? [] : { text: error } },
       since,
@@ -77,6 +77,12 @@ export function upstreamStalled(): FindingRule {
       ],
     };
   });
+}
+
+/** In a cluster, a request to a stream that does not exist only times out, so the link reports no error. */
+function isMissing(model: ClusterModel, stream: StreamModel, link: SourceFacts): boolean {
+  const isListed = link.external === undefined && model.accounts.get(stream.account)?.streams === 'complete';
+  return isListed && upstreamOf(model, stream, link) === undefined;
 }
 
 function causesOf(model: ClusterModel, stream: StreamModel, link: SourceFacts): readonly string[] {
