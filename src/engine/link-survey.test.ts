@@ -13,7 +13,10 @@ function watch({ isAllowed = true, isVisible = true } = {}) {
   const replay = new Replay(undefined, []);
   const survey = new LinkSurvey();
   let [ms, isAsked] = [0, false];
-  const pollLinks = () => Promise.resolve((isAsked = true) && isAllowed);
+  const pollLinks = () => {
+    isAsked = true;
+    return Promise.resolve(isAllowed);
+  };
   const polls = new LinkPolls({ isVisible, pollLinks }, (error) => expect.unreachable(String(error)));
 
   /** Resolves with the seconds in which the links were polled. */

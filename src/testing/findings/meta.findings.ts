@@ -56,7 +56,11 @@ async function elect(cluster: Cluster, preferred: string): Promise<void> {
 }
 
 const createStream = (cluster: Cluster, server: string, name: string, replicas: number) =>
-  ask(cluster, server, 'app', `$JS.API.STREAM.CREATE.${name}`, { name, num_replicas: replicas });
+  ask(cluster, server, 'app', `$JS.API.STREAM.CREATE.${name}`, {
+    name,
+    subjects: [`${name}.>`],
+    num_replicas: replicas,
+  });
 
 const causes = (rows: readonly Incident[]) => rows.filter(isProblem).map(({ findings: [{ code }] }) => code);
 const isOpen = (code: FindingCode) => (rows: readonly Incident[]) =>
@@ -82,8 +86,8 @@ it('a broken route, one-way traffic, a peer behind, an unstable leader and dropp
   const found = await atOneEnd.prove({
     code: 'routeMissing',
     severity: 'P1',
-    cause: async () => cluster.cutRoute('n1', 'n2'),
-    repair: async () => {
+    cause: () => cluster.cutRoute('n1', 'n2'),
+    repair: () => {
       expect(causes(atOneEnd.incidents.rows())).toEqual(['routeMissing']);
       cluster.joinRoute('n1', 'n2');
     },
@@ -110,7 +114,7 @@ it('a broken route, one-way traffic, a peer behind, an unstable leader and dropp
     prove({
       code: 'routeOneWay',
       severity: 'P1',
-      cause: async () => cluster.holdRoute('n2', 'n1'),
+      cause: () => cluster.holdRoute('n2', 'n1'),
       repair: () => release(oneWay),
     }),
     prove({
@@ -141,7 +145,7 @@ it('a broken route, one-way traffic, a peer behind, an unstable leader and dropp
           .until(([row]) => (row?.metas[0]?.asOf ?? 0) > elected + 2000, `${leader} as the leader`);
       }
     },
-    repair: async () => undefined,
+    repair: () => undefined,
   });
   await prove({
     code: 'apiLimitReached',
@@ -151,7 +155,7 @@ it('a broken route, one-way traffic, a peer behind, an unstable leader and dropp
       for (let sent = 0; sent < 3000; sent += 1) app.publish('$JS.API.STREAM.NAMES', undefined, { reply: 'nobody' });
       await app.drain();
     },
-    repair: async () => undefined,
+    repair: () => undefined,
   });
 });
 
@@ -165,7 +169,7 @@ it('no leader although all peers respond, and two leaders', { timeout }, async (
   await prove({
     code: 'metaLeaderless',
     severity: 'P1',
-    cause: async () => {
+    cause: () => {
       for (const [a, b] of [
         ['n1', 'n2'],
         ['n1', 'n3'],
@@ -173,7 +177,7 @@ it('no leader although all peers respond, and two leaders', { timeout }, async (
       ] as const)
         cluster.cutRoute(a, b);
     },
-    repair: async () => cluster.joinRoute('n2', 'n3'),
+    repair: () => cluster.joinRoute('n2', 'n3'),
   });
   await prove({
     code: 'metaSplit',
@@ -182,57 +186,81 @@ it('no leader although all peers respond, and two leaders', { timeout }, async (
       await ask(cluster, 'n1', 'admin', '$JS.API.META.RESCUE', { quorum_needed: 1 });
       await waitFor(async () => (await leaderAt(cluster, 'n1')) === 'n1', { what: 'n1 leads alone' });
     },
-    repair: async () => {
+    repair: () => {
       expect(isOpen('routeMissing')(incidents.rows())).toBe(true);
       for (const other of ['n2', 'n3']) cluster.joinRoute('n1', other);
     },
   });
 });
 
-it('a removed server that runs, a peer that is gone, a lost quorum and the rescue', { timeout }, async () => {
-  const cluster = await start({ names: ['n1', 'n2', 'n3', 'n4'] });
-  await createStream(cluster, 'n1', 'A', 3);
-  await elect(cluster, 'n1');
-  const { prove } = await watch(cluster, 'n1', { 'meta-peer-gone-for': 10_000 });
-  const remove = (peer: string) => ask(cluster, 'n1', 'admin', '$JS.API.SERVER.REMOVE', { peer });
-  await remove('n4');
-  const [killed, back] = [signal(), signal()];
-  await Promise.all([
-    prove({
-      code: 'metaNotPeer',
-      severity: 'P2',
-      cause: () => cluster.restart('n4'),
-      repair: () => cluster.kill('n4'),
-    }),
-    prove({ code: 'metaOneShort', severity: 'P2', cause: () => killed.promise, repair: () => back.promise }),
-    prove({
-      code: 'metaPeerGone',
-      severity: 'P2',
-      cause: () => cluster.kill('n3').then(killed.resolve),
-      repair: () => cluster.start('n3').then(back.resolve),
-    }),
-  ]);
-  const rescue = signal();
-  await Promise.all([
-    prove({
-      code: 'metaNoQuorum',
+it(
+  'a removed server that runs, a peer that is gone, a long API queue, a lost quorum and the rescue',
+  { timeout },
+  async () => {
+    const cluster = await start({ names: ['n1', 'n2', 'n3', 'n4'] });
+    await createStream(cluster, 'n1', 'A', 3);
+    await elect(cluster, 'n1');
+    const { prove } = await watch(cluster, 'n1', { 'meta-peer-gone-for': 10_000 });
+    const remove = (peer: string) => ask(cluster, 'n1', 'admin', '$JS.API.SERVER.REMOVE', { peer });
+    await remove('n4');
+    const [killed, back] = [signal(), signal()];
+    await Promise.all([
+      prove({
+        code: 'metaNotPeer',
+        severity: 'P2',
+        cause: () => cluster.restart('n4'),
+        repair: () => cluster.kill('n4'),
+      }),
+      prove({ code: 'metaOneShort', severity: 'P2', cause: () => killed.promise, repair: () => back.promise }),
+      prove({
+        code: 'metaPeerGone',
+        severity: 'P2',
+        cause: () => cluster.kill('n3').then(killed.resolve),
+        repair: () => cluster.start('n3').then(back.resolve),
+      }),
+    ]);
+    const app = await connectAs(cluster, 'app');
+    const isFilled = async () => (await (await app.jetstreamManager()).streams.info('WIDE')).state.messages === 10_000;
+    await prove({
+      code: 'apiQueueLong',
       severity: 'P1',
-      cause: () => Promise.all([cluster.kill('n2'), cluster.kill('n3')]),
-      repair: async () => {
-        await ask(cluster, 'n1', 'admin', '$JS.API.META.RESCUE', { quorum_needed: 1 });
-        rescue.resolve();
+      cause: async () => {
+        await createStream(cluster, 'n1', 'WIDE', 3);
+        for (let subject = 0; subject < 10_000; subject += 1) app.publish(`WIDE.${subject}`);
+        // Each request sorts all subjects of the stream, and is repeated as soon as it is answered.
+        const body = JSON.stringify({ subjects_filter: '>', offset: 1_000_000 });
+        const send = () => app.publish('$JS.API.STREAM.INFO.WIDE', body, { reply: 'answers' });
+        await waitFor(isFilled, { what: 'all subjects' });
+        app.subscribe('answers', { callback: send });
+        for (let sent = 0; sent < 7000; sent += 1) send();
       },
-    }),
-    prove({
-      code: 'metaRescue',
-      severity: 'P1',
-      cause: () => rescue.promise,
       repair: async () => {
-        for (const peer of ['n2', 'n3']) await remove(peer);
+        await app.close();
+        await ask(cluster, 'n1', 'app', '$JS.API.STREAM.DELETE.WIDE');
       },
-    }),
-  ]);
-});
+    });
+    const rescue = signal();
+    await Promise.all([
+      prove({
+        code: 'metaNoQuorum',
+        severity: 'P1',
+        cause: () => Promise.all([cluster.kill('n2'), cluster.kill('n3')]),
+        repair: async () => {
+          await ask(cluster, 'n1', 'admin', '$JS.API.META.RESCUE', { quorum_needed: 1 });
+          rescue.resolve();
+        },
+      }),
+      prove({
+        code: 'metaRescue',
+        severity: 'P1',
+        cause: () => rescue.promise,
+        repair: async () => {
+          for (const peer of ['n2', 'n3']) await remove(peer);
+        },
+      }),
+    ]);
+  },
+);
 
 it('a missing gateway, a missing leaf node and a slow route', { timeout }, async () => {
   const cluster = await start({
@@ -262,13 +290,13 @@ it('a missing gateway, a missing leaf node and a slow route', { timeout }, async
     prove({
       code: 'routeSlow',
       severity: 'P2',
-      cause: async () => {
+      cause: () => {
         jitter = setInterval(() => {
           cluster.releaseRoute('n1-c1', 'n2-c1');
           cluster.holdRoute('n1-c1', 'n2-c1');
         }, 700);
       },
-      repair: async () => {
+      repair: () => {
         clearInterval(jitter);
         cluster.releaseRoute('n1-c1', 'n2-c1');
         slow.resolve();

@@ -17,8 +17,8 @@ export interface Failure {
   /** Part of the subject's name, so that several failures can share a cluster at the same time. */
   readonly subject?: string;
   /** The stated time runs from when this has resolved. */
-  readonly cause: () => Promise<unknown>;
-  readonly repair: () => Promise<unknown>;
+  readonly cause: () => unknown;
+  readonly repair: () => unknown;
   /** In ms. Default: two minutes. */
   readonly clearsWithin?: number;
 }

@@ -13,7 +13,7 @@ export default {
     evidence: '{{have}}/{{of}} peers up, {{need}} needed. Missing: {{servers}}.',
     risk: 'Nothing can be created or changed until {{short}} more of the peers are back.',
     steps:
-      'Find out whether the missing servers are stopped or only cut off.\nStart them with their own names and data.\nIf they are lost for good, use Rescue on Meta group (2.15 and later).',
+      'Find out whether the missing servers are stopped or only cut off.\nStart them with their own names and data.\nIf they are permanently lost, use Rescue on Meta group (2.15 and later).',
     avoid: 'Do not remove peers or wipe disks. A server with a new name does not restore the quorum.',
   },
   metaOneShort: {
@@ -52,15 +52,15 @@ export default {
     evidence: 'Changes within {{period}}, apart from those at a shutdown: {{changes}}. Leaders: {{leaders}}.',
     risk: 'JetStream API requests fail or time out during each election.',
     steps:
-      'On Activity, check whether somebody stepped the leader down.\nOn Topology, look for slow or missing routes.\nCheck the CPU, memory and disk of these leaders.',
+      'On Activity, check whether the leader was asked to step down.\nOn Topology, look for slow or missing routes.\nCheck the CPU, memory and disk of these leaders.',
     avoid: 'Do not step down the meta leader or balance leaders.',
   },
   metaPeerGone: {
-    title: 'The meta group still counts {{peer}}, which has been away for long',
-    evidence: 'It is one of {{of}} peers, of which {{need}} are needed.',
+    title: 'Meta peer {{peer}} has been missing for a long time',
+    evidence: 'It still counts as one of {{of}} peers, of which {{need}} are needed.',
     risk: 'A peer that never returns, such as the old name of a renamed server, lowers the fault tolerance.',
     steps:
-      'Find out whether this server will return.\nIf so, start it with its own name and data.\nIf it is gone for good, use Remove server on Meta group, which first lists the streams that would be lost.',
+      'Find out whether this server will return.\nIf so, start it with its own name and data.\nIf it is permanently lost, use Remove server on Meta group, which first lists the streams that would be lost.',
     avoid: 'Do not remove it while its disk holds the only replica of a stream that you need.',
   },
   metaPeerBehind: {
@@ -124,7 +124,7 @@ export default {
     evidence: 'Routes missing in cluster {{cluster}}: {{missing}}.',
     risk: 'No other server forwards between them, so their clients miss each other’s messages. A Raft group with its leader at one end and a peer at the other keeps holding elections.',
     steps:
-      'On Topology, see which end reports what.\nSearch the logs of both servers for route errors.\nCheck the firewall, DNS and TLS between them, and the routes and advertise settings. They reconnect by themselves.',
+      'On Topology, see which end reports what.\nSearch the logs of both servers for route errors.\nCheck the firewall, DNS and TLS between them, and the routes and advertise settings. They reconnect automatically.',
     avoid: 'Do not remove either server: both are running.',
   },
   routeOneWay: {
@@ -156,7 +156,7 @@ export default {
     evidence: 'Not connected to it: {{servers}}. Servers that are: {{connected}}.',
     risk: 'Their clients cannot reach subscribers and streams in {{cluster}}.',
     steps:
-      'Check whether the servers of {{cluster}} are running.\nSearch the logs for gateway errors.\nCheck the firewall, DNS and TLS for the gateway port.\nIf {{cluster}} was retired, mute this problem until it ends by itself.',
+      'Check whether the servers of {{cluster}} are running.\nSearch the logs for gateway errors.\nCheck the firewall, DNS and TLS for the gateway port.\nIf {{cluster}} was retired, mute this problem until Conclave stops expecting it, by default after a day.',
     avoid: 'Do not move streams between these clusters.',
   },
   leafMissing: {
@@ -164,7 +164,7 @@ export default {
     evidence: 'Leaf nodes that no server lists any more: {{missing}}. Last connected to {{hubs}}.',
     risk: 'Their clients are cut off from the hub, and mirrors and sources across the connection fall behind.',
     steps:
-      'Check whether the leaf node is running.\nSearch its log for connection, TLS and authorization errors.\nIf it was retired, mute this problem until it ends by itself.',
+      'Check whether the leaf node is running.\nSearch its log for connection, TLS and authorization errors.\nIf it was retired, mute this problem until Conclave stops expecting it, by default after a day.',
     avoid: 'Do not delete the mirrors and sources that depend on it: they catch up when it is back.',
   },
 } as const;

@@ -148,7 +148,7 @@ ruleTable([
   {
     code: 'metaPeerGone',
     severity: 'P2',
-    says: 'The meta group still counts n3, which has been away for long | It is one of 3 peers, of which 2 are needed.',
+    says: 'Meta peer n3 has been missing for a long time | It still counts as one of 3 peers, of which 2 are needed.',
     good: three,
     bad: three.kill('n3'),
     repaired: three.kill('n3').withMembers(['n1', 'n2']),

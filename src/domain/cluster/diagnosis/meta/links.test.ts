@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type ClusterState, type Moment } from '../../../../testing/rule-table';
 import { TestTopology } from '../../../../testing/topology';
 import { groupByCause } from '../causes';
 
@@ -10,12 +10,14 @@ const mesh = new TestTopology().mesh('C1', names);
 const cut = (a: string, b: string) => mesh.link(a, b, { seenBy: 'nobody' });
 const disconnected: ClusterState = (ms) => ({ observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }] });
 
+type Polls = (ms: number, elapsed: number) => Moment;
+
 /** The links are polled every `period` ms. */
 function linked(
   cluster: TestCluster,
   links: TestTopology | ((ms: number, elapsed: number) => TestTopology),
   period = 6000,
-): ClusterState {
+): Polls {
   return (ms, elapsed) => {
     const polled =
       ms % period === 0 ? (typeof links === 'function' ? links(ms, elapsed) : links).poll(cluster, ms + 30) : [];
@@ -33,10 +35,9 @@ const apart = new TestTopology().mesh('C1', ['n1', 'n2'], { gateway: 'C1' }).wit
 const joined = apart.join('gateway', 'n1', 'm1').join('gateway', 'n2', 'm1').join('gateway', 'm1', 'n1');
 const withLeaf = (hub: string) => mesh.join('leaf', 'shop', hub);
 const expectsLeafs =
-  (state: ClusterState): ClusterState =>
+  (state: Polls): Polls =>
   (ms, elapsed) => ({
-    observations: [],
-    ...(typeof state === 'function' ? state(ms, elapsed) : {}),
+    ...state(ms, elapsed),
     sources: { thresholds: { 'leaf-expected-after': 0 } },
   });
 
@@ -169,6 +170,7 @@ ruleTable([
     unknown: expectsLeafs(calmly(three.kill('n2'), mesh)),
     harmless: {
       'one that has moved to another hub': expectsLeafs(calmly(three, withLeaf('n3'))),
+      'one that is back under a new name': expectsLeafs(calmly(three, mesh.join('leaf', 'shop-7f9c', 'n1'))),
       'one that was connected only briefly': calmly(three, mesh),
     },
     clearsWithin: 100_000,
@@ -195,6 +197,14 @@ describe('a broken route', () => {
 });
 
 describe('a leaf node that does not return', () => {
+  it('is not replaced by a new one of another account', () => {
+    const other = mesh.join('leaf', 'lab', 'n1', { accounts: ['LAB'] });
+    const watch = new Watch().keep(expectsLeafs(linked(three, withLeaf('n2'))), 20_000);
+    expect(watch.keep(expectsLeafs(linked(three, other)), 40_000).find('leafMissing')?.values['leafs']).toEqual([
+      'shop',
+    ]);
+  });
+
   it('is forgotten', () => {
     const sources = { thresholds: { 'leaf-expected-after': 0, 'link-forgotten-after': 100_000 } };
     const state = (links: TestTopology) => (ms: number) => ({

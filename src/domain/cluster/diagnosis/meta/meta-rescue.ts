@@ -1,23 +1,19 @@
-import { isNotResponding } from '../../model/presence';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { metaSubject } from '../subjects';
 
 /** The meta group's quorum is below a majority for five minutes, which risks a split brain. */
 export const metaRescue: FindingRule = ({ model: { metas } }) =>
-  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers, rescue }) => {
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, rescue }) => {
     const id = `metaRescue:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);
     if (!rescue) return [];
     const { have, need, of } = quorum;
-    const missing = peers.flatMap(({ server, presence }) =>
-      server !== null && isNotResponding(presence) ? [server] : [],
-    );
     return bad({
       id,
       code: 'metaRescue',
       severity: 'P1',
       subjects: [metaSubject(domain)],
-      values: { have: have ?? 0, need, of, servers: missing },
+      values: { have: have ?? 0, need, of },
       raiseAfter: 1,
     });
   });

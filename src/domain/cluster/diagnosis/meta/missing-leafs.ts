@@ -1,6 +1,6 @@
 import type { ServerName } from '../../../base/ids';
 import type { DurationMs, LocalMs } from '../../../base/time';
-import { thresholdFor } from '../../../session/installation/thresholds';
+import { thresholdFor, type Thresholds } from '../../../session/installation/thresholds';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { serverDownId } from '../subjects';
 import { serverSubjects } from './link-ends';
@@ -11,6 +11,8 @@ const timeToRedial: DurationMs = 10_000;
 interface SeenLeaf {
   readonly name: ServerName;
   readonly hub: ServerName;
+  /** The accounts that it binds. */
+  readonly accounts: string;
   readonly firstSeen: LocalMs;
   readonly lastSeen: LocalMs;
 }
@@ -27,28 +29,57 @@ export function missingLeafs(): FindingRule {
     const survey = links();
     if (survey === null) return [...new Set([...seen.values()].map(idOf))].flatMap(unknown);
     const { value: topology, asOf } = survey;
-    for (const { kind, from: name, to: hub } of topology.links)
-      if (kind === 'leaf' && hub !== null)
-        seen.set(name, { name, hub, firstSeen: seen.get(name)?.firstSeen ?? asOf, lastSeen: asOf });
-
+    for (const { kind, from: name, to: hub, accounts } of topology.links) {
+      if (kind !== 'leaf' || hub === null) continue;
+      const firstSeen = seen.get(name)?.firstSeen ?? asOf;
+      seen.set(name, { name, hub, accounts: accounts.join(' '), firstSeen, lastSeen: asOf });
+    }
     const unread = new Set(topology.servers.flatMap((one) => (one.presence && one.asOf === null ? [one.name] : [])));
-    const [expectedAfter, forgottenAfter] = [
-      thresholdFor(thresholds, 'leaf-expected-after'),
-      thresholdFor(thresholds, 'link-forgotten-after'),
-    ];
+    const unlisted = [...seen.values()].filter(({ lastSeen }) => lastSeen !== asOf);
+    const gone = unlisted.filter(({ hub }) => !unread.has(hub));
+    forget(seen, gone, asOf, thresholds);
+
     const missing = new Map<string, [SeenLeaf, ...SeenLeaf[]]>();
-    const undecided = new Set<string>();
-    for (const leaf of seen.values()) {
-      const { name, hub, firstSeen, lastSeen } = leaf;
-      if (lastSeen === asOf) continue;
-      if (lastSeen - firstSeen < expectedAfter || asOf - lastSeen > forgottenAfter) seen.delete(name);
-      else if (unread.has(hub)) undecided.add(idOf(leaf));
-      else if (missing.has(idOf(leaf))) missing.get(idOf(leaf))?.push(leaf);
+    for (const leaf of gone.filter(({ name }) => seen.has(name))) {
+      const group = missing.get(idOf(leaf));
+      if (group) group.push(leaf);
       else missing.set(idOf(leaf), [leaf]);
     }
-    const found = [...missing].flatMap(([id, leafs]) => resultOf(id, leafs, asOf));
-    return [...found, ...[...undecided].flatMap(unknown)];
+    const undecided = new Set(unlisted.filter(({ hub }) => unread.has(hub)).map(idOf));
+    return [...[...missing].flatMap(([id, leafs]) => resultOf(id, leafs, asOf)), ...[...undecided].flatMap(unknown)];
   };
+}
+
+/**
+ * Forgets those that were connected only briefly, have been gone for long, or were replaced. A leaf node without a
+ * fixed name returns under a new one, so each newcomer stands in for one that binds the same accounts.
+ */
+function forget(
+  seen: Map<ServerName, SeenLeaf>,
+  gone: readonly SeenLeaf[],
+  asOf: LocalMs,
+  thresholds: Thresholds,
+): void {
+  if (gone.length === 0) return;
+  const expectedAfter = thresholdFor(thresholds, 'leaf-expected-after');
+  const forgottenAfter = thresholdFor(thresholds, 'link-forgotten-after');
+  // By accounts, the latest to connect last.
+  const connected = new Map<string, SeenLeaf[]>();
+  for (const leaf of [...seen.values()].sort((a, b) => a.firstSeen - b.firstSeen)) {
+    if (leaf.lastSeen !== asOf) continue;
+    const same = connected.get(leaf.accounts);
+    if (same) same.push(leaf);
+    else connected.set(leaf.accounts, [leaf]);
+  }
+  for (const { name, accounts, firstSeen, lastSeen } of gone) {
+    const newest = connected.get(accounts)?.at(-1);
+    if (newest && newest.firstSeen > firstSeen && newest.firstSeen >= lastSeen - expectedAfter) {
+      connected.get(accounts)?.pop();
+      // It takes over the age, and so stands in for no other.
+      seen.set(newest.name, { ...newest, firstSeen });
+      seen.delete(name);
+    } else if (lastSeen - firstSeen < expectedAfter || asOf - lastSeen > forgottenAfter) seen.delete(name);
+  }
 }
 
 function resultOf(id: string, leafs: readonly [SeenLeaf, ...SeenLeaf[]], asOf: LocalMs): readonly RuleResult[] {
