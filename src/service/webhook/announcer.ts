@@ -16,7 +16,7 @@ import { Urgency } from './urgency';
 /** How long the service may be without a session before that is reported (ms). */
 export const noSessionFor: DurationMs = 30_000;
 /** How long the rules get to find an incident again: one about a missing server or connection, and any other (ms). */
-export const findAgainWithin = { presence: 30_000, other: 900_000 } as const satisfies Record<string, DurationMs>;
+export const findAgainWithin = { presence: 30_000, other: 1_200_000 } as const satisfies Record<string, DurationMs>;
 
 /** An incident whose start was reported, and whose end is owed. */
 export const announcementSchema = v.object({
