@@ -7,6 +7,9 @@ const root = '^(src|scripts/lint-canary)';
 /** What the engine hands to the commands. Both engines may name this type; only the full one loads the commands. */
 const commandDeps = `${root}/commands/deps\\.ts$`;
 
+/** Gives the service the English texts and the addresses of the pages, for its webhook. */
+const serviceEnglish = `${root}/service/webhook/english\\.ts$`;
+
 const layers = {
   lib: [],
   domain: ['lib'],
@@ -29,7 +32,7 @@ const layerRules = Object.entries(layers).map(([layer, allowed]) => ({
   severity: 'error',
   from: {
     path: `${root}/${layer}/`,
-    pathNot: '\\.test\\.tsx?$' + (layer === 'engine' ? `|${root}/engine/full\\.ts$` : ''),
+    pathNot: ['\\.test\\.tsx?$', `${root}/engine/full\\.ts$`, serviceEnglish],
   },
   to: {
     path: `${root}/`,
@@ -100,8 +103,17 @@ module.exports = {
     {
       name: 'pure-layers-know-no-react',
       severity: 'error',
-      from: { path: `${root}/(lib|domain|wire|transport|collect|commands|engine|service)/`, pathNot: '\\.test\\.' },
+      from: {
+        path: `${root}/(lib|domain|wire|transport|collect|commands|engine|service)/`,
+        pathNot: ['\\.test\\.', serviceEnglish],
+      },
       to: { path: '^node_modules/(react|react-dom|@tanstack|zustand|recharts|i18next)' },
+    },
+    {
+      name: 'service-texts-reach-no-react',
+      severity: 'error',
+      from: { path: serviceEnglish },
+      to: { path: '^node_modules/(@types/)?(react|@tanstack|zustand|recharts)|\\.tsx$', reachable: true },
     },
     {
       name: 'node-only-in-the-service',
