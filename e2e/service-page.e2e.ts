@@ -125,7 +125,7 @@ test(
     const incident = page.getByTestId('latest-incident');
     const finding = page.locator('[data-testid="finding"][data-code="serverSilent"]');
     await expect(incident).toContainText('ongoing', reconnected);
-    await expect(finding).toHaveAttribute('data-state', 'warn', reconnected);
+    await expect(finding).toHaveAttribute('data-state', 'crit', reconnected);
     const [meta, topology] = [await openAt(page, service, 'meta'), await openAt(page, service, 'topology')];
     const latestLeader = meta.getByTestId('leadership').first();
     const routes = topology.getByTestId('routes-up');
