@@ -1,0 +1,86 @@
+import { join } from 'node:path';
+import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import { request } from '../../../scripts/cluster/request.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+
+interface Group {
+  readonly leader?: string;
+  readonly replicas?: readonly { readonly name: string; readonly current: boolean }[];
+  readonly desired?: unknown;
+}
+
+interface Reply {
+  readonly error?: { readonly description: string };
+  readonly config?: object;
+  readonly cluster?: Group;
+}
+
+/** Creates and changes the streams of the account `APP`, through `n1`. */
+export class ReplicaLab {
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Repeats a request until it is accepted, as groups may be electing. */
+  api(subject: string, body?: object): Promise<Reply> {
+    const { clientPort } = this.#cluster.server('n1');
+    const ask = async () => {
+      const reply = (await request(clientPort, this.#cluster.logins.app, `$JS.API.${subject}`, body)) as Reply;
+      if (reply.error) throw new Error(reply.error.description);
+      return reply;
+    };
+    return waitFor(ask, { what: subject, intervalMs: 500, timeoutMs: 60_000 });
+  }
+
+  async create(name: string, replicas: number, tag: string | null = null, config: object = {}): Promise<void> {
+    const placement = tag === null ? {} : { placement: { tags: [tag] } };
+    const subjects = [`${name}.>`];
+    await this.api(`STREAM.CREATE.${name}`, { name, subjects, num_replicas: replicas, ...placement, ...config });
+  }
+
+  async update(name: string, change: object): Promise<void> {
+    const { config } = await this.api(`STREAM.INFO.${name}`);
+    await this.api(`STREAM.UPDATE.${name}`, { ...config, ...change });
+  }
+
+  async lead(name: string, server: string): Promise<void> {
+    const isLed = async () => {
+      if ((await this.api(`STREAM.INFO.${name}`)).cluster?.leader === server) return true;
+      await this.api(`STREAM.LEADER.STEPDOWN.${name}`, { placement: { preferred: server } });
+      return false;
+    };
+    await waitFor(isLed, { what: `${server} leads ${name}`, intervalMs: 500 });
+  }
+
+  /** The repair that the findings recommend: down to the leader's replica, and up again. */
+  async rebuild(name: string): Promise<void> {
+    for (const replicas of [1, 3]) {
+      await this.update(name, { num_replicas: replicas });
+      const isDone = async () => {
+        const { cluster } = await this.api(`STREAM.INFO.${name}`);
+        return !cluster?.desired && (cluster?.replicas?.length ?? 0) === replicas - 1;
+      };
+      await waitFor(isDone, { what: `${name} is R${replicas}`, intervalMs: 500, timeoutMs: 60_000 });
+    }
+  }
+
+  /** The servers choose a consumer's peers, so it is created again until they are the wanted ones. */
+  async consumerOn(stream: string, name: string, servers: readonly string[]): Promise<void> {
+    const config = { durable_name: name, ack_policy: 'explicit', num_replicas: servers.length };
+    const isPlaced = async () => {
+      const { cluster } = await this.api(`CONSUMER.CREATE.${stream}.${name}`, { stream_name: stream, config });
+      const peers = [cluster?.leader, ...(cluster?.replicas ?? []).map((peer) => peer.name)];
+      if (servers.every((server) => peers.includes(server))) return true;
+      await this.api(`CONSUMER.DELETE.${stream}.${name}`);
+      return false;
+    };
+    await waitFor(isPlaced, { what: `${name} on ${servers.join(', ')}`, timeoutMs: 60_000 });
+  }
+
+  /** The folder with the message blocks of one replica. */
+  blocks(server: string, stream: string): string {
+    return join(this.#cluster.dir, server, 'jetstream', 'APP', 'streams', stream, 'msgs');
+  }
+}
