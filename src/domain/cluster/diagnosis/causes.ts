@@ -10,7 +10,7 @@ export interface CauseGroup {
 }
 
 /**
- * Groups findings by their first cause. A finding with two causes is in both groups. `cleared`: the causes of incidents
+ * Groups findings by their first cause. A finding with two causes is in both groups. `cleared`: the findings of incidents
  * that are not over, which still hold their consequences.
  */
 export function groupByCause(findings: readonly Finding[], cleared: readonly Finding[]): readonly CauseGroup[] {

@@ -167,3 +167,12 @@ describe('a decision', () => {
     expect(readTriage('text').size).toBe(0);
   });
 });
+
+describe('a chain of causes', () => {
+  it('stays one incident when its middle clears first', () => {
+    const [route, server] = [finding('route'), finding('server', { causedBy: ['route'] })];
+    const stream = finding('stream', { causedBy: ['server'] });
+    const board = new Board().find(route, server, stream).find(route, stream).find(stream);
+    expect(board.shape).toEqual({ route: ['open', 'route', 'stream', 'server'] });
+  });
+});

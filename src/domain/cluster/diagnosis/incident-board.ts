@@ -20,7 +20,7 @@ export function advanceIncidents(before: Incidents, findings: readonly Finding[]
   const byCause = new Map(ongoing.map((incident) => [incident.findings[0].id, incident]));
   const groups = groupByCause(
     findings,
-    ongoing.map(({ findings: [cause] }) => quiet(cause)),
+    ongoing.flatMap((incident) => incident.findings.map(quiet)),
   );
   const next = new Map<string, Incident>();
   const merged = new Set<Incident>();
