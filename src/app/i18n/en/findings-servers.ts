@@ -12,7 +12,7 @@ export default {
     evidence: 'It is a peer of the meta group, and has not responded since Conclave connected.',
     risk: 'Its replicas are out of service. Streams that exist only there may be missing from the lists.',
     steps:
-      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is gone for good, remove it on the Decommission page.',
+      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, remove it on the Decommission page.',
     avoid: 'Do not remove it while its disk may still hold the only replica of a stream.',
   },
   serverStopped: {
@@ -61,7 +61,7 @@ export default {
   jetStreamDisabled: {
     title: 'JetStream is disabled on {{subject}}',
     evidence: 'The server is running and responds, but reports that JetStream is off.',
-    risk: 'Its replicas are out of service. JetStream does not come back by itself.',
+    risk: 'Its replicas are out of service. JetStream does not recover automatically.',
     steps:
       'Look in its log for the reason, such as a full or read-only disk.\nRepair the disk, or restore the jetstream block of its configuration.\nRestart the server with the same name and data directory.',
     avoid: 'Do not remove it from the cluster or wipe its disk.',
