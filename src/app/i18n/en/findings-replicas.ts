@@ -85,7 +85,7 @@ export default {
     title_one: '{{subject}} has replicas with different contents',
     title_other: '{{subject}} have replicas with different contents',
     evidence:
-      'The fullest replica of {{first}} is on {{fullest}}, and the leader is {{leader}}. Messages: {{messages}}. Sequences: {{sequences}}. Bytes: {{sizes}}. Unlike the others: {{servers}}.',
+      '{{first}} differs on {{servers}}. Messages: {{messages}}. Sequences: {{sequences}}. Bytes: {{sizes}}. The fullest replica is on {{fullest}}, and the leader is {{leader}}.',
     risk: 'What clients read depends on which replica is the leader. The servers do not repair this, and the stream’s page may still show every replica as in sync.',
     steps:
       'Check which replica is right. It is usually the fullest, unless that one keeps messages that were acknowledged or deleted.\nIf it is not the leader, use Step down on the stream’s page and choose it. Before 2.11, repeat that until it is elected.\nBack up the stream.\nScale the stream to one replica, then back. The other replicas are rebuilt from the leader’s.',

@@ -69,7 +69,7 @@ export default {
   replicasDiffer: {
     title_other: '{{subject}} 的副本内容不一致',
     evidence:
-      '{{first}} 最完整的副本在 {{fullest}} 上，领导者是 {{leader}}。消息：{{messages}}。序列号：{{sequences}}。字节：{{sizes}}。与其他副本不同：{{servers}}。',
+      '{{first}} 在 {{servers}} 上与其他副本不同。消息：{{messages}}。序列号：{{sequences}}。字节：{{sizes}}。最完整的副本在 {{fullest}} 上，领导者是 {{leader}}。',
     risk: '客户端读到的内容取决于哪个副本是领导者。服务器不会修复此问题，流页面也可能仍将所有副本显示为已同步。',
     steps:
       '确认哪个副本是正确的。通常是最完整的那个，除非它保留了已确认或已删除的消息。\n如果它不是领导者，请在流页面上“让位”并选择它。在 2.11 之前，请重复让位直到它当选。\n备份该流。\n将该流缩容到一个副本，再扩容回去。其他副本会根据领导者的副本重建。',

@@ -28,8 +28,8 @@ ruleTable([
     when: 'idle',
     severity: 'P1',
     says:
-      'APP / ORDERS has replicas with different contents | The fullest replica of APP / ORDERS is on n1, and the leader is n1. ' +
-      'Messages: n1 100 · n2 100 · n3 60. Sequences: n1 1–100 · n2 1–100 · n3 1–100. Bytes: n1 1024 · n2 1024 · n3 600. Unlike the others: n3.',
+      'APP / ORDERS has replicas with different contents | APP / ORDERS differs on n3. Messages: 100 (n1, n2) / 60 (n3). ' +
+      'Sequences: 1–100. Bytes: 1024 (n1, n2) / 600 (n3). The fullest replica is on n1, and the leader is n1.',
     good: withOrders,
     bad: holding(withOrders, damaged),
     unknown: withOrders.kill('n3'),
@@ -51,7 +51,7 @@ ruleTable([
     code: 'replicasDiffer',
     when: 'a leader that lacks the newest messages',
     severity: 'P1',
-    says: /is on n2, and the leader is n1\. Messages: n2 100 · n3 100 · n1 90\..* others: n1\.$/,
+    says: /differs on n1\. Messages: 100 \(n2, n3\) \/ 90 \(n1\)\..* is on n2, and the leader is n1\.$/,
     good: withOrders,
     bad: withOrders.changeStream('ORDERS', { positions: { n1: 90 } }),
     unknown: disconnected,
@@ -60,7 +60,7 @@ ruleTable([
     code: 'replicasDiffer',
     when: 'as many messages, but other ones',
     severity: 'P1',
-    says: /Bytes: n1 1024 · n3 1024 · n2 900\. Unlike the others: n2\.$/,
+    says: /differs on n2\. Messages: 100\..* Bytes: 1024 \(n1, n3\) \/ 900 \(n2\)\./,
     good: withOrders,
     bad: holding(withOrders, { n2: { bytes: 900 } }),
     unknown: withOrders.kill('n2'),
@@ -69,7 +69,7 @@ ruleTable([
     code: 'replicasDiffer',
     when: 'under writes',
     severity: 'P1',
-    says: /is on n2, and the leader is n1\..* others: n1\.$/,
+    says: /differs on n1\..* is on n2, and the leader is n1\.$/,
     good: growing,
     bad: busy((last, server) => ({ firstSeq: 1, messages: last - (server === 'n1' ? 1 : 0) })),
     unknown: disconnected,
@@ -84,7 +84,7 @@ ruleTable([
     code: 'replicasDiffer',
     when: 'a replica of a busy work queue that keeps acknowledged messages',
     severity: 'P1',
-    says: /is on n3, and the leader is n1\..* others: n3\.$/,
+    says: /differs on n3\..* is on n3, and the leader is n1\.$/,
     good: busy((last) => ({ firstSeq: last - 4, messages: 5 })),
     bad: busy((last, server) =>
       server === 'n3' ? { firstSeq: 700, messages: 9 } : { firstSeq: last - 4, messages: 5 },

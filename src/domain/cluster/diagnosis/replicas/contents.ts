@@ -149,6 +149,20 @@ function gapOf({ replicas, mark }: Member): number {
   return Math.max(...held) - Math.min(...held);
 }
 
+/** Such as `80 (n1, n2) / 50 (n3)`, or just `80` if they agree. */
+function sideBySide(
+  replicas: readonly Reported[],
+  figureOf: (state: StreamState) => string,
+): { readonly text: string } {
+  const holders = new Map<string, ServerName[]>();
+  for (const { server, state } of replicas)
+    holders.set(figureOf(state), [...(holders.get(figureOf(state)) ?? []), server]);
+  const parts = [...holders].map(([figure, servers]) =>
+    holders.size > 1 ? `${figure} (${servers.sort().join(', ')})` : figure,
+  );
+  return { text: parts.join(' / ') };
+}
+
 function describe(
   model: ClusterModel,
   members: Some<Member>,
@@ -161,9 +175,6 @@ function describe(
       Number(odd.includes(a.server)) - Number(odd.includes(b.server)) ||
       Number(b.role === 'leader') - Number(a.role === 'leader'),
   );
-  const sideBySide = (text: (state: StreamState) => string) => ({
-    text: bySize.map(({ server, state }) => `${server} ${text(state)}`).join(' · '),
-  });
   return {
     code: 'replicasDiffer',
     severity: 'P1',
@@ -172,9 +183,9 @@ function describe(
       servers: odd,
       fullest: bySize[0]?.server ?? '',
       leader: replicas.find(({ role }) => role === 'leader')?.server ?? '',
-      messages: sideBySide(({ messages }) => String(messages)),
-      sequences: sideBySide(({ firstSeq, lastSeq }) => `${firstSeq}–${lastSeq}`),
-      sizes: sideBySide(({ bytes }) => String(bytes)),
+      messages: sideBySide(bySize, ({ messages }) => String(messages)),
+      sequences: sideBySide(bySize, ({ firstSeq, lastSeq }) => `${firstSeq}–${lastSeq}`),
+      sizes: sideBySide(bySize, ({ bytes }) => String(bytes)),
     }),
     since: mark.at,
     raiseAfter: 1,
