@@ -131,12 +131,14 @@ describe('accounts in a configuration file', () => {
   });
 
   it.concurrent('signInsRefused, then authCalloutDown', { timeout }, async () => {
+    const repair = repeat(1100, () => isRefused('ada'));
     const refused = await watcher.prove({
-      ...{ code: 'signInsRefused', severity: 'P3' },
-      cause: () => Promise.all(Array.from({ length: 15 }, () => isRefused('ada'))),
-      repair: () => Promise.resolve(),
+      code: 'signInsRefused',
+      severity: 'P3',
+      cause: () => Promise.resolve(),
+      repair,
     });
-    expect(refused.values).toMatchObject({ user: 'ada', refused: 15 });
+    expect(refused.values).toMatchObject({ addresses: ['127.0.0.1'] });
     await callout.close();
     const end = repeat(3000, () => isRefused('bob'));
     await watcher.prove({
