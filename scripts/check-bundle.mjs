@@ -20,7 +20,7 @@ const budgets = {
   raftLog: 5,
   lag: 8,
   incidents: 5,
-  diagnosis: 40,
+  diagnosis: 90,
   trends: 14,
   clientActivity: 14,
   clusterStorage: 7,

@@ -266,6 +266,7 @@ describe('the verdict', () => {
     ['Degraded. 1 open problem.', { mark: 'warn' }, open],
     ['Degraded. 1 open problem.', {}, open],
     ['Checking. Consumers are loading (50%).', { readingConsumers: { read: 1, of: 2 } }, none],
+    ['Critical. 1 open problem.', {}, { ...open, worst: 'P1' }],
     [healthy, {}, none],
     [healthy, {}, { ...open, worst: 'P3' }],
     [`Checking. ${details}`, {}, null],

@@ -57,6 +57,7 @@ const marks = {
   healthy: 'ok',
   settling: 'busy',
   degraded: 'warn',
+  critical: 'crit',
   outage: 'crit',
   checking: 'unknown',
   unknown: 'unknown',
@@ -66,6 +67,7 @@ const marks = {
 function verdictOf({ summary, problems }: OverviewHeadlineInput, isWrong: boolean, hasGaps: boolean) {
   const { mark, reading, readingConsumers, uncertain } = summary;
   if (mark === 'crit') return 'outage';
+  if (problems?.worst === 'P1') return 'critical';
   if (mark === 'warn' || isWrong) return 'degraded';
   if (mark === 'busy') return 'settling';
   if (reading !== null || readingConsumers !== null || problems === null) return 'checking';

@@ -49,7 +49,7 @@ it.each([
   ['ok', ['quiet'], undefined, undefined],
   ['ok', ['open', 'quiet'], 'warn', '1 open problem'],
   ['crit', ['open', 'open'], 'crit', '2 open problems'],
-  ['crit', [], 'crit', 'Outage'],
+  ['crit', [], 'crit', 'Outage or critical problem'],
 ] as const)('a cluster that is %s with findings %j marks Overview as %s', async (state, phases, mark, label) => {
   expect(await show('live', state, phases)).toEqual({ mark, label, streams: 'Streams30' });
 });

@@ -18,6 +18,7 @@ export function useWorstState(): WorstState {
   const problems = row.problems?.count ?? 0;
   const { mark, readingConsumers } = row.summary;
   // Some problems, such as a full disk, are only known from the findings.
+  if (row.problems?.worst === 'P1') return { mark: 'crit', problems };
   if (isDegraded(row.problems)) return { mark: worstMark([mark, 'warn'], 'unknown'), problems };
   const isChecking = readingConsumers !== null || row.problems === null;
   return { mark: mark === 'ok' && isChecking ? 'unknown' : mark, problems };

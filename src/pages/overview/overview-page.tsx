@@ -1,7 +1,8 @@
 import { clsx } from 'clsx';
 import * as v from 'valibot';
-import { isDegraded } from '../../domain/cluster/diagnosis/incident';
+import { isAboutConnection, isDegraded, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { ClusterRow } from '../../engine/protocol';
+import { useStaleness } from '../../state/use-engine-state';
 import { useFlows } from '../../state/flows';
 import { useIncidents } from '../../state/use-incidents';
 import { usePageSearch } from '../../state/use-page-search';
@@ -42,16 +43,19 @@ const search = v.object({ incident: v.fallback(v.string(), '') });
 function WithGuide({ cluster }: { readonly cluster: ClusterRow }) {
   const [{ incident: selected }, set] = usePageSearch(search);
   const { rows, loaded } = useIncidents();
+  const isEngineLost = useStaleness() === 'engine';
+  const isCurrent = (one: Incident) => cluster.link === 'live' || (!isEngineLost && isAboutConnection(one));
+  const incident = rows.find(({ id }) => id === selected);
   const isOpen = selected !== '' && loaded;
   return (
     <div className={clsx('@container', isOpen && 'flex h-full')}>
       <div className={clsx(isOpen && 'hidden min-w-0 flex-1 overflow-y-auto @5xl:block')}>
-        <Overview cluster={cluster} incidents={rows} selected={selected} />
+        <Overview cluster={cluster} incidents={rows} selected={selected} isCurrent={isCurrent} />
       </div>
       {isOpen && (
         <IncidentGuide
-          incident={rows.find(({ id }) => id === selected)}
-          isLive={cluster.link === 'live'}
+          incident={incident}
+          isLive={incident !== undefined && isCurrent(incident)}
           onClose={() => {
             // The link is hidden until the page has been rendered without the guide.
             const link = document.querySelector<HTMLElement>('a[aria-current="true"][href*="incident="]');
@@ -64,7 +68,7 @@ function WithGuide({ cluster }: { readonly cluster: ClusterRow }) {
   );
 }
 
-interface OverviewProps extends Pick<IncidentRowsProps, 'incidents' | 'selected'> {
+interface OverviewProps extends Pick<IncidentRowsProps, 'incidents' | 'selected' | 'isCurrent'> {
   readonly cluster: ClusterRow;
 }
 
@@ -73,7 +77,7 @@ function Overview({ cluster, ...props }: OverviewProps) {
   const { onRange, ...chart } = useTrendCharts('cluster', '');
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
-  const listed = { ...props, isLive: cluster.link === 'live', range: range === defaultRange ? '' : range };
+  const listed = { ...props, range: range === defaultRange ? '' : range };
   // Any other meta group is one line above the servers.
   const troubledMetas = cluster.metas.filter(({ mark }) => mark === 'crit');
   return (

@@ -5,6 +5,7 @@ export default {
   verdict: {
     healthy: 'Healthy',
     degraded: 'Degraded',
+    critical: 'Critical',
     outage: 'Outage',
     settling: 'Settling',
     checking: 'Checking',

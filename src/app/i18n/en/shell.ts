@@ -19,7 +19,7 @@ export default {
     ok: 'Healthy',
     busy: 'Settling',
     warn: 'Degraded',
-    crit: 'Outage',
+    crit: 'Outage or critical problem',
     unknown: 'State unknown',
   },
   cluster: 'Cluster',

@@ -3,6 +3,7 @@ export default {
   verdict: {
     healthy: '健康',
     degraded: '已降级',
+    critical: '严重',
     outage: '服务中断',
     settling: '调整中',
     checking: '检查中',

@@ -17,7 +17,7 @@ export default {
     ok: '健康',
     busy: '调整中',
     warn: '降级',
-    crit: '服务中断',
+    crit: '服务中断或严重问题',
     unknown: '状态未知',
   },
   cluster: '集群',

@@ -76,6 +76,11 @@ export function isDegraded(problems: Pick<ProblemCount, 'worst'> | null): boolea
   return problems?.worst === 'P1' || problems?.worst === 'P2';
 }
 
+/** Whether it is about Conclave's lost connection, and so the one thing that is known without a connection. */
+export function isAboutConnection({ findings: [{ code }] }: Incident): boolean {
+  return code === 'clusterUnreachable' || code === 'conclaveRefused';
+}
+
 /** The finding that names an incident: its cause, or what is left once that has cleared. */
 export function leadFinding({ findings }: Incident): Finding {
   return findings.find(({ phase }) => phase === 'open') ?? findings[0];

@@ -14,7 +14,8 @@ import { formatAge } from '../../../widgets/format';
 
 export interface IncidentRowsProps {
   readonly incidents: readonly Incident[];
-  readonly isLive: boolean;
+  /** Whether what an incident says is known to be true now. */
+  readonly isCurrent: (incident: Incident) => boolean;
   /** The id of the incident whose guide is open. */
   readonly selected: string;
   /** The chart's range, which opening a guide keeps. */
@@ -31,7 +32,10 @@ export function IncidentRows({ incidents, className, ...shown }: IncidentRowsPro
   const { t } = useTranslation();
   const sorted = incidents.toSorted(
     (a, b) =>
-      phases.indexOf(a.phase) - phases.indexOf(b.phase) || compareSeverity(a.severity, b.severity) || a.since - b.since,
+      Number(shown.isCurrent(b)) - Number(shown.isCurrent(a)) ||
+      phases.indexOf(a.phase) - phases.indexOf(b.phase) ||
+      compareSeverity(a.severity, b.severity) ||
+      a.since - b.since,
   );
   return (
     <ul className={className}>
@@ -47,7 +51,8 @@ export function IncidentRows({ incidents, className, ...shown }: IncidentRowsPro
 
 type RowProps = Omit<IncidentRowsProps, 'incidents'> & { readonly incident: Incident; readonly isFirst: boolean };
 
-function Row({ incident, isFirst, isLive, selected, range }: RowProps) {
+function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
+  const isLive = isCurrent(incident);
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { id, phase, severity, triage } = incident;

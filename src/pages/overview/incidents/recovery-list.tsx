@@ -31,13 +31,13 @@ export function RecoveryList({ incident, isLive }: { readonly incident: Incident
           const state = !isLive && incident.phase !== 'resolved' ? 'unknown' : done === of ? 'done' : 'open';
           return (
             <li key={label} data-testid="recovery-check" data-state={state} className="flex items-center gap-2">
-              <Mark tone={state === 'done' ? 'ok' : 'unknown'} label={t(`incidents:recovery.${state}`)} />
+              <Mark tone={state === 'done' ? 'ok' : 'unknown'} />
               <span className="min-w-0 flex-1">{label}</span>
-              {of > 1 && state !== 'unknown' && (
-                <span className="type-mono text-text-2">
-                  {formatCount(done)}/{formatCount(of)}
-                </span>
-              )}
+              <span className="type-small text-text-2">
+                {of > 1 && state !== 'unknown'
+                  ? `${formatCount(done)}/${formatCount(of)}`
+                  : t(`incidents:recovery.${state}`)}
+              </span>
             </li>
           );
         })}

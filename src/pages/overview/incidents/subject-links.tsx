@@ -1,4 +1,5 @@
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
+import { expectedCodes } from '../../../domain/cluster/diagnosis/expected/codes';
 import type { Finding, FindingSubject } from '../../../domain/cluster/diagnosis/finding';
 import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
@@ -38,7 +39,7 @@ export function SubjectLinks({ finding, limit }: SubjectLinksProps) {
       {subjects.map(
         (subject, index) =>
           subject.kind !== 'cluster' && (
-            <a key={index} href={hrefOf(cluster, subject)} className={link}>
+            <a key={index} href={hrefOf(cluster, code, subject)} className={link}>
               {subject.kind === 'meta' ? t('incidents:metaGroup') : <Name text={subject.name} />}
             </a>
           ),
@@ -55,6 +56,9 @@ export function SubjectLinks({ finding, limit }: SubjectLinksProps) {
   );
 }
 
-function hrefOf(cluster: string, subject: Exclude<FindingSubject, { kind: 'cluster' }>): string {
+function hrefOf(cluster: string, code: FindingCode, subject: Exclude<FindingSubject, { kind: 'cluster' }>): string {
+  // A missing asset has no page of its own.
+  if (expectedCodes.some((one) => one === code) && (subject.kind === 'stream' || subject.kind === 'consumer'))
+    return paths.expected(cluster, { asset: subject.kind === 'stream' ? subject.stream : subject.consumer });
   return subject.kind === 'account' ? paths.account(cluster, subject.account) : paths.subject(cluster, subject);
 }
