@@ -12,7 +12,7 @@ import { watchFindings } from './prove';
 
 const minutes = Number(process.env['CONCLAVE_QUIET_MINUTES'] ?? 0);
 
-/** What is true while one of the demo's servers is stopped. It has R1 and R2 streams, which stop with their server. */
+/** What is true while one of the demo's servers is stopped. It has R1 and R2 assets, which stop with their server. */
 const causes: readonly FindingCode[] = ['serverLeaving', 'serverStopped'];
 const consequences: readonly FindingCode[] = [
   'streamReduced',
