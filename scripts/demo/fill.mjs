@@ -1,4 +1,5 @@
 // @ts-check
+import { isAtLeast } from '../cluster/version.mjs';
 import { waitFor } from '../cluster/wait.mjs';
 import { askUntilAnswered } from './ask.mjs';
 import { demoBuckets, demoStreams } from './assets.mjs';
@@ -132,10 +133,11 @@ async function create(connection, manager, { config, consumers = [] }, there) {
   if (consumers.length === 0) return;
   const reading = await names(connection, `CONSUMER.NAMES.${config.name}`);
   const missing = consumers.filter((one) => !reading.has(one.durable_name));
+  const unsupported = isAtLeast(connection.info?.version ?? '2.10.0', 2, 10) ? {} : { metadata: undefined };
   await Promise.all(
     missing.map((consumer) =>
       askUntilAnswered(`${consumer.durable_name} of ${config.name} is created`, () =>
-        manager.consumers.add(config.name, /** @type {any} */ (consumer)),
+        manager.consumers.add(config.name, /** @type {any} */ ({ ...consumer, ...unsupported })),
       ),
     ),
   );
