@@ -232,7 +232,8 @@ export default {
     clientGone: '此连接已关闭。',
     ownConnection: '此连接属于或可能属于本控制台。',
     notAMember: '此服务器不是元组的对等节点。',
-    heardElsewhere: '此服务器对 Conclave 无响应，但另一台服务器仍与其保持联系。服务器仍在运行，请检查通往它的网络路径。',
+    heardElsewhere:
+      '此服务器对 Conclave 无响应，但另一台服务器仍与其保持联系。服务器仍在运行，请检查通往它的网络路径。',
     serverAnswers: '此服务器有响应。移除它会停用其 JetStream，并使其数据无法访问。',
     noQuorum: '有响应的对等节点过少，当前或移除后将达不到法定人数。',
     streamsLost: '此操作会导致流丢失。请先删除这些流，或输入服务器名称和流的数量以接受丢失。',

@@ -9,7 +9,7 @@ import { accountSubject, surveyRule } from './survey-rule';
 /** `null`: not soon. */
 export function expirySeverity(left: DurationMs, thresholds: Thresholds): 'P2' | 'P3' | null {
   if (left <= thresholdFor(thresholds, 'jwt-expiry-critical')) return 'P2';
-  return left <= thresholdFor(thresholds, 'jwt-expiry-warning') ? 'P3' : null;
+  return left <= thresholdFor(thresholds, 'jwt-expiry-warn') ? 'P3' : null;
 }
 
 export function accountJwtExpiry(): FindingRule {

@@ -34,5 +34,5 @@ export function limitName(setting: string, { domain, tier }: Quota): string {
 
 /** Once raised, a finding stays down to nine tenths of the threshold. */
 export function isNearLimit(share: number, id: string, { thresholds, isRaised }: RuleInput): boolean {
-  return share >= thresholdFor(thresholds, 'account-warning') * (isRaised(id) ? 0.9 : 1);
+  return share >= thresholdFor(thresholds, 'account-warn') * (isRaised(id) ? 0.9 : 1);
 }

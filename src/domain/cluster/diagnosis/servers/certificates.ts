@@ -9,7 +9,7 @@ export function certificateExpiry(): FindingRule {
     const notAfter = Math.min(...varz.certificates.map((certificate) => certificate.notAfter));
     const left = notAfter - varz.server.time - (model.now - varz.asOf);
     const isCritical = left <= threshold('tls-cert-critical');
-    if (!isCritical && left > threshold('tls-cert-warning')) return 'good';
+    if (!isCritical && left > threshold('tls-cert-warn')) return 'good';
     const blocks = varz.certificates.filter((one) => one.notAfter === notAfter).map(({ block }) => block);
     return {
       code: left > 0 ? 'certificateExpiring' : 'certificateExpired',

@@ -34,7 +34,7 @@ export function clocksApart(): FindingRule {
     if (own === undefined || usual === undefined || offsets.length < 2) return 'unknown';
     const apart = Math.abs(own.offset - usual.offset);
     const certain = apart - Math.max(server.responseTime ?? 0, usual.server.responseTime ?? 0);
-    if (own === usual || !reaches(certain, 'clock-skew-warning')) return 'good';
+    if (own === usual || !reaches(certain, 'clock-skew-warn')) return 'good';
     const [ahead, behind] = own.offset > usual.offset ? [server, usual.server] : [usual.server, server];
     return {
       code: 'clocksApart',

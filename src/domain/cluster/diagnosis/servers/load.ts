@@ -21,7 +21,7 @@ function memoryHigh({ server: { load }, varz, threshold, reaches }: Judged): Ver
   if (load === null || varz === null) return 'unknown';
   const [used, limit] = [approximate(load.memory), approximate(varz.memoryLimit ?? 0)];
   const share = used / limit;
-  if (limit === 0 || !reaches(share, 'memory-warning')) return 'good';
+  if (limit === 0 || !reaches(share, 'memory-warn')) return 'good';
   return {
     code: 'memoryHigh',
     severity: share >= threshold('memory-critical') ? 'P2' : 'P3',
@@ -35,7 +35,7 @@ function cpuHigh({ server: { load }, varz, threshold, reaches }: Judged): Verdic
   if (load === null || varz === null) return 'unknown';
   const cores = Math.min(load.cores, varz.maxProcs ?? Infinity);
   const share = Math.min(1, load.cpu / 100 / cores);
-  if (cores === 0 || !reaches(share, 'cpu-warning')) return 'good';
+  if (cores === 0 || !reaches(share, 'cpu-warn')) return 'good';
   const values = { share: { share }, cores };
   return { code: 'cpuHigh', severity: 'P3', weight: share, values, holdFor: threshold('load-for') };
 }
@@ -44,7 +44,7 @@ function connectionsNearLimit({ server: { load }, varz, threshold, reaches }: Ju
   if (load === null || varz === null) return 'unknown';
   const limit = varz.maxConnections === 'unlimited' ? 0 : approximate(varz.maxConnections);
   const share = load.connections / limit;
-  if (limit === 0 || !reaches(share, 'connections-warning')) return 'good';
+  if (limit === 0 || !reaches(share, 'connections-warn')) return 'good';
   const severity = share >= threshold('connections-critical') ? 'P2' : 'P3';
   return { code: 'connectionsNearLimit', severity, weight: share, values: { used: load.connections, limit } };
 }

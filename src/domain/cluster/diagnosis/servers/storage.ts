@@ -30,7 +30,7 @@ function fillOf(used: Limit, limit: Limit) {
 const levels = [
   ['P1', 'storage-critical'],
   ['P2', 'storage-high'],
-  ['P3', 'storage-warning'],
+  ['P3', 'storage-warn'],
 ] as const;
 
 /** A server rejects writes at its own limit. The size of its disk cannot be seen over NATS. */
@@ -40,7 +40,7 @@ function nearlyFull(code: 'storageFull' | 'memoryStoreFull', read: (totals: JszT
     const fill = read(totals);
     if (fill === null) return 'good';
     const severity = levels.find(([, name]) => fill.weight >= threshold(name))?.[0];
-    if (severity === undefined && !reaches(fill.weight, 'storage-warning')) return 'good';
+    if (severity === undefined && !reaches(fill.weight, 'storage-warn')) return 'good';
     return { code, severity: severity ?? 'P3', ...fill };
   });
 }
