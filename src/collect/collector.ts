@@ -1,6 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
-import type { ConnectionState, Observation, Undecodable } from '../domain/replies/observation';
+import type { ConnectionState, Observation } from '../domain/replies/observation';
 import type { Identity } from '../domain/session/access/identity';
 import { ok, type Result } from '../lib/result';
 import type { Transport, Unsubscribe } from '../transport/transport';
@@ -13,7 +13,7 @@ import { subscribeToEvents } from './event-subscriptions';
 import { HealthPoll } from './health-poll';
 import { HeavyRequestQueue } from './heavy-request-queue';
 import { requestSelfInfo, toIdentity, type DiscoveryProblem } from './identity';
-import { createIngest, type Ingest, type ObservationSink } from './ingest';
+import { createIngest, UndecodableTally, type Ingest, type ObservationSink } from './ingest';
 import { LivenessPoll } from './liveness-poll';
 import { RaftPoll, type WatchedGroup } from './raft-poll';
 import type { IntakeRecording } from './recording';
@@ -42,6 +42,7 @@ export interface CollectorDeps {
 
 /** Keeps the model fresh: decides what to poll, when, and from which servers. */
 export class Collector {
+  readonly unread = new UndecodableTally();
   readonly #deps: CollectorDeps;
   readonly #take: Ingest;
   readonly #abort = new AbortController();
@@ -69,13 +70,11 @@ export class Collector {
   #hasConsumerList = false;
   #placed = false;
   #streamTotal = 0;
-  #unread: { readonly count: number; readonly latest: Undecodable | null } = { count: 0, latest: null };
 
   constructor(deps: CollectorDeps) {
     const { transport, clock } = deps;
     this.#deps = deps;
-    const count = (latest: Undecodable) => (this.#unread = { count: this.#unread.count + 1, latest });
-    this.#take = createIngest(deps.recording, (observations, urgent) => this.#observed(observations, urgent), count);
+    this.#take = createIngest(deps.recording, (all, urgent) => this.#observed(all, urgent), this.unread.add);
     this.#access = new AccountAccessProbe({
       transport,
       clock,
@@ -163,11 +162,6 @@ export class Collector {
   /** A page is visible, or the service polls. */
   get isVisible(): boolean {
     return this.#visible;
-  }
-
-  /** Replies and events that could not be decoded so far. */
-  get unread(): { readonly count: number; readonly latest: Undecodable | null } {
-    return this.#unread;
   }
 
   /** Short names of the requests and subscriptions that were denied. */

@@ -24,3 +24,14 @@ export function createIngest(
     return taken;
   };
 }
+
+/** The replies and events that could not be decoded so far. */
+export class UndecodableTally {
+  count = 0;
+  latest: Undecodable | null = null;
+
+  readonly add = (undecodable: Undecodable): void => {
+    this.count += 1;
+    this.latest = undecodable;
+  };
+}

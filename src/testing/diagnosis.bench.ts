@@ -21,7 +21,7 @@ async function measure(streams: number) {
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
   const writing = setInterval(() => busy.forEach((stream) => (stream.lastSeq += 5)), 1000);
   let spent = 0;
-  const { observe } = DiagnosisView.prototype;
+  const observe = Reflect.get(DiagnosisView.prototype, 'observe');
   // Not a spy, which would keep every model alive.
   DiagnosisView.prototype.observe = function timed(model) {
     const start = performance.now();
