@@ -3,7 +3,7 @@ import { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
 import { countProblems, type ProblemCount, type TriageRequest } from '../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
 import { createRules } from '../domain/cluster/diagnosis/rules';
-import { withTriage } from '../domain/cluster/diagnosis/triage';
+import { extentOf, withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { ExpectedView } from './expected-view';
 import { RuleSourcesReader, type RuleSourcesDeps } from './rule-sources';
@@ -51,9 +51,10 @@ export class DiagnosisView {
   /** Resolves with whether the decision was stored. */
   async triage({ incident: id, decision }: TriageRequest, by: string | null): Promise<boolean> {
     const { clock, host } = this.#deps;
-    const severity = this.incidents.get(id)?.severity;
-    if (severity === undefined) return false;
-    const isStored = await this.#triage.decide(id, decision && { ...decision, by, at: clock.now(), severity });
+    const incident = this.incidents.get(id);
+    if (incident === undefined) return false;
+    const triage = decision && { ...decision, ...extentOf(incident), by, at: clock.now() };
+    const isStored = await this.#triage.decide(incident.findings[0].id, triage);
     host.flush();
     return isStored;
   }

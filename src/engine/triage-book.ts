@@ -22,6 +22,8 @@ export class TriageBook {
   readonly #deps: TriageBookDeps;
   readonly #startedAt: LocalMs;
   #list: TriageList = new Map();
+  /** Kept while the connection is down, because that is an incident too. */
+  #documents: ClusterDocuments | null = null;
   #readAt: LocalMs | null = null;
   /** Changes are made one after another, each to what is stored. */
   #last: Promise<unknown> = Promise.resolve();
@@ -33,10 +35,11 @@ export class TriageBook {
 
   /** The decisions that still apply. Call with every model. */
   current(incidents: Incidents, now: LocalMs): TriageList {
+    this.#documents ??= this.#deps.documents();
     const prune = (list: TriageList) => pruneTriage(list, incidents, now, this.#startedAt);
     const pruned = prune(this.#list);
     const isDue = this.#readAt === null || Math.abs(now - this.#readAt) >= readPeriod;
-    if ((isDue || pruned !== this.#list) && this.#deps.documents() !== null) {
+    if ((isDue || pruned !== this.#list) && this.#documents !== null) {
       this.#readAt = now;
       void this.#change(prune);
     }
@@ -44,14 +47,14 @@ export class TriageBook {
   }
 
   /** Resolves with whether the decision was stored. `null` withdraws it. */
-  decide(incident: string, triage: Triage | null): Promise<boolean> {
-    const entry = readTriage([[incident, triage]]);
+  decide(cause: string, triage: Triage | null): Promise<boolean> {
+    const entry = readTriage([[cause, triage]]);
     if (triage !== null && entry.size === 0) return Promise.resolve(false);
-    return this.#change((list) => new Map([...[...list].filter(([id]) => id !== incident), ...entry]));
+    return this.#change((list) => new Map([...[...list].filter(([id]) => id !== cause), ...entry]));
   }
 
   #change(change: (stored: TriageList) => TriageList): Promise<boolean> {
-    const { clock, documents, onError } = this.#deps;
+    const { clock, onError } = this.#deps;
     const apply = async (own: ClusterDocuments) => {
       const stored = readTriage(await own.read(kind));
       const changed = change(stored);
@@ -60,7 +63,7 @@ export class TriageBook {
       return true;
     };
     const done = this.#last.then(async () => {
-      const own = documents();
+      const own = this.#documents;
       return own !== null && (await withStorageTimeout(clock, apply(own))) === true;
     });
     const isStored = done.catch((error: unknown) => {

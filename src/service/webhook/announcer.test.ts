@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Triage } from '../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../domain/cluster/diagnosis/incident-board';
 import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
@@ -32,10 +33,10 @@ class Service {
     return this.messages.map(({ status, name }) => `${status} ${name}`);
   }
 
-  keep(cluster: TestCluster, duration: number): this {
+  keep(cluster: TestCluster, duration: number, findings?: readonly Finding[]): this {
     for (const end = this.#ms + duration; this.#ms < end; this.#ms += 2000) {
       const model = this.#replay.then(this.#ms + 100, cluster.poll(this.#ms));
-      this.#incidents = advanceIncidents(this.#incidents, this.#replay.findings, model);
+      this.#incidents = advanceIncidents(this.#incidents, findings ?? this.#replay.findings, model);
       const incidents = new Map([...this.#incidents].map(([id, one]) => [id, { ...one, triage: this.triage }]));
       const view = { model, incidents, cluster: clusterRow(model, 'C 1', null, null, null) };
       this.messages.push(...this.#announcer.observe({ view, failure: null }, model.now));
@@ -100,7 +101,16 @@ describe('a server that is lost', () => {
   });
 
   it('is not announced while it is muted, but gets its end if it was announced before', () => {
-    const muted: Triage = { kind: 'muted', reason: 'work', until: at(1e9), by: null, at: at(0), severity: 'P1' };
+    const muted: Triage = {
+      kind: 'muted',
+      reason: 'work',
+      until: at(1e9),
+      by: null,
+      at: at(0),
+      severity: 'P1',
+      count: 1,
+      critical: [],
+    };
     const service = started(replicated);
     service.triage = muted;
     expect(service.keep(replicated.kill('n3'), minute).sent).toEqual([]);
@@ -156,6 +166,36 @@ describe('after a restart of the service', () => {
   it('a server gets no end while the others know it only by its id', () => {
     const service = restarted().keep(withSingle.killAndForget('n3'), findAgainWithin.other + minute);
     expect(service.sent).not.toContain('resolved serverSilent');
+  });
+});
+
+describe('a reported incident that turns out to be a consequence', () => {
+  const finding = (id: string, more: Partial<Finding> = {}): Finding => ({
+    id,
+    code: 'streamFull',
+    severity: 'P1',
+    subjects: [{ kind: 'cluster', name: id }],
+    count: 1,
+    causedBy: ['cause'],
+    values: {},
+    firstSeen: at(10_000),
+    lastSeen: at(30_000),
+    phase: 'open',
+    ...more,
+  });
+  const [mild, reported, cause] = [finding('mild', { severity: 'P2' }), finding('reported'), finding('cause')];
+  const merged = () =>
+    started(replicated)
+      .keep(replicated, 10_000, [mild, reported])
+      .keep(replicated, 10_000, [{ ...cause, causedBy: [] }, mild, reported]);
+
+  it('is not reported again under its cause', () => {
+    expect(merged().sent).toEqual(['firing streamFull']);
+  });
+
+  it('does not end with one good poll', () => {
+    const findings = [{ ...cause, causedBy: [] }, mild, { ...reported, phase: 'quiet' as const }];
+    expect(merged().keep(replicated, 2000, findings).sent).toEqual(['firing streamFull']);
   });
 });
 

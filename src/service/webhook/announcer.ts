@@ -18,6 +18,9 @@ export const noSessionFor: DurationMs = 30_000;
 /** How long the rules get to find an incident again: one about a missing server or connection, and any other (ms). */
 export const findAgainWithin = { presence: 30_000, other: 1_200_000 } as const satisfies Record<string, DurationMs>;
 
+/** A finding has cleared once three checks of a slow rule have not found it (ms). */
+const clearTime: DurationMs = 30_000;
+
 /** An incident whose start was reported, and whose end is owed. */
 export const announcementSchema = v.object({
   /** The incident's own id. Its `since` is not compared, because the rules forget that when the service restarts. */
@@ -105,7 +108,9 @@ export class Announcer {
     else if (holders.length > 0) {
       // Its cause may have become a consequence of another.
       const isOpen = ongoing.some(({ findings }) =>
-        findings.some(({ id, phase }) => id === one.cause && phase === 'open'),
+        findings.some(
+          ({ id, phase, lastSeen }) => id === one.cause && (phase === 'open' || now - lastSeen < clearTime),
+        ),
       );
       if (!isOpen) return this.#end(one, now, false);
     } else if (canBeJudged(one, model)) {
@@ -155,6 +160,7 @@ function isSame(one: Announcement, { id, findings: [cause] }: Incident): boolean
 /** After a restart, the consequences of a cause may be found before the cause, or without it. */
 function covers(one: Announcement, incident: Incident, all: readonly Incident[]): boolean {
   if (isSame(one, incident)) return true;
+  if (incident.findings[0].firstSeen <= one.at && incident.findings.some(({ id }) => id === one.cause)) return true;
   return one.findings.includes(incident.findings[0].id) && !all.some((other) => isSame(one, other));
 }
 

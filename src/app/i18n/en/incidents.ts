@@ -34,14 +34,14 @@ export default {
   muted: {
     open: 'Mute…',
     title: 'Mute this incident',
-    effect: 'Until the mute ends, the incident is not counted or reported, unless it becomes more severe.',
+    effect: 'Until the mute ends, the incident is not counted or reported, unless it becomes worse.',
     period: 'Mute for',
     confirm: 'Mute',
   },
   accepted: {
     open: 'Accept…',
     title: 'Accept this as intended',
-    effect: 'It is not counted or reported, and returns on the review date or if it becomes more severe.',
+    effect: 'It is not counted or reported, and returns on the review date or if it becomes worse.',
     period: 'Review in',
     confirm: 'Accept',
   },

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
+import type { Severity } from './finding';
+import { bad, everyPoll, type FindingRule } from './finding-rule';
 
 const three = aCluster()
   .withServers('n1', 'n2', 'n3')
@@ -129,5 +131,45 @@ describe('a meta group', () => {
   it('of two servers is not one short while both respond', () => {
     const two = aCluster().withServers('a', 'b');
     expect(polls(new Replay(), two, 0, 4)).toEqual([]);
+  });
+});
+
+describe('a rule with many findings', () => {
+  function listed(...steps: readonly (readonly [severity: Severity, count: number])[][]) {
+    let step: (typeof steps)[number] = [];
+    const rule: FindingRule = () =>
+      step.flatMap(([severity, count]) =>
+        Array.from({ length: count }, (_, index) => `${severity}-${index}`).flatMap((id) =>
+          bad({
+            id,
+            code: 'streamFull',
+            severity,
+            subjects: [{ kind: 'cluster', name: id }],
+            values: {},
+            raiseAfter: 1,
+          }),
+        ),
+      );
+    const replay = new Replay(undefined, [everyPoll(rule)]);
+    return steps.map((next, index) => {
+      step = next;
+      return polls(replay, three, index * 2000, 1).length;
+    });
+  }
+
+  it('lists 50, or 500 critical ones', () => {
+    expect([listed([['P2', 60]]), listed([['P1', 600]])]).toEqual([[50], [500]]);
+  });
+
+  it('drops none that it has listed, which would look like its end', () => {
+    expect(
+      listed(
+        [['P3', 50]],
+        [
+          ['P3', 50],
+          ['P2', 10],
+        ],
+      ),
+    ).toEqual([50, 60]);
   });
 });

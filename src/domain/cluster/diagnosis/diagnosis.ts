@@ -5,8 +5,8 @@ import type { ScheduledRule } from './finding-rule';
 import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
 import type { RuleInput, RuleSources } from './rule-input';
 
-/** The worst and oldest are listed. The others are only counted. */
-export const maxFindingsPerRule = 50;
+/** The worst and oldest are listed, and stay so. The others are only counted. */
+const maxFindingsPerRule = { critical: 500, other: 50 } as const;
 
 interface RunningRule extends ScheduledRule {
   tracks: FindingTracks;
@@ -65,7 +65,13 @@ export class Diagnosis {
       this.#onError(error);
     }
     const raised = [...running.tracks.values()].filter((track) => track.raised).map(findingOf);
-    running.findings = raised.sort(worstFirst).slice(0, maxFindingsPerRule);
+    const listed = new Set(running.findings.map(({ id }) => id));
+    running.findings = raised
+      .sort(worstFirst)
+      .filter(
+        ({ id, severity }, rank) =>
+          listed.has(id) || rank < maxFindingsPerRule[severity === 'P1' ? 'critical' : 'other'],
+      );
     running.unlisted = raised.length - running.findings.length;
   }
 }

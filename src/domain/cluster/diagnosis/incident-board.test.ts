@@ -112,6 +112,12 @@ describe('findings that name causes', () => {
     expect(board.find().shape).toEqual({ a: ['resolved', 'a', 'b'] });
   });
 
+  it('become incidents of their own five minutes after the cause has cleared', () => {
+    const board = new Board().find(a, b);
+    board.ms += 300_000;
+    expect(board.find(b).shape).toEqual({ a: ['resolved', 'a'], b: ['open', 'b'] });
+  });
+
   it('are not explained by a cause that began much later', () => {
     const late = { ...a, firstSeen: at(600_000) };
     expect(new Board().find(b).find(late, b).shape).toEqual({ a: ['open', 'a'], b: ['open', 'b'] });
@@ -134,7 +140,7 @@ it('drops advice as soon as it no longer applies, and never counts it', () => {
 });
 
 describe('a decision', () => {
-  const made = { by: 'admin', at: at(0), severity: 'P2' } as const;
+  const made = { by: 'admin', at: at(0), severity: 'P2', count: 1, critical: [] } as const;
   const muted: Triage = { ...made, kind: 'muted', reason: 'migration', until: at(60_000) };
   const acknowledged: Triage = { ...made, kind: 'acknowledged' };
   const listOf = (triage: Triage) => new Map([['a', triage]]);
@@ -148,6 +154,17 @@ describe('a decision', () => {
     ['muted and worse now', muted, 'P1', true],
   ] as const)('%s is counted accordingly', (_, triage, severity, expected) => {
     expect(isProblem(withTriage(open(severity), listOf(triage)).get('a')!)).toBe(expected);
+  });
+
+  it('covers no further critical finding, no further subject, and no cause that is found later', () => {
+    const critical = finding('a', { severity: 'P1' });
+    const list = listOf({ ...muted, severity: 'P1', critical: [critical.code] });
+    const isCovered = (board: Board) => [...withTriage(board.incidents, list).values()].every((one) => !isProblem(one));
+    const lost = finding('b', { severity: 'P1', code: 'streamsDropped', causedBy: ['a'] });
+    expect(isCovered(new Board().find(critical))).toBe(true);
+    expect(isCovered(new Board().find(critical, lost))).toBe(false);
+    expect(isCovered(new Board().find({ ...critical, count: 2 }))).toBe(false);
+    expect(isCovered(new Board().find(critical).find({ ...critical, causedBy: ['z'] }, finding('z')))).toBe(false);
   });
 
   it('to mute outlasts the incident until its end', () => {

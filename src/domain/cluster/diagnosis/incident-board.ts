@@ -10,7 +10,7 @@ export type Incidents = ReadonlyMap<string, Incident>;
 
 /** A resolved incident stays for this long, as proof (ms). */
 const resolvedFor: DurationMs = 300_000;
-/** A replica that is still not in sync this long after the last finding is a matter for its own rule (ms). */
+/** What is still wrong this long after its cause has cleared is a matter of its own (ms). */
 const catchUpTime: DurationMs = 300_000;
 const maxFindingsPerIncident = 60;
 
@@ -20,7 +20,9 @@ export function advanceIncidents(before: Incidents, findings: readonly Finding[]
   const byCause = new Map(ongoing.map((incident) => [incident.findings[0].id, incident]));
   const groups = groupByCause(
     findings,
-    ongoing.flatMap((incident) => incident.findings.map(quiet)),
+    ongoing.flatMap((incident) =>
+      incident.findings.filter(({ lastSeen }) => model.now - lastSeen < catchUpTime).map(quiet),
+    ),
   );
   const next = new Map<string, Incident>();
   const merged = new Set<Incident>();
@@ -36,7 +38,7 @@ export function advanceIncidents(before: Incidents, findings: readonly Finding[]
     next.set(id, withReplicas({ id, since, triage: known?.triage ?? null, ...stateOf(group, known) }, model));
   }
   for (const incident of before.values()) {
-    const rest = next.has(incident.id) || merged.has(incident) ? null : afterFindings(incident, model);
+    const rest = next.has(incident.id) || merged.has(incident) ? null : afterFindings(incident, findings, model);
     if (rest) next.set(rest.id, rest);
   }
   return keepMapIdentity(before, next);
@@ -65,12 +67,13 @@ function stateOf(
   };
 }
 
-/** An incident whose findings have all cleared. `null`: it is no longer listed. */
-function afterFindings(incident: Incident, model: ClusterModel): Incident | null {
+/** An incident whose findings have all cleared or moved on. `null`: it is no longer listed. */
+function afterFindings(incident: Incident, current: readonly Finding[], model: ClusterModel): Incident | null {
   const { now, link } = model;
   if (incident.severity === 'advice') return null;
   if (incident.resolvedAt !== null) return Math.abs(now - incident.resolvedAt) < resolvedFor ? incident : null;
-  const [cause, ...others] = incident.findings;
+  const [cause, ...consequences] = incident.findings;
+  const others = consequences.filter(({ id }) => !current.some((one) => one.id === id));
   const rest = withReplicas(
     { ...incident, phase: 'recovering', findings: [quiet(cause), ...others.map(quiet)] },
     model,

@@ -33,8 +33,17 @@ export type TriageDecision =
   /** Neither counted nor reported until then. `accepted`: it is meant to be so, and `until` is the review date. */
   | { readonly kind: 'muted' | 'accepted'; readonly reason: string; readonly until: LocalMs };
 
-/** What a person has decided about an incident, and how severe it was then. */
-export type Triage = TriageDecision & { readonly by: string | null; readonly at: LocalMs; readonly severity: Severity };
+/** How bad an incident is. */
+export interface IncidentExtent {
+  readonly severity: Severity;
+  /** The number of its cause's subjects. */
+  readonly count: number;
+  /** The codes of its open P1 findings. */
+  readonly critical: readonly string[];
+}
+
+/** What a person has decided about an incident, and how bad it was then. */
+export type Triage = TriageDecision & IncidentExtent & { readonly by: string | null; readonly at: LocalMs };
 
 export interface TriageRequest {
   readonly incident: string;

@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import { keepMapIdentity } from '../../base/equality';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { compareSeverity, severities } from './finding';
-import { maxReasonLength, type Triage } from './incident';
+import { maxReasonLength, type Incident, type IncidentExtent, type Triage } from './incident';
 import type { Incidents } from './incident-board';
 
-/** Decisions by incident id. A mute outlasts its incident, so that one that comes and goes stays muted. */
+/** Decisions by the id of an incident's cause. A mute outlasts its incident, so that one that comes and goes stays muted. */
 export type TriageList = ReadonlyMap<string, Triage>;
 
 /** After a start, the slower rules need this long to find their incidents again (ms). */
@@ -13,27 +13,49 @@ const rediscovery: DurationMs = 15 * 60_000;
 
 /** Drops the decisions that have run out. Returns `list` itself if there are none. */
 export function pruneTriage(list: TriageList, incidents: Incidents, now: LocalMs, startedAt: LocalMs): TriageList {
+  if (list.size === 0) return list;
+  const byCause = new Map([...incidents.values()].map((incident) => [incident.findings[0].id, incident]));
   const kept = [...list].filter(([id, triage]) => {
     if (triage.kind !== 'acknowledged') return now < triage.until;
-    const incident = incidents.get(id);
+    const incident = byCause.get(id);
     if (incident === undefined) return now - startedAt < rediscovery;
-    return incident.phase !== 'resolved' && compareSeverity(incident.severity, triage.severity) >= 0;
+    return incident.phase !== 'resolved' && covers(triage, incident);
   });
   return kept.length === list.size ? list : new Map(kept);
 }
 
-/** A decision does not cover an incident that has become worse. */
+export function extentOf({ severity, findings }: Incident): IncidentExtent {
+  const critical = findings.filter((one) => one.severity === 'P1' && one.phase === 'open').map(({ code }) => code);
+  return { severity, count: findings[0].count, critical };
+}
+
+/** A decision does not cover an incident that has become worse. Advice may apply to ever more assets. */
+function covers(then: IncidentExtent, incident: Incident): boolean {
+  const { severity, count, critical } = extentOf(incident);
+  return (
+    compareSeverity(severity, then.severity) >= 0 &&
+    (count <= then.count || severity === 'advice') &&
+    critical.every((code) => then.critical.includes(code))
+  );
+}
+
 export function withTriage(incidents: Incidents, list: TriageList): Incidents {
   const decided = [...incidents].map(([id, incident]) => {
-    const saved = list.get(id);
-    const triage = saved && compareSeverity(incident.severity, saved.severity) >= 0 ? saved : null;
+    const saved = list.get(incident.findings[0].id);
+    const triage = saved && covers(saved, incident) ? saved : null;
     return [id, triage === incident.triage ? incident : { ...incident, triage }] as const;
   });
   return keepMapIdentity(incidents, new Map(decided));
 }
 
 const time = v.pipe(v.number(), v.finite(), v.transform(localMs));
-const common = { by: v.nullable(v.string()), at: time, severity: v.picklist(severities) };
+const common = {
+  by: v.nullable(v.string()),
+  at: time,
+  severity: v.picklist(severities),
+  count: v.number(),
+  critical: v.array(v.string()),
+};
 const entry = v.tuple([
   v.string(),
   v.variant('kind', [

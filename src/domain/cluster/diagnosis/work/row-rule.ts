@@ -114,7 +114,8 @@ function resultsOf(rule: string, suspects: ReadonlyMap<string, Suspect>, { isRai
   }
   return [...groups].flatMap(([group, members]) => {
     const isAdvice = members.values().next().value?.verdict.severity === 'advice';
-    if (members.size <= maxSingleFindings && !isAdvice) return [...members].flatMap(([id, one]) => resultOf(id, [one]));
+    if (members.size <= maxSingleFindings && !isAdvice && !isRaised(group))
+      return [...members].flatMap(([id, one]) => resultOf(id, [one]));
     // Those that were raised before it became many have not ended.
     const open = [...members].filter(([id]) => isRaised(id));
     return [...resultOf(group, [...members.values()]), ...open.flatMap(([id, one]) => resultOf(id, [one], [group]))];
