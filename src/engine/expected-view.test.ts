@@ -132,6 +132,11 @@ describe('saving', () => {
     expect(visit.view.status).toEqual({ kind: 'none' });
   });
 
+  it('leaves out a durable consumer that the server removes when it is inactive', async () => {
+    const visit = await saved(having(billing({ inactive_threshold: 60e9 })));
+    expect((await visit.see(having())).states).toEqual({ stream: 'matching' });
+  });
+
   it('changes nothing if the store fails', async () => {
     const visit = new Visit({ ...memoryDocumentStore(), write: () => Promise.reject(new Error('full')) });
     expect(await (await visit.see(whole)).edit({ kind: 'save' })).toEqual({ reason: 'notStored' });
@@ -244,6 +249,13 @@ describe('a consumer starts again', () => {
   it('after its last delivery if nothing was outstanding', async () => {
     const visit = await saved(having(billing({}, { ackFloor: position(0), ackPending: 0 })));
     expect((await visit.see(having())).start).toMatchObject({ sequence: 46 });
+  });
+
+  it('not at the first message if it began later and has had no ack', async () => {
+    const unacked = having(billing({ deliver_policy: 'new' }, { ackFloor: position(0) }));
+    expect((await (await saved(unacked)).see(having())).start).toEqual({ kind: 'unknown' });
+    const known = await (await saved()).see(unacked);
+    expect((await known.see(having())).start).toMatchObject({ sequence: 41 });
   });
 
   it('at a position that is at most a minute old if Conclave was not running', async () => {

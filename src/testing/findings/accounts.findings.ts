@@ -12,6 +12,8 @@ vi.setConfig({ maxConcurrency: 10 });
 
 const timeout = 300_000;
 const KiB = 1024;
+/** Smaller limits raise nothing. */
+const ten = Array.from({ length: 10 }, (_, index) => `N${index}`);
 
 let world: Awaited<ReturnType<typeof startWith>>;
 let watcher: Awaited<ReturnType<typeof watchFindings>>;
@@ -67,8 +69,8 @@ describe('accounts in a configuration file', () => {
     FULL: '{ max_file: 600KB }',
     NEAR: '{ max_file: 1MB }',
     SOON: '{ max_file: 10MB }',
-    STREAMS: '{ max_streams: 1 }',
-    CONSUMERS: '{ max_consumers: 1 }',
+    STREAMS: '{ max_streams: 10 }',
+    CONSUMERS: '{ max_consumers: 10 }',
   };
   const password = (user: string) => ({ kind: 'password', ...passwordOf(user) }) as const;
   let callout: NatsConnection;
@@ -112,10 +114,13 @@ describe('accounts in a configuration file', () => {
     await watcher.prove({
       ...{ code: 'accountStreams', severity: 'P2', subject: 'STREAMS' },
       async cause() {
-        await withStream(connection);
+        for (const name of ten) await withStream(connection, name);
         await expect(withStream(connection, 'T')).rejects.toThrow(/maximum number of streams/);
       },
-      repair: async () => (await connection.jetstreamManager()).streams.delete('S'),
+      async repair() {
+        const { streams } = await connection.jetstreamManager();
+        for (const name of ten) await streams.delete(name);
+      },
     });
   });
 
@@ -124,10 +129,13 @@ describe('accounts in a configuration file', () => {
     const add = (name: string) => consumers.add('S', { durable_name: name });
     const finding = await watcher.prove({
       ...{ code: 'accountConsumers', severity: 'P2', subject: 'CONSUMERS' },
-      cause: () => add('A').then(() => expect(add('B')).rejects.toThrow(/maximum consumers/)),
-      repair: () => consumers.delete('S', 'A'),
+      async cause() {
+        for (const name of ten) await add(name);
+        await expect(add('B')).rejects.toThrow(/maximum consumers/);
+      },
+      repair: () => Promise.all(ten.map((name) => consumers.delete('S', name))),
     });
-    expect(finding.values).toMatchObject({ streams: ['S'], used: 1, limit: 1 });
+    expect(finding.values).toMatchObject({ streams: ['S'], used: 10, limit: 10 });
   });
 
   it.concurrent('signInsRefused, then authCalloutDown', { timeout }, async () => {
@@ -140,7 +148,7 @@ describe('accounts in a configuration file', () => {
     });
     expect(refused.values).toMatchObject({ addresses: ['127.0.0.1'] });
     await callout.close();
-    const end = repeat(3000, () => isRefused('bob'));
+    const end = repeat(2000, (index) => Promise.all([isRefused(`bob${index}`), isRefused(`eve${index}`)]));
     await watcher.prove({
       ...{ code: 'authCalloutDown', severity: 'P1' },
       cause: () => Promise.resolve(),
@@ -202,7 +210,7 @@ describe('accounts in operator mode', () => {
 
   beforeAll(async () => {
     const jwts = {
-      [crowded.id]: await crowded.jwt({ conn: 2 }),
+      [crowded.id]: await crowded.jwt({ conn: 10 }),
       [ending.id]: await ending.jwt({}, 10 * day),
       [ended.id]: await ended.jwt(),
       [users.id]: await users.jwt(),
@@ -227,10 +235,10 @@ describe('accounts in operator mode', () => {
     await watcher.prove({
       ...{ code: 'accountConnections', severity: 'P2', subject: 'CROWDED' },
       async cause() {
-        await Promise.all([world.withCreds(own), world.withCreds(own)]);
+        await Promise.all(ten.map(() => world.withCreds(own)));
         await expect(world.withCreds(own)).rejects.toThrow(/maximum account.* connections/i);
       },
-      repair: async () => push(crowded, await crowded.jwt({ conn: 10 })),
+      repair: async () => push(crowded, await crowded.jwt({ conn: 100 })),
     });
   });
 

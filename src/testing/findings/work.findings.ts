@@ -320,7 +320,7 @@ const consumerProofs: readonly Proof[] = [
   ],
   [
     'consumerNoPulls',
-    'P2',
+    'P3',
     'UNREAD',
     { unprocessed: 20 },
     async (app, name) => {

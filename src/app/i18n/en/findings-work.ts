@@ -124,9 +124,9 @@ export default {
     title_other: '{{subject}} are stalled',
     evidence:
       '{{name}} has had no ack for at least {{still}}. Outstanding acks: {{outstanding}} of {{max}}. Redelivered: {{redelivered}}. Unprocessed: {{unprocessed}}.',
-    risk: 'Its messages are not being processed. Redeliveries can make it look busy.',
+    risk: 'Unless a long job or a planned retry is under way, its messages are not being processed. Redeliveries can make it look busy.',
     steps:
-      'Check that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor: clients may be failing on that one.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page.\nIf the clients do send acks, step down the consumer’s leader.',
+      'Check that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor: clients may be failing on that one.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page.\nIf long jobs are normal, have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.',
     avoid: 'Do not purge the stream or re-create the consumer. Raising max_ack_pending only postpones the stall.',
   },
   consumerUnbound: {
@@ -199,7 +199,7 @@ export default {
     title_one: '{{subject}} is about to lose messages to max_age',
     title_other: '{{subject}} are about to lose messages to max_age',
     evidence:
-      'The oldest message that {{name}} has not processed is about {{age}} old, and the stream’s max_age is {{maxAge}}. Unprocessed or unacknowledged: {{unread}}.',
+      'The oldest message that {{name}} has not processed is at least {{age}} old, and the stream’s max_age is {{maxAge}}. Unprocessed or unacknowledged: {{unread}}.',
     risk: 'At that age, messages are removed unprocessed and cannot be recovered. This may have begun.',
     steps:
       'Check that the consumer’s clients are running.\nTo gain time, raise max_age with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.',

@@ -1,9 +1,9 @@
-import { max } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ConsumerKey, StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Disappearance } from '../../cluster/diagnosis/expected/deviation';
 import type { ClusterModel, ConsumerModel } from '../../cluster/model/cluster-model';
+import { floorOf } from '../../cluster/model/consumer-floor';
 import type { AssetConfig } from '../../replies/client-event';
 import type { ActivityRow, ChangedField } from '../audit/activity';
 import { configChanges } from '../audit/config-changes';
@@ -93,15 +93,15 @@ class Check {
   }
 
   /** A follower's position may be far behind, for example just after its start. */
-  #follow(entry: ConsumerEntry, { pending, ackPending, ackFloor, delivered, asOf }: ConsumerModel): void {
-    if (pending === null) return;
-    // Until its first ack, a consumer that started in the middle of a stream may report a floor of 0.
-    const floor = ackPending === 0 ? max(ackFloor.streamSeq, delivered.streamSeq) : ackFloor.streamSeq;
+  #follow(entry: ConsumerEntry, row: ConsumerModel): void {
+    if (row.pending === null) return;
+    entry.seenAt = row.asOf;
+    const floor = floorOf(row);
+    if (floor === null) return;
     const streamCreated = this.#model.streams.get(entry.stream)?.created ?? null;
     if (floor !== entry.floor || streamCreated !== entry.streamCreated) this.result.hasMoved = true;
     entry.floor = floor;
     entry.streamCreated = streamCreated;
-    entry.seenAt = asOf;
   }
 
   #lost(entry: Entry<AssetConfig>, how: Disappearance | null): void {

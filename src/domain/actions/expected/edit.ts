@@ -20,8 +20,10 @@ export function isListableStream({ key }: StreamModel): boolean {
   return !isSystemMade(key);
 }
 
+/** Servers remove one with an `inactive_threshold` by design. */
 export function isListableConsumer({ stream, config }: ConsumerModel): boolean {
-  return config?.durable === true && config.other['sourcing'] !== true && !isSystemMade(stream);
+  if (config?.durable !== true || isSystemMade(stream)) return false;
+  return config.other['sourcing'] !== true && (config.other['inactive_threshold'] ?? 0) === 0;
 }
 
 /** Returns a new list, which shares its unchanged entries with the old one. */

@@ -90,6 +90,7 @@ export const thresholdTable = {
   'stalled-after': duration(30, 's'),
   'unbound-after': duration(1, 'm'),
   'no-pulls-after': duration(5, 'm'),
+  'no-pulls-critical': duration(3, 'h'),
   'paused-after': duration(30, 'm'),
   'ack-floor-after': duration(5, 'm'),
   'backlog-growth-warn': count(1000),

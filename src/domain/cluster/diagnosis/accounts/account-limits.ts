@@ -8,6 +8,9 @@ import type { RuleInput } from '../rule-input';
 import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas';
 import { accountSubject, surveyRule } from './survey-rule';
 
+/** A smaller limit is usually meant to be used up. */
+const leastLimit = 10;
+
 /** An account is near or at its limit of connections, leaf nodes, streams, or consumers of one stream. */
 export function accountLimits(): FindingRule {
   return surveyRule(
@@ -38,7 +41,7 @@ function judgeFor(account: AccountUsage, input: RuleInput) {
   return (code: FindingCode, key: string, gauge: Gauge, more?: () => Finding['values']): readonly RuleResult[] => {
     const id = `${code}:${key}`;
     const { used, limit } = gauge;
-    if (limit === 'unlimited') return [];
+    if (limit === 'unlimited' || (limit !== null && limit < leastLimit)) return [];
     if (used === null || limit === null) return input.isRaised(id) ? unknown(id) : [];
     const share = shareOf(gauge) ?? 0;
     if (!isNearLimit(share, id, input)) return [];

@@ -75,7 +75,7 @@ const refusing = (every: number, one: (index: number) => Partial<RefusedSignIn>,
   }));
 const noRefusals = refusing(Infinity, () => ({}));
 const manyUsers = (index: number) => ({ user: `u${index % 4}` });
-const slow = () => ({ waited: 2001 });
+const slow = (index: number) => ({ ...manyUsers(index), waited: 2001 });
 
 ruleTable([
   {
@@ -143,10 +143,11 @@ ruleTable([
   {
     code: 'accountLeafNodes',
     severity: 'P2',
-    says: /Leaf node connections: 2 of 2\.$/,
-    good: withAccount({ traffic: traffic(0, 1), maxLeafNodes: 2 }),
-    bad: withAccount({ traffic: traffic(0, 2), maxLeafNodes: 2 }),
+    says: /Leaf node connections: 10 of 10\.$/,
+    good: withAccount({ traffic: traffic(0, 1), maxLeafNodes: 10 }),
+    bad: withAccount({ traffic: traffic(0, 10), maxLeafNodes: 10 }),
     unknown: noSurvey,
+    harmless: { 'an account for one leaf node': withAccount({ traffic: traffic(0, 1), maxLeafNodes: 1 }) },
   },
   {
     code: 'accountStreams',
@@ -155,14 +156,15 @@ ruleTable([
     good: withQuota({ streams: { used: 8, limit: 10 } }),
     bad: withQuota({ streams: { used: 9, limit: 10 } }),
     unknown: withQuota({ streams: { used: 9, limit: null } }),
+    harmless: { 'an account for three streams': withQuota({ streams: { used: 3, limit: 3 } }) },
   },
   {
     code: 'accountConsumers',
     severity: 'P2',
-    says: /Consumers on ORDERS: 3 of 3 \(max_consumers\)/,
-    good: withQuota({ consumers: { used: 2, limit: 3 } }),
-    bad: withQuota({ consumers: { used: 3, limit: 3 } }),
-    unknown: withQuota({ consumers: { used: null, limit: 3 } }),
+    says: /Consumers on ORDERS: 10 of 10 \(max_consumers\)/,
+    good: withQuota({ consumers: { used: 2, limit: 10 } }),
+    bad: withQuota({ consumers: { used: 10, limit: 10 } }),
+    unknown: withQuota({ consumers: { used: null, limit: 10 } }),
   },
   {
     code: 'accountJwtExpiring',
@@ -211,6 +213,9 @@ ruleTable([
     unknown: noSurvey,
     harmless: {
       'wrong passwords without an auth callout': refusing(4000, () => ({}), false),
+      'a few slow wrong passwords': refusing(10_000, slow, false),
+      'one slow client in a loop': refusing(4000, () => slow(0), false),
+      'connections that were refused much later': refusing(4000, (one) => ({ ...slow(one), waited: hour }), false),
       'a service that ignores wrong passwords': refusing(4000, slow, true),
       'subscriptions that cannot be read': refusing(4000, slow, null),
     },

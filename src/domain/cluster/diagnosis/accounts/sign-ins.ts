@@ -9,6 +9,10 @@ import { asUnknown } from './survey-rule';
 const minute: DurationMs = 60_000;
 /** Servers refuse wrong credentials at once. They wait for an auth callout for 2 s by default, and often for 1 s. */
 const longWait: DurationMs = 950;
+/** A connection that lasted longer was not waiting for an auth callout. */
+const longestWait: DurationMs = 15_000;
+/** Servers do not tell whether they have an auth callout, and a few slow refusals also happen without one. */
+const manySlow = 10;
 /** Fewer are one application's trouble. */
 const severalUsers = 3;
 const failingId = 'signInsFailing';
@@ -44,9 +48,10 @@ function calloutDown(
   input: RuleInput,
 ): readonly RuleResult[] | null {
   const refusals = isRaised ? recent : within(recent, minute, input);
-  const slow = refusals.filter(({ waited }) => waited !== null && waited >= longWait);
+  const slow = refusals.filter(({ waited }) => waited !== null && waited >= longWait && waited <= longestWait);
   const [first] = slow;
-  if (first === undefined || slow.length < 3 || slow.length < refusals.length / 2) return null;
+  if (first === undefined || slow.length < Math.max(manySlow, refusals.length / 2)) return null;
+  if (Math.max(byUser(slow).size, addressesOf(slow).length) < severalUsers) return null;
   const hasService = input.hasCalloutService()?.value;
   if (hasService === undefined && isRaised) return unknown(failingId);
   if (hasService !== false) return null;

@@ -74,6 +74,16 @@ function unbound(one: FlowCase, { activeAt }: Progress): Verdict | null {
   return { code: 'consumerUnbound', severity: 'P2', values, since: activeAt };
 }
 
+/** The longest that a message may be outstanding by plan. With `backoff`, `ack_wait` is only the first step. */
+function longestWait({ config }: ConsumerModel): DurationMs {
+  const backoff = config?.other['backoff'];
+  const steps = Array.isArray(backoff) ? backoff.map((nanoseconds) => Number(nanoseconds) / 1e6) : [];
+  return Math.max(config?.ackWait ?? 0, ...steps);
+}
+
+/** Fewer outstanding messages without an ack may be long jobs. */
+const manyOutstanding = 5;
+
 /** At its limit, a consumer with a long `ack_wait` delivers nothing for that long, so it is not waited for in full. */
 const longestAckWait: DurationMs = 240_000;
 
@@ -88,11 +98,13 @@ function stalled(one: FlowCase, { ackedAt }: Progress): Verdict | null {
   // One message that fails while no other is waiting is a stuck ack floor.
   const isRepeating = redelivered > 0 && (hasBacklog || ackPending > 1);
   if (!isBlocked && !isRepeating) return null;
-  const ackWait = config.ackWait ?? 0;
-  const patience = one.threshold('stalled-after') + (isBlocked ? Math.min(ackWait, longestAckWait) : 2 * ackWait);
-  if (still < patience) return null;
+  const wait = longestWait(one.row);
+  const waited = still - one.threshold('stalled-after');
+  if (waited < (isBlocked ? Math.min(wait, longestAckWait) : 2 * wait)) return null;
+  const isBackingOff = wait > (config.ackWait ?? 0);
+  const mayBePlanned = waited < wait && (ackPending < manyOutstanding || isBackingOff);
   const values = { ...figuresOf(one), still: { duration: still } };
-  return { code: 'consumerStalled', severity: 'P2', values, since: ackedAt };
+  return { code: 'consumerStalled', severity: mayBePlanned ? 'P3' : 'P2', values, since: ackedAt };
 }
 
 function notPulled(one: FlowCase, { activeAt }: Progress): Verdict | null {
@@ -100,19 +112,21 @@ function notPulled(one: FlowCase, { activeAt }: Progress): Verdict | null {
   if (activeAt === null || config?.durable !== true || config.deliverSubject !== null) return null;
   const still = one.stamp.at - activeAt;
   // Its client may still be working on what it has.
-  if (still < one.threshold('no-pulls-after') + (ackPending > 0 ? (config.ackWait ?? 0) : 0)) return null;
+  if (still < one.threshold('no-pulls-after') + (ackPending > 0 ? longestWait(one.row) : 0)) return null;
   const values = { ...figuresOf(one), still: { duration: still } };
-  return { code: 'consumerNoPulls', severity: 'P2', values, since: activeAt };
+  // Its client may run on a schedule.
+  const severity = still < one.threshold('no-pulls-critical') ? 'P3' : 'P2';
+  return { code: 'consumerNoPulls', severity, values, since: activeAt };
 }
 
 /** A message has timed out about this often before it counts as stuck. */
 const stuckDeliveries = 10;
 
 function floorStuck(one: FlowCase, { floorAt }: Progress): Verdict | null {
-  const { config, redelivered, ackFloor } = one.row;
+  const { redelivered, ackFloor } = one.row;
   if (floorAt === null || redelivered === 0) return null;
   const still = one.stamp.at - floorAt;
-  if (still < Math.max(one.threshold('ack-floor-after'), stuckDeliveries * (config?.ackWait ?? 0))) return null;
+  if (still < Math.max(one.threshold('ack-floor-after'), stuckDeliveries * longestWait(one.row))) return null;
   const values = { ...figuresOf(one), floor: String(ackFloor.streamSeq), still: { duration: still } };
   return { code: 'ackFloorStuck', severity: 'P3', values, since: floorAt };
 }

@@ -1,6 +1,7 @@
 import { approximate, type Count } from '../../../base/count';
 import type { DurationMs, LocalMs } from '../../../base/time';
 import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
+import { floorOf } from '../../model/consumer-floor';
 import type { FindingRule } from '../finding-rule';
 import type { Case, Verdict } from './case';
 import { standstillIds } from './consumer-flow';
@@ -38,8 +39,8 @@ export function consumerLoss(): FindingRule {
     const [age, size] = [byAge(one, unread, stamp.at - stillSince), bySize(stream, unread)];
     const worst = age === null || (size !== null && size.share > age.share) ? size : age;
     if (worst === null || !one.reaches(worst.share, one.threshold('unread-warn'))) {
-      // With a filter, a few unread messages may be the stream's oldest.
-      if (age !== null && row.config.filterSubjects.length > 0) one.kept = { stillSince, deliveries, mark: null };
+      // Unread messages age while the consumer stands still.
+      if (age !== null) one.kept = { stillSince, deliveries, mark: null };
       return null;
     }
     const { code, share, values } = worst;
@@ -59,19 +60,21 @@ export function consumerLoss(): FindingRule {
 }
 
 /**
- * No reply has the time of a consumer's oldest unread message. It is estimated as if the unread messages were the
- * stream's newest and had arrived evenly, which is exact if all are unread.
+ * No reply has the time of a consumer's oldest unread message, and messages may arrive in bursts. So this is the least
+ * age it can have: that of the stream's first message if that is unread, else that of its last or of the standstill.
  */
-function byAge({ stream, stamp }: Case<ConsumerModel, Watch>, unread: number, still: DurationMs): Exposure | null {
+function byAge(one: Case<ConsumerModel, Watch>, unread: number, still: DurationMs): Exposure | null {
+  const { row, stream, stamp } = one;
   const { config, state, clockShift, asOf } = stream;
   if (!config || config.maxAge === 'unlimited' || state?.firstTime == null || state.lastTime === null) return null;
   const messages = approximate(state.messages);
   if (messages === 0) return null;
   // Streams are polled more often than consumers.
   const now = (asOf ?? stamp.at) - clockShift;
-  const position = messages === 1 ? 1 : Math.min(1, (unread - 1) / (messages - 1));
-  const estimate = now - state.lastTime + position * (state.lastTime - state.firstTime);
-  const age = Math.min(Math.max(estimate, still), now - state.firstTime, config.maxAge);
+  const floor = row.config?.filterSubjects.length === 0 ? floorOf(row) : null;
+  const isFirstUnread = unread >= messages || (floor !== null && floor < state.firstSeq);
+  const least = now - (isFirstUnread ? state.firstTime : state.lastTime);
+  const age = Math.min(Math.max(least, still), now - state.firstTime, config.maxAge);
   const values = { age: { duration: age }, maxAge: { duration: config.maxAge } };
   return { code: 'consumerExpiring', share: age / config.maxAge, values };
 }

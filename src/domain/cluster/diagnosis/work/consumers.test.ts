@@ -32,6 +32,7 @@ function consumer(
 const good = consumer(busy);
 const blocked = { ackPending: 5, pending: 40 };
 const push = { deliverSubject: 'deliver.here' };
+const backoff = { ackWait: 1000, other: { backoff: [1e9, 600e9] } };
 const left = { waiting: 0, pending: 40 };
 const key = consumerKey(streamKey(domainName(''), accountId('APP'), streamName('S')), consumerName('worker'));
 
@@ -78,6 +79,7 @@ const cases: readonly RuleCase[] = [
     bad: consumer((ms) => ({ ackPending: 20, redelivered: 20, delivered: position(ms, ms) }), { ackWait: 1000 }),
     unknown,
     harmless: {
+      'retries that backoff has planned': consumer({ ackPending: 20, redelivered: 20 }, backoff),
       'one message that fails': consumer((ms) => ({ ackPending: 1, redelivered: 1, delivered: position(ms, ms) })),
     },
   },
@@ -96,7 +98,7 @@ const cases: readonly RuleCase[] = [
   },
   {
     code: 'consumerNoPulls',
-    severity: 'P2',
+    severity: 'P3',
     says: /\| No client has pulled from worker for at least 5\smin\. Unprocessed: 40\.$/,
     good,
     bad: consumer(left),
@@ -162,12 +164,16 @@ const cases: readonly RuleCase[] = [
   {
     code: 'consumerExpiring',
     severity: 'P2',
-    says: /has not processed is about 50\smin old, and the stream’s max_age is 1\sh\. .*: 100\.$/,
+    says: /has not processed is at least 50\smin old, and the stream’s max_age is 1\sh\. .*: 100\.$/,
     good,
     bad: consumer({ pending: 100 }, {}, aged(3_000_000)),
     unknown,
     harmless: {
       'a short backlog in an old stream': consumer({ pending: 10 }, {}, aged(3_590_000)),
+      'a burst into an old stream': consumer({ pending: 200_000, delivered: position(500) }, {}, (ms) => ({
+        ...aged(3_590_000)(ms),
+        state: { ...aged(3_590_000)(ms).state, messages: 200_500, firstSeq: 1, lastSeq: 200_500 },
+      })),
       'a consumer that is catching up': consumer(
         (ms, elapsed) => ({ ...busy(ms), pending: 100 - Math.floor(elapsed / 10_000) }),
         {},
@@ -179,7 +185,7 @@ const cases: readonly RuleCase[] = [
     code: 'consumerExpiring',
     severity: 'P1',
     when: 'a filter hides how far behind it is',
-    says: /is about 1\smin old, and the stream’s max_age is 1\smin/,
+    says: /is at least 1\smin old, and the stream’s max_age is 1\smin/,
     good,
     bad: consumer({ pending: 1 }, { filterSubjects: ['S.rare'] }, (ms) => ({
       ...aged(60_000)(ms),
@@ -268,6 +274,25 @@ describe('the thresholds of nats server check consumer', () => {
   });
 });
 
+describe('work that may be planned', () => {
+  const minute = 60_000;
+  const slow = { ackWait: 10 * minute };
+  it.each([
+    ['one long job', 'consumerStalled', consumer({ ...blocked, ackPending: 1 }, { ...slow, maxAckPending: 1 })],
+    ['a retry', 'consumerStalled', consumer({ ...blocked, redelivered: 5 }, { ...backoff, maxAckPending: 5 })],
+    ['a pause in pulls', 'consumerNoPulls', consumer(left, { other: monitored({ 'no-pulls-critical': '10m' }) })],
+  ] as const)('%s is P3 at first, and P2 when it is overdue', (_, code, state) => {
+    const watch = new Watch(workRules);
+    expect(watch.keep(state, 9 * minute).find(code)?.severity).toBe('P3');
+    expect(watch.keep(state, 2 * minute).find(code)?.severity).toBe('P2');
+  });
+
+  it('many outstanding messages without any ack are P2 before ack_wait has passed', () => {
+    const state = consumer({ ...blocked, ackPending: 500 }, { ...slow, maxAckPending: 500 });
+    expect(new Watch(workRules).keep(state, 5 * minute).find('consumerStalled')?.severity).toBe('P2');
+  });
+});
+
 describe('one cause', () => {
   const causes = ({ replay }: Watch) =>
     groupByCause(replay.findings, []).map(({ cause, consequences }) =>
@@ -285,9 +310,17 @@ describe('one cause', () => {
     expect(causes(watch)).toEqual([['consumerUnbound', 'consumerOverrun']]);
   });
 
+  const stopped = (count: number) =>
+    work({ S: { consumers: Array.from({ length: count }, (_, index) => worker(left, push, `c${index}`)) } });
+
+  it('keeps its id when few of many consumers are left', () => {
+    const watch = new Watch(workRules).keep(stopped(8), 90_000);
+    const { id, firstSeen } = watch.find('consumerUnbound')!;
+    expect(id).toContain(':many:');
+    expect(watch.keep(stopped(3), 90_000).replay.findings).toMatchObject([{ id, firstSeen, count: 3, phase: 'open' }]);
+  });
+
   it('is assumed when many consumers of an account stop, and those that were first join it', () => {
-    const stopped = (count: number) =>
-      work({ S: { consumers: Array.from({ length: count }, (_, index) => worker(left, push, `c${index}`)) } });
     const watch = new Watch(workRules).keep(stopped(1), 90_000).keep(stopped(30), 90_000);
     expect(causes(watch)).toEqual([['consumerUnbound', 'consumerUnbound']]);
     expect(watch.replay.findings.map(({ count }) => count).sort()).toEqual([1, 30]);
@@ -309,6 +342,11 @@ it('a consumer that hovers around the critical share stays at P1', () => {
   const watch = new Watch(workRules).keep(hovering(96), 60_000);
   expect(watch.keep(hovering(93), 20_000).find('consumerOverrun')?.severity).toBe('P1');
   expect(watch.keep(hovering(85), 20_000).find('consumerOverrun')?.severity).toBe('P2');
+});
+
+it('the first message is unprocessed although the stream has grown since the consumer’s report', () => {
+  const state = consumer({ pending: 90, delivered: position(0), ackFloor: position(0) }, {}, aged(3_590_000));
+  expect(new Watch(workRules).keep(state, 60_000).find('consumerExpiring')?.severity).toBe('P1');
 });
 
 it('a short max_age is judged by the stream’s latest report, although its consumers’ are older', () => {

@@ -11,6 +11,7 @@ import {
   type StreamChange,
 } from '../../../../testing/work-states';
 import type { ReportedStreamConfig, SourceFacts } from '../../../replies/jsz';
+import type { Observation } from '../../../replies/observation';
 import { workRules } from './rules';
 
 const good = work({});
@@ -206,6 +207,13 @@ const cases: readonly RuleCase[] = [
         S: mirror({}, { state: { lastSeq: ms + 50 } }),
         UP: { state: { lastSeq: ms } },
       })),
+      'a busy mirror whose upstream’s report is old': (ms, elapsed) => {
+        const state = { lastSeq: 100 + ms };
+        const { observations } = work({ S: mirror({}, { state }), UP: { state } })(ms, elapsed);
+        const isMissed = (one: Observation) =>
+          one.kind === 'placement' && one.reply.accounts.some(({ streams }) => streams[0]?.name === 'UP');
+        return { observations: observations.filter((one) => elapsed === 0 || !isMissed(one)) };
+      },
       'an upstream that was restored': work({ S: mirror(), UP: { created: serverTime(20_000) } }),
     },
   },

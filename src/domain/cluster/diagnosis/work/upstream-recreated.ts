@@ -1,5 +1,5 @@
 import { approximate, subtract, type Count } from '../../../base/count';
-import type { ServerMs } from '../../../base/time';
+import type { DurationMs, LocalMs, ServerMs } from '../../../base/time';
 import { isAtLeast } from '../../../base/version';
 import type { SourceFacts } from '../../../replies/jsz';
 import type { StreamModel } from '../../model/cluster-model';
@@ -11,10 +11,14 @@ import { isDown, labelOf, linksOf, upstreamOf } from './upstreams';
 /** How far a stream had read one upstream at an earlier poll, so that the order of replies does not matter. */
 interface Position {
   readonly sequence: Count;
+  readonly at: LocalMs;
   /** Of the stream that reads. */
   readonly created: ServerMs | null;
   readonly upstreamCreated: ServerMs | null;
 }
+
+/** Replies that arrive closer together may have been written in either order. */
+const clearlyLater: DurationMs = 1000;
 
 type Reader = Case<StreamModel, ReadonlyMap<string, Position>>;
 
@@ -34,11 +38,13 @@ export function upstreamRecreated(): FindingRule {
       if (known) positions.set(label, known);
       if (upstream?.state == null || isDown(upstream)) {
         if (known) verdict ??= 'unknown';
-      } else if (known && hasSkipped(one, known, upstream)) {
+      } else if (!known || !hasSkipped(one, known, upstream)) positions.set(label, positionOf(one, link, upstream));
+      else if ((upstream.asOf ?? -Infinity) - known.at < clearlyLater) verdict ??= 'unknown';
+      else {
         const [position, last] = [approximate(known.sequence), approximate(upstream.state.lastSeq)];
         const values = { upstream: label, position, last };
         verdict = { code: 'upstreamRecreated', severity: 'P1', values, holdFor: confirmed };
-      } else positions.set(label, positionOf(row, link, upstream));
+      }
     }
     return verdict;
   });
@@ -51,10 +57,11 @@ function restartsSources({ model, row }: Reader): boolean {
   return isAtLeast(version ?? null, { major: 2, minor: 15, patch: 0, pre: '' });
 }
 
-function positionOf({ mirror, state, created }: StreamModel, { lag }: SourceFacts, upstream: StreamModel): Position {
+function positionOf({ row, stamp }: Reader, { lag }: SourceFacts, upstream: StreamModel): Position {
+  const { mirror, state, created } = row;
   // A mirror keeps the upstream's sequences. An empty one may only have been told where to start.
   const read = mirror ? (state?.lastSeq ?? 0) : subtract(upstream.state?.lastSeq ?? 0, lag);
-  return { sequence: state?.messages === 0 ? 0 : read, created, upstreamCreated: upstream.created };
+  return { sequence: state?.messages === 0 ? 0 : read, at: stamp.at, created, upstreamCreated: upstream.created };
 }
 
 /** What was skipped stays missing when the upstream passes the position. */
