@@ -218,6 +218,23 @@ describe('polling a small cluster', () => {
     await clock.advance(60_000);
     expect(whole(since(from))).toHaveLength(asked);
   });
+
+  it('polls placement for a few minutes after a server has returned, even while hidden', async () => {
+    const { clock, cluster, transport, collector, since } = await running();
+    const pollsWithin = async (ms: number) => {
+      const from = transport.requests.length;
+      await clock.advance(ms);
+      return whole(since(from)).length;
+    };
+    collector.setVisible(false);
+    nodeOf(cluster, 'n5').up = false;
+    await clock.advance(70_000);
+    nodeOf(cluster, 'n5').up = true;
+    await clock.advance(120_000);
+    expect(await pollsWithin(20_000)).toBeGreaterThan(1);
+    await clock.advance(180_000);
+    expect(await pollsWithin(20_000)).toBe(0);
+  });
 });
 
 describe('polling a large cluster', () => {

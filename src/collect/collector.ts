@@ -101,6 +101,7 @@ export class Collector {
         this.#tiers.names.kick();
         this.#topology.membershipChanged();
         this.#health.cadence.kick();
+        if (!this.#visible && this.#liveness.hasJustReturned) this.#tiers.placement.kick();
       },
       onJoining: () => this.#targeted.peerExpected(),
       onRound: (result) => this.#link.round(result),
@@ -124,7 +125,7 @@ export class Collector {
         clock,
         onError: deps.onError,
         isVisible: () => this.#visible,
-        isNew: () => this.#link.isNew,
+        needsPlacement: () => this.#link.isNew || this.#liveness.hasJustReturned,
         replicaCount: () => this.#index.replicaCount(),
         hasDetails: () => this.#details.size > 0,
         hasConsumerList: () => this.#hasConsumerList,
@@ -192,7 +193,7 @@ export class Collector {
     [...Object.values(this.#tiers), ...this.#whenVisible].forEach((cadence) => cadence.stop());
   }
 
-  /** A hidden tab keeps only events, liveness and a slow summary poll, plus placement while the connection is new. */
+  /** A hidden tab keeps events, liveness and a slow summary poll, plus placement after a connect or a server's return. */
   setVisible(visible: boolean): void {
     if (visible === this.#visible) return;
     this.#visible = visible;
@@ -310,11 +311,10 @@ export class Collector {
   }
 
   async #names(): Promise<AfterPoll> {
-    const { clock } = this.#deps;
-    const begun = clock.now();
+    const begun = this.#deps.clock.now();
     await this.#access.probe(this.#index.accounts(), true);
     await this.#access.names();
-    return clock.now() - begun;
+    return this.#deps.clock.now() - begun;
   }
 
   async #refreshAccounts(accounts: ReadonlySet<AccountId>): Promise<void> {

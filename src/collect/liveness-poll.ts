@@ -1,5 +1,6 @@
 import type { Clock } from '../domain/base/clock';
 import type { AfterPoll } from './cadence';
+import { rejoiningMs } from './periods';
 import { liveness, statsz, withExpected } from './requests';
 import type { Roster } from './roster';
 import type { RoundResult } from './round';
@@ -21,9 +22,15 @@ export interface LivenessPollDeps {
 export class LivenessPoll {
   readonly #deps: LivenessPollDeps;
   #byStatsz = false;
+  #returnedAt = Number.NEGATIVE_INFINITY;
 
   constructor(deps: LivenessPollDeps) {
     this.#deps = deps;
+  }
+
+  /** A server came back a short while ago, and may not have rejoined its groups yet. */
+  get hasJustReturned(): boolean {
+    return this.#deps.clock.now() - this.#returnedAt < rejoiningMs;
   }
 
   async run(): Promise<AfterPoll> {
@@ -36,6 +43,7 @@ export class LivenessPoll {
     }
     if (!result.interrupted) {
       const { missing, returned } = roster.liveness(result.answered);
+      if (returned.length > 0) this.#returnedAt = clock.now();
       if (missing.length + returned.length > 0) onChange();
       if (roster.isJoining()) onJoining();
       if (isVisible() && roster.lacksLoad(clock.now())) void rounds.ask(statsz());

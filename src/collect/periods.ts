@@ -18,6 +18,9 @@ export const periods = {
 /** How long a connection counts as new, because its streams may be needed to identify the cluster (ms). */
 export const newConnectionMs: DurationMs = 60_000;
 
+/** How long a server that has returned may take to rejoin its groups (ms). */
+export const rejoiningMs: DurationMs = 300_000;
+
 /**
  * This poll includes consumers and is about ten times as large as placement. In a small cluster it runs often enough to
  * spot consumer problems, and more often while their list is on screen.

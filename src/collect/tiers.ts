@@ -11,8 +11,8 @@ export interface TierFacts {
   readonly clock: Clock;
   readonly onError: (error: unknown) => void;
   readonly isVisible: () => boolean;
-  /** The streams are needed to identify the connected cluster. */
-  readonly isNew: () => boolean;
+  /** The streams are needed to identify the connected cluster, or to see a server rejoin. */
+  readonly needsPlacement: () => boolean;
   /** Number of known stream replicas. */
   readonly replicaCount: () => number;
   /** Consumers are on screen. */
@@ -34,7 +34,7 @@ export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => P
     liveness: cadence('liveness', () => periods.liveness),
     summary: cadence('summary', () => (isVisible() ? periods.summary : periods.summaryHidden)),
     placement: cadence('placement', () =>
-      isVisible() || facts.isNew() ? placementPeriod(facts.replicaCount()) : null,
+      isVisible() || facts.needsPlacement() ? placementPeriod(facts.replicaCount()) : null,
     ),
     configuration: cadence('configuration', () =>
       whileVisible(configurationPeriod(facts.replicaCount(), facts.hasConsumerList())),

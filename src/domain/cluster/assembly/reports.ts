@@ -1,4 +1,5 @@
 import type { ServerName } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
 import type { Stamp } from '../facts/stamp';
 import { blockKey } from '../inventory/inventory';
 import type { ClusterModel, ConsumerModel, RaftGroup, StreamModel } from '../model/cluster-model';
@@ -33,6 +34,12 @@ export function* reportedConsumers(
     const kept = sourceOf(consumer.group, records)?.source.kept.get(stream.name);
     yield [consumer, stream, kept?.consumers?.stamp ?? null];
   }
+}
+
+/** When a stream's configuration was last received, which may be long before its placement. */
+export function configuredAt(model: ClusterModel, { domain, account, name, group }: StreamModel): LocalMs | null {
+  const records = blocksIn(model).get(blockKey(domain, account))?.records.get(name);
+  return sourceOf(group, records)?.source.kept.get(name)?.config?.stamp.at ?? null;
 }
 
 function sourceOf({ leadership }: RaftGroup, records: readonly StreamRecord[] = []): StreamRecord | undefined {

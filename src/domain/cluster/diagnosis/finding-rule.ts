@@ -23,7 +23,12 @@ export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severit
   readonly holdFor?: DurationMs;
   /** When the evidence was received, if it is polled less often than the rule runs. `holdFor` is counted in this time. */
   readonly asOf?: LocalMs;
+  /** For evidence that may be polled less often than {@link maxEvidenceGap}. */
+  readonly maxGap?: DurationMs;
 }
+
+/** Evidence further apart, as around a sleep or while a tab was hidden, says nothing about the time in between. */
+export const maxEvidenceGap: DurationMs = 180_000;
 
 export function bad(candidate: FindingCandidate): readonly RuleResult[] {
   return [{ kind: 'bad', candidate }];

@@ -78,6 +78,17 @@ describe('a finding', () => {
     expect(raised).toEqual([false, false, false, false, false, true]);
   });
 
+  it.each([
+    [{}, false],
+    [{ maxGap: 900_000 }, true],
+  ])('with %j is raised by evidence from before and after a gap of ten minutes: %s', (own, raised) => {
+    const polled = (ms: number) => bad({ ...candidate, ...own, holdFor: 30_000, asOf: at(ms) });
+    const stale = advanceTracks(advanceTracks(new Map(), polled(0), at(0)), polled(0), at(598_000));
+    const fresh = advanceTracks(stale, polled(600_000), at(600_000));
+    expect(fresh.get('x')?.raised).toBe(raised);
+    expect(advanceTracks(fresh, polled(630_000), at(630_000)).get('x')?.raised).toBe(true);
+  });
+
   test.prop([fc.array(fc.constantFrom<Round>('bad', 'good', 'unknown'), { maxLength: 30 })])(
     'opens only after enough bad polls and closes only after enough good ones',
     (rounds) => {

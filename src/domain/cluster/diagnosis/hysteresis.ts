@@ -1,6 +1,6 @@
 import type { LocalMs } from '../../base/time';
 import type { Finding } from './finding';
-import type { FindingCandidate, RuleResult } from './finding-rule';
+import { maxEvidenceGap, type FindingCandidate, type RuleResult } from './finding-rule';
 
 /** The tracked state of one finding. */
 export interface FindingTrack {
@@ -40,9 +40,11 @@ export function advanceTracks(tracks: FindingTracks, results: readonly RuleResul
   return next;
 }
 
-function worse(known: FindingTrack | undefined, candidate: FindingCandidate, now: LocalMs): FindingTrack {
-  const bad = (known?.bad ?? 0) + 1;
+function worse(track: FindingTrack | undefined, candidate: FindingCandidate, now: LocalMs): FindingTrack {
   const asOf = candidate.asOf ?? now;
+  const gap = track ? Math.abs(asOf - (track.candidate.asOf ?? track.lastSeen)) : 0;
+  const known = track?.raised === true || gap <= (candidate.maxGap ?? maxEvidenceGap) ? track : undefined;
+  const bad = (known?.bad ?? 0) + 1;
   const badSince = known?.badSince ?? asOf;
   const hasLasted =
     bad >= (candidate.raiseAfter ?? raiseAfter) && Math.abs(asOf - badSince) >= (candidate.holdFor ?? 0);

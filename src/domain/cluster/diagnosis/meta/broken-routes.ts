@@ -6,7 +6,7 @@ import type { TopologyLink } from '../../topology/topology-model';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import { routeBrokenId } from '../subjects';
-import { clustersOf, endsOf, isSettled, linkName, serverSubjects } from './link-ends';
+import { clustersOf, endsOf, isSettled, linkName, maxLinkGap, serverSubjects } from './link-ends';
 import { oneWayRoute } from './one-way-route';
 
 /** Servers redial a route within about 2 s (ms). */
@@ -40,6 +40,7 @@ export function brokenRoutes(): FindingRule {
         values: { routes: missing.map(linkName), missing: missing.length, cluster },
         holdFor: timeToRedial,
         asOf: survey.asOf,
+        maxGap: maxLinkGap,
       });
     });
   };

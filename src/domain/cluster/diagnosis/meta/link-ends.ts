@@ -35,3 +35,6 @@ export function serverSubjects(first: ServerName, names: readonly ServerName[]):
 export function clustersOf({ servers }: ClusterModel): readonly ClusterName[] {
   return [...new Set([...servers.values()].flatMap(({ cluster }) => cluster ?? []))];
 }
+
+/** In the largest clusters, links are polled only every ten minutes. */
+export const maxLinkGap: DurationMs = 900_000;

@@ -205,14 +205,27 @@ describe('a leaf node that does not return', () => {
     ]);
   });
 
-  it('is forgotten', () => {
+  it('does not keep the finding about another while its own hub is silent', () => {
+    const lab = (links: TestTopology) => links.join('leaf', 'lab', 'n1', { accounts: ['LAB'] });
+    const watch = new Watch().keep(expectsLeafs(linked(three, lab(withLeaf('n2')))), 20_000);
+    watch.keep(expectsLeafs(linked(three.kill('n2'), mesh)), 60_000);
+    expect(watch.find('leafMissing')?.values['leafs']).toEqual(['lab']);
+    expect(watch.keep(expectsLeafs(linked(three.kill('n2'), lab(mesh))), 60_000).find('leafMissing')).toBeUndefined();
+  });
+
+  it.each([
+    ['responds', three],
+    ['is silent', three.kill('n2')],
+  ])('is forgotten if its hub %s', (_, later) => {
     const sources = { thresholds: { 'leaf-expected-after': 0, 'link-forgotten-after': 100_000 } };
-    const state = (links: TestTopology) => (ms: number) => ({
-      observations: [...three.poll(ms), ...links.poll(three, ms + 30)],
-      sources,
-    });
+    const state =
+      (links: TestTopology, cluster = three) =>
+      (ms: number) => ({
+        observations: [...cluster.poll(ms), ...links.poll(cluster, ms + 30)],
+        sources,
+      });
     const watch = new Watch().keep(state(withLeaf('n2')), 20_000).keep(state(mesh), 60_000);
     expect(watch.find('leafMissing')).toBeDefined();
-    expect(watch.keep(state(mesh), 80_000).find('leafMissing')).toBeUndefined();
+    expect(watch.keep(state(mesh, later), 80_000).find('leafMissing')).toBeUndefined();
   });
 });

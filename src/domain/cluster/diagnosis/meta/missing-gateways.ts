@@ -5,7 +5,7 @@ import type { TopologyModel } from '../../topology/topology-model';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import type { RuleInput, Surveyed } from '../rule-input';
 import { serverDownId } from '../subjects';
-import { isSettled, serverSubjects } from './link-ends';
+import { isSettled, maxLinkGap, serverSubjects } from './link-ends';
 
 /** A server dials another one of the remote cluster within seconds (ms). */
 const timeToRedial: DurationMs = 10_000;
@@ -64,5 +64,6 @@ function judge(
     values: { cluster, servers: lacking, connected: connected.size },
     holdFor: timeToRedial,
     asOf,
+    maxGap: maxLinkGap,
   });
 }

@@ -3,7 +3,7 @@ import type { DurationMs, LocalMs } from '../../../base/time';
 import { thresholdFor, type Thresholds } from '../../../session/installation/thresholds';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { serverDownId } from '../subjects';
-import { serverSubjects } from './link-ends';
+import { maxLinkGap, serverSubjects } from './link-ends';
 
 /** A leaf node whose hub has gone connects to another within seconds (ms). */
 const timeToRedial: DurationMs = 10_000;
@@ -15,6 +15,8 @@ interface SeenLeaf {
   readonly accounts: string;
   readonly firstSeen: LocalMs;
   readonly lastSeen: LocalMs;
+  /** Its hub has responded without it. Only then may it hold up the finding that it shares with others. */
+  isMissed?: true;
 }
 
 /**
@@ -36,16 +38,17 @@ export function missingLeafs(): FindingRule {
     }
     const unread = new Set(topology.servers.flatMap((one) => (one.presence && one.asOf === null ? [one.name] : [])));
     const unlisted = [...seen.values()].filter(({ lastSeen }) => lastSeen !== asOf);
-    const gone = unlisted.filter(({ hub }) => !unread.has(hub));
-    forget(seen, gone, asOf, thresholds);
+    forget(seen, unlisted, asOf, thresholds);
+    const expected = unlisted.filter(({ name }) => seen.has(name));
 
     const missing = new Map<string, [SeenLeaf, ...SeenLeaf[]]>();
-    for (const leaf of gone.filter(({ name }) => seen.has(name))) {
+    for (const leaf of expected.filter(({ hub }) => !unread.has(hub))) {
+      leaf.isMissed = true;
       const group = missing.get(idOf(leaf));
       if (group) group.push(leaf);
       else missing.set(idOf(leaf), [leaf]);
     }
-    const undecided = new Set(unlisted.filter(({ hub }) => unread.has(hub)).map(idOf));
+    const undecided = new Set(expected.filter(({ hub, isMissed }) => isMissed === true && unread.has(hub)).map(idOf));
     return [...[...missing].flatMap(([id, leafs]) => resultOf(id, leafs, asOf)), ...[...undecided].flatMap(unknown)];
   };
 }
@@ -95,5 +98,6 @@ function resultOf(id: string, leafs: readonly [SeenLeaf, ...SeenLeaf[]], asOf: L
     since: first.lastSeen,
     holdFor: timeToRedial,
     asOf,
+    maxGap: maxLinkGap,
   });
 }

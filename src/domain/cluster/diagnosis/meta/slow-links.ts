@@ -6,7 +6,7 @@ import type { TopologyLink } from '../../topology/topology-model';
 import { bad, unknown, type FindingCandidate, type FindingRule, type RuleResult } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import { routeBrokenId, serverDownId } from '../subjects';
-import { clustersOf, endsOf, linkName, serverSubjects } from './link-ends';
+import { clustersOf, endsOf, linkName, maxLinkGap, serverSubjects } from './link-ends';
 
 /** Before this version, the round-trip time of a busy route is measured only once an hour. */
 const regularPings: Version = { major: 2, minor: 10, patch: 0, pre: '' };
@@ -70,6 +70,7 @@ function byCluster(
       causedBy: [routeBrokenId(cluster), ...[...new Set(ends)].map(serverDownId)],
       values: { ...values, worst: linkName(worst), links: above.map(linkName) },
       asOf: survey.asOf,
+      maxGap: maxLinkGap,
       ...rest,
     });
   });

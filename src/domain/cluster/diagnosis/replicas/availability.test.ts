@@ -248,3 +248,25 @@ describe('streams that each look broken for a moment, one after the other', () =
     expect(own(new Watch().keep(inTurn, 90_000))).toEqual([]);
   });
 });
+
+describe('a rolling restart', () => {
+  it('costs no quorum by a listing from before the previous server had recovered its streams', () => {
+    const back = withOrders.restart('n1', 4000).changeStream('ORDERS', { leader: 'n2' });
+    const recovering = reporting(back, (server) => (server === 'n1' ? null : {}));
+    const watch = new Watch().keep(withOrders, 4000).keep(recovering, 2000);
+    const unpolled = (cluster: TestCluster) => (ms: number) => ({ observations: cluster.liveness(ms) });
+    watch.keep(unpolled(back), 6000).keep(unpolled(back.kill('n2')), 10_000);
+    expect(watch.replay.stream('ORDERS')?.health).toBe('noQuorum');
+    expect(watch.find('streamNoQuorum')).toBeUndefined();
+    expect(watch.keep(unpolled(back.kill('n1', 'n2')), 6000).find('streamNoQuorum')).toBeDefined();
+  });
+});
+
+describe('a sleep', () => {
+  it('does not count as time for which a replica was out of contact', () => {
+    const watch = new Watch().keep(withOrders, 4000).keep(cut, 4000);
+    watch.ms += 3_600_000;
+    expect(watch.keep(cut, 10_000).find('replicaDetached')).toBeUndefined();
+    expect(watch.keep(cut, 40_000).find('replicaDetached')).toBeDefined();
+  });
+});

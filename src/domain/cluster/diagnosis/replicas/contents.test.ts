@@ -163,7 +163,23 @@ ruleTable([
   },
 ]);
 
+it('replicas of a busy stream that were repaired agree again, although they report seldom', () => {
+  const queue = (last: number) => ({ firstSeq: last - 4, messages: 5 });
+  const differing = busy((last, server) => (server === 'n3' ? { firstSeq: 700, messages: last - 699 } : queue(last)));
+  const watch = new Watch().keep(differing, 100_000);
+  expect(watch.find('replicasDiffer')).toBeDefined();
+  const seldom = (ms: number, elapsed: number) =>
+    elapsed % 80_000 === 0 ? busy(queue)(ms, elapsed) : { observations: withOrders.liveness(ms) };
+  expect(watch.keep(seldom, 300_000).find('replicasDiffer')).toBeUndefined();
+});
+
 describe('a restart', () => {
+  it('has rewound a stream even if that is first reported much later', () => {
+    const unpolled = (ms: number) => ({ observations: [...emptied.liveness(ms), ...emptied.statsz(ms)] });
+    const watch = new Watch().keep(logs, 20_000).keep(unpolled, 200_000).keep(emptied, 60_000);
+    expect(watch.find('streamRewound')).toBeDefined();
+  });
+
   it('may empty a memory stream', () => {
     const inMemory = (cluster: TestCluster) =>
       reporting(cluster, (_, { config }) => ({ config: config && { ...config, storage: 'memory' } }));

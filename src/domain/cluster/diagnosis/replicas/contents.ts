@@ -28,6 +28,8 @@ interface Mark extends Figures {
   readonly created: ServerMs | null;
   /** The servers that were found to differ from most others. */
   readonly odd: readonly ServerName[] | null;
+  /** A report newer than the mark was still short of it. */
+  readonly wasMissed?: true;
 }
 
 /** A replica that can be compared. */
@@ -117,9 +119,10 @@ function advance(
   if (mark === undefined || compareFigures(fresh, mark).some((order) => order < 0)) return fresh;
   const short = shortOf(mark, replicas);
   // Where old messages are removed slowly, a different replica reaches each mark in the end, but late.
-  if (short.length === 0) return next.at - mark.at >= holdFor ? { ...fresh, odd: mark.odd } : fresh;
+  if (short.length === 0) return mark.wasMissed && next.at - mark.at >= holdFor ? { ...fresh, odd: mark.odd } : fresh;
+  const kept: Mark = short.some(({ asOf }) => asOf > mark.at) ? { ...mark, wasMissed: true } : mark;
   const hasLasted = short.every(({ asOf }) => asOf - mark.at >= holdFor);
-  return mark.odd === null && hasLasted ? { ...mark, odd: oddOnes(replicas, short) } : mark;
+  return mark.odd === null && hasLasted ? { ...kept, odd: oddOnes(replicas, short) } : kept;
 }
 
 function compareFigures(a: Figures, b: Figures): readonly number[] {

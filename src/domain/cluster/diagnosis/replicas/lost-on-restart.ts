@@ -1,6 +1,7 @@
 import { approximate, compare, type Count } from '../../../base/count';
-import { streamPlace, type ServerName, type StreamKey } from '../../../base/ids';
+import { streamPlace, type ServerId, type ServerName, type StreamKey } from '../../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../../base/time';
+import { reportedStreams } from '../../assembly/reports';
 import type { ClusterModel, StreamModel } from '../../model/cluster-model';
 import type { FindingSubject } from '../finding';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
@@ -11,6 +12,8 @@ import { Suspects, type Some } from './suspects';
 /** The least that tells afterwards what a file stream held. Updated in place, as there is one for every stream. */
 interface Held {
   server: ServerName;
+  /** The process that reported it. Its streams share one string. */
+  run: ServerId;
   lastSeq: Count;
   messages: Count;
   readonly created: ServerMs | null;
@@ -43,8 +46,8 @@ export function lostOnRestart(): FindingRule {
   const losses = new Map<StreamKey, Loss>();
   return ({ model, requestedDeletions }) => {
     const { now, streams } = model;
-    for (const stream of streams.values()) {
-      const loss = losses.has(stream.key) ? null : note(model, stream, known);
+    for (const [stream, stamp] of reportedStreams(model)) {
+      const loss = stamp === null || losses.has(stream.key) ? null : note(model, stream, stamp.id, known);
       if (loss) losses.set(loss.key, loss);
     }
     for (const [key, held] of known) {
@@ -76,24 +79,29 @@ export function lostOnRestart(): FindingRule {
 }
 
 /** Records what the stream holds, unless that is less than before its server's restart. */
-function note(model: ClusterModel, stream: StreamModel, known: Map<StreamKey, Held>): Loss | null {
+function note(model: ClusterModel, stream: StreamModel, run: ServerId, known: Map<StreamKey, Held>): Loss | null {
   const { key, config, state, created, group } = stream;
   if (state === null || group.leadership.kind !== 'led') return null;
   const server = group.leadership.by;
   const held = known.get(key);
   if (held?.created !== created) {
     if (config?.storage === 'file')
-      known.set(key, { server, lastSeq: state.lastSeq, messages: state.messages, created, knownSince: model.now });
+      known.set(key, { server, run, lastSeq: state.lastSeq, messages: state.messages, created, knownSince: model.now });
     else known.delete(key);
-  } else if (compare(state.lastSeq, held.lastSeq) < 0 && hasJustRestarted(model, held)) {
+  } else if (compare(state.lastSeq, held.lastSeq) < 0 && hasRestarted(model, held)) {
     known.delete(key);
     return { code: 'streamRewound', key, held, at: model.now };
   } else {
     held.server = server;
+    held.run = run;
     held.lastSeq = state.lastSeq;
     held.messages = state.messages;
   }
   return null;
+}
+
+function hasRestarted({ servers }: ClusterModel, { server, run }: Held): boolean {
+  return (servers.get(server)?.id ?? run) !== run;
 }
 
 function hasJustRestarted({ servers, now }: ClusterModel, { server, knownSince }: Held): boolean {

@@ -1,5 +1,6 @@
 import type { DurationMs } from '../../../base/time';
 import { thresholdFor } from '../../../session/installation/thresholds';
+import { configuredAt } from '../../assembly/reports';
 import type { StreamModel } from '../../model/cluster-model';
 import type { FindingRule } from '../finding-rule';
 import { about, serverCauses, serversOf } from './assets';
@@ -9,23 +10,23 @@ interface Member {
   readonly asset: StreamModel;
 }
 
-/** Longer than the configuration of a stream that was scaled down may be out of date. */
-const configurationAge: DurationMs = 75_000;
+/** For a server to begin a replacement. Counted by the configuration, which may be all that is out of date. */
+const settlingTime: DurationMs = 60_000;
 
 /** Streams with fewer peers than configured, which no server is rebuilding. */
 export function replicaCountShort(): FindingRule {
   const suspects = new Suspects<Member>();
   return ({ model }) => {
     for (const asset of model.streams.values()) {
-      const { key, domain, group, replicas, configuredReplicas, asOf } = asset;
+      const { key, domain, group, replicas, configuredReplicas } = asset;
       if (group.leadership.kind !== 'led' || configuredReplicas === null) suspects.keep(key);
       else if (group.quorum.of < configuredReplicas && group.desired === null && !replicas.some(isPending))
         suspects.add(model.now, {
           key,
           id: `replicaCountShort:${domain}`,
           member: { asset },
-          asOf,
-          holdFor: configurationAge,
+          asOf: configuredAt(model, asset),
+          holdFor: settlingTime,
         });
     }
     return suspects.results((members) => {

@@ -1,8 +1,11 @@
 import type { ServerName } from '../../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
+import { currentListing } from '../../facts/listing';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
+import { isInService } from '../../model/presence';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
 import { countingReports, restartedServers } from '../restart-grace';
+import type { RuleInput } from '../rule-input';
 import { about, isAway, isDetached, serverCauses, serversAway, serversOf } from './assets';
 import { Suspects, type Some } from './suspects';
 
@@ -32,7 +35,8 @@ export function streamAvailability(): FindingRule {
     for (const stream of model.streams.values()) {
       if (stream.health === 'healthy' || stream.health === 'catchingUp') continue;
       const member = judge(model, stream);
-      if (member !== null && (suspects.isConfirmed(stream.key) || !isExcused(member, restarted))) {
+      if (member?.kind === 'streamNoQuorum' && mayHaveQuorum(input, stream)) suspects.keep(stream.key);
+      else if (member !== null && (suspects.isConfirmed(stream.key) || !isExcused(member, restarted))) {
         const { kind, servers, isDown } = member;
         const id = `${kind}:${stream.domain}:${servers.join(',')}`;
         // The model has waited for an election before it calls a stream leaderless.
@@ -69,6 +73,26 @@ function kindOf({ health, offline, group, replicas }: StreamModel): Kind | null 
 function isAbsent(kind: Kind, replica: ReplicaModel): boolean {
   if (kind === 'streamLeaderless' || replica.presence.kind !== 'answering') return false;
   return isDetached(replica) || (replica.state === null && replica.contact.kind !== 'fresh');
+}
+
+/**
+ * A server that has just returned lists no streams at first. If it has not been polled since another one left, it may
+ * well have rejoined.
+ */
+function mayHaveQuorum({ facts }: RuleInput, { replicas, account, group }: StreamModel): boolean {
+  const leftAt = Math.max(...replicas.map(awaySince));
+  const unread = replicas.filter(({ server, role, presence, state, contact }) => {
+    if (server === null || role === 'pending' || !isInService(presence)) return false;
+    const own = state === null && contact.kind !== 'fresh' ? facts.servers.get(server) : undefined;
+    const listing = own ? currentListing(own, account) : null;
+    return listing !== null && listing.stamp.at < leftAt;
+  });
+  return unread.length > 0 && (group.quorum.have ?? 0) + unread.length >= group.quorum.need;
+}
+
+function awaySince({ presence }: ReplicaModel): number {
+  if (presence.kind === 'silent') return presence.since;
+  return (presence.kind === 'answering' ? presence.leaving?.since : null) ?? -Infinity;
 }
 
 /** A restarted server has time to rejoin a group that works without it. */

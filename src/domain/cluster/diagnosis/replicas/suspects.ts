@@ -1,5 +1,5 @@
 import type { DurationMs, LocalMs } from '../../../base/time';
-import type { FindingCandidate, RuleResult } from '../finding-rule';
+import { maxEvidenceGap, type FindingCandidate, type RuleResult } from '../finding-rule';
 
 export type Some<Member> = readonly [Member, ...Member[]];
 
@@ -20,6 +20,8 @@ export interface Suspicion<Member> {
 interface Entry {
   readonly id: string;
   readonly since: LocalMs;
+  /** Of its latest evidence. */
+  readonly at: LocalMs;
   readonly progress: unknown;
   readonly isConfirmed: boolean;
 }
@@ -42,10 +44,12 @@ export class Suspects<Member> {
   /** Returns whether it counts. */
   add(now: LocalMs, { key, id, member, holdFor, asOf, progress }: Suspicion<Member>): boolean {
     const known = this.#before.get(key);
+    const at = asOf ?? now;
+    const isContinued = known !== undefined && (known.isConfirmed || Math.abs(at - known.at) <= maxEvidenceGap);
     const { since, isConfirmed: was } =
-      known && known.progress === progress ? known : { since: now, isConfirmed: false };
+      isContinued && known.progress === progress ? known : { since: now, isConfirmed: false };
     const isConfirmed = was || holdFor === 0 || (asOf !== null && asOf - since >= holdFor);
-    this.#entries.set(key, { id, since, progress, isConfirmed });
+    this.#entries.set(key, { id, since, at, progress, isConfirmed });
     if (!isConfirmed) return false;
     const group = this.#groups.get(id);
     if (group === undefined) this.#groups.set(id, { since, members: [member] });

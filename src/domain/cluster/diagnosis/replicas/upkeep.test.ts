@@ -80,6 +80,10 @@ ruleTable([
     unknown: withOrders.changeStream('ORDERS', { leader: null }),
     harmless: {
       'a dead server': withOrders.kill('n3'),
+      'scaling down, while the configuration is not polled': withOrders.changeStream('ORDERS', {
+        on: ['n1', 'n2'],
+        config: false,
+      }),
       'scaling down, seen a minute before the new configuration': (_, elapsed) =>
         withOrders.changeStream('ORDERS', { on: ['n1', 'n2'], replicas: elapsed < 60_000 ? 3 : 2 }),
     },

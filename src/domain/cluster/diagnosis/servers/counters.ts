@@ -2,6 +2,7 @@ import { approximate, type Count } from '../../../base/count';
 import type { ServerId, ServerName } from '../../../base/ids';
 import type { DurationMs, LocalMs } from '../../../base/time';
 import type { ServerModel } from '../../model/cluster-model';
+import { maxEvidenceGap } from '../finding-rule';
 
 interface Sample {
   readonly at: LocalMs;
@@ -13,7 +14,7 @@ export interface Growth {
   readonly within: DurationMs;
 }
 
-/** The recent values of one counter of each server's present process. */
+/** The recent values of one counter of each server's present process. A long gap discards them. */
 export class Counters {
   readonly #servers = new Map<ServerName, { readonly id: ServerId | null; readonly samples: readonly Sample[] }>();
 
@@ -22,7 +23,8 @@ export class Counters {
     const value = approximate(counter);
     const known = this.#servers.get(name);
     const last = known?.samples.at(-1);
-    const isContinued = known?.id === id && last !== undefined && last.at <= at && last.value <= value;
+    const isRecent = last !== undefined && last.at <= at && at - last.at <= maxEvidenceGap;
+    const isContinued = known?.id === id && isRecent && last.value <= value;
     const earlier = isContinued ? known.samples.filter((sample) => sample.at < at) : [];
     const outside = earlier.findLastIndex((sample) => at - sample.at >= window);
     const kept = earlier.slice(Math.max(0, outside));

@@ -179,3 +179,26 @@ describe('servers with the same trouble', () => {
 it('slow consumers from before Conclave connected are no finding', () => {
   expect(new Watch().keep(reporting({ load: { slowConsumers: 9 } }), 60_000).replay.findings).toEqual([]);
 });
+
+it('slow consumers from some time during a sleep are no finding', () => {
+  const watch = new Watch().keep(good, 20_000);
+  watch.ms += 3_600_000;
+  const later = reporting({ varz: { slowLinks: { routes: 0, gateways: 0, leafs: 1 } } });
+  expect(watch.keep(later, 40_000).replay.findings).toEqual([]);
+});
+
+describe('a store that is 96 % full', () => {
+  it.each([
+    ['P3', 'limits that fit', [50, 46]],
+    ['P1', 'limits that do not fit', [50, 60]],
+    ['P1', 'a stream without a limit', [96, null]],
+  ])('is %s with %s', (severity, _, limits) => {
+    const cluster = limits.reduce(
+      (built, limit, index) =>
+        built.withStream(`S${index}`, ['n3'], { config: true, ...(limit === null ? {} : { maxBytes: limit * MiB }) }),
+      three.withStream('ELSEWHERE', ['n1'], { config: true }),
+    );
+    const state = reporting({ cluster, totals: { ...sized, storage: 96 * MiB } });
+    expect(new Watch().keep(state, 30_000).find('storageFull')).toMatchObject({ severity });
+  });
+});

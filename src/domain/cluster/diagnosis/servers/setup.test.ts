@@ -111,3 +111,14 @@ describe('servers that differ', () => {
 it.each(['2.9.10', '2.10.10', '2.10.27', '2.11.17', '2.12.15', '2.14.10', '2.15.3'])('%s is no problem', (version) => {
   expect(new Watch().keep(aCluster().withServer('n1', { version }), 30_000).replay.findings).toEqual([]);
 });
+
+describe('a short-lived certificate', () => {
+  it('is judged by its lifetime once it has been renewed', () => {
+    const watch = new Watch().keep(expiring(0.3), 20_000).keep(expiring(1), 60_000);
+    const severityAt = (days: number) => {
+      watch.ms = Math.round(days * day);
+      return watch.keep(expiring(1), 20_000).find('certificateExpiring')?.severity;
+    };
+    expect([0.01, 0.7, 0.85, 0.95].map(severityAt)).toEqual([undefined, undefined, 'P3', 'P1']);
+  });
+});

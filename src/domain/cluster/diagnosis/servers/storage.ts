@@ -2,6 +2,7 @@ import { approximate, type Limit } from '../../../base/count';
 import type { ServerName } from '../../../base/ids';
 import type { DurationMs, LocalMs } from '../../../base/time';
 import type { JszTotals } from '../../../replies/jsz';
+import type { ClusterModel } from '../../model/cluster-model';
 import { storageForecast } from '../../trends/forecast';
 import type { StorageForecast } from '../../trends/trend';
 import type { FindingRule } from '../finding-rule';
@@ -10,8 +11,8 @@ import { serversRule } from './servers-rule';
 
 export function storageRules(): readonly FindingRule[] {
   return [
-    nearlyFull('storageFull', ({ storage, maxStorage }) => fillOf(storage, maxStorage)),
-    nearlyFull('memoryStoreFull', ({ memory, maxMemory }) => fillOf(memory, maxMemory)),
+    nearlyFull('storageFull', 'file', ({ storage, maxStorage }) => fillOf(storage, maxStorage)),
+    nearlyFull('memoryStoreFull', 'memory', ({ memory, maxMemory }) => fillOf(memory, maxMemory)),
     storageReserved(),
     storageFullSoon(),
   ];
@@ -34,15 +35,34 @@ const levels = [
 ] as const;
 
 /** A server rejects writes at its own limit. The size of its disk cannot be seen over NATS. */
-function nearlyFull(code: 'storageFull' | 'memoryStoreFull', read: (totals: JszTotals) => Fill): FindingRule {
-  return serversRule(code, ({ server: { totals }, threshold, reaches }) => {
-    if (totals === null) return 'unknown';
-    const fill = read(totals);
+function nearlyFull(
+  code: 'storageFull' | 'memoryStoreFull',
+  storage: 'file' | 'memory',
+  read: (totals: JszTotals) => Fill,
+): FindingRule {
+  return serversRule(code, ({ server, threshold, reaches }, { model }) => {
+    if (server.totals === null) return 'unknown';
+    const fill = read(server.totals);
     if (fill === null) return 'good';
     const severity = levels.find(([, name]) => fill.weight >= threshold(name))?.[0];
     if (severity === undefined && !reaches(fill.weight, 'storage-warn')) return 'good';
-    return { code, severity: severity ?? 'P3', ...fill };
+    const { used, limit } = fill.values;
+    const most = mostStored(model, server.name, storage);
+    // The streams' limits must also explain the usage, which exceeds them for a moment with each write.
+    const isBounded = most < limit.bytes && used.bytes <= 1.01 * most;
+    return { code, severity: isBounded ? 'P3' : (severity ?? 'P3'), ...fill };
   });
+}
+
+/** The sum of `max_bytes` of a server's streams. Infinite if one has no limit, or an unknown one. */
+function mostStored({ streams }: ClusterModel, name: ServerName, storage: 'file' | 'memory'): number {
+  let sum = 0;
+  for (const { config, replicas } of streams.values()) {
+    if ((config?.storage ?? storage) !== storage || !replicas.some(({ server }) => server === name)) continue;
+    if (config === null || config.maxBytes === 'unlimited') return Infinity;
+    sum += approximate(config.maxBytes);
+  }
+  return sum;
 }
 
 /** Each replica reserves its stream's `max_bytes`, whether or not it uses them. */
