@@ -1,7 +1,7 @@
 import type { JszTotals, ReportedStream } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 import { aCluster, at, type TestCluster } from './builders';
-import type { ClusterState, Moment } from './rule-table';
+import type { ClusterState, PolledMoment } from './rule-table';
 
 export const threeServers = aCluster().withServers('n1', 'n2', 'n3');
 export const withOrders = threeServers.withStream('ORDERS', ['n1', 'n2', 'n3'], { config: true });
@@ -10,7 +10,7 @@ export const withOrders = threeServers.withStream('ORDERS', ['n1', 'n2', 'n3'], 
 type Change = (server: string, stream: ReportedStream, ms: number, elapsed: number) => Partial<ReportedStream> | null;
 
 /** The cluster, with changes to what single servers report about their replicas. `null` omits the replica. */
-export function reporting(cluster: TestCluster, change: Change): (ms: number, elapsed: number) => Moment {
+export function reporting(cluster: TestCluster, change: Change): (ms: number, elapsed: number) => PolledMoment {
   return (ms, elapsed) => ({
     observations: cluster.poll(ms).map((observation) => {
       if (observation.kind !== 'placement') return observation;

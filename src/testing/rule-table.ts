@@ -11,13 +11,13 @@ import { Replay } from './replay';
 import { statedTime } from './stated-times';
 
 /** One poll, and what the rules know beside the model at that time. */
-export interface Moment {
+export interface PolledMoment {
   readonly observations: readonly Observation[];
   readonly sources?: Partial<RuleSources>;
 }
 
 /** A state of the cluster. `ms`: the time of the poll. `elapsed`: since this state began. */
-export type ClusterState = TestCluster | ((ms: number, elapsed: number) => TestCluster | Moment);
+export type ClusterState = TestCluster | ((ms: number, elapsed: number) => TestCluster | PolledMoment);
 
 export interface RuleCase {
   readonly code: FindingCode;

@@ -5,7 +5,7 @@ import type { Observation } from '../domain/replies/observation';
 import type { HealthError, VarzReply } from '../domain/replies/servers';
 import type { ServerLoad } from '../domain/replies/statsz';
 import { aCluster, at, clockSkew, type TestCluster } from './builders';
-import type { Moment } from './rule-table';
+import type { PolledMoment } from './rule-table';
 
 export const three = aCluster().withServers('n1', 'n2', 'n3');
 
@@ -40,7 +40,7 @@ export function varzOf(cluster: TestCluster, name: string, ms: number, change: P
 /** A state for the rule table, with HEALTHZ in each poll and VARZ once a minute. */
 export function reporting(given: Reported | ((ms: number, elapsed: number) => Reported) = {}) {
   const read = (ms: number, elapsed: number) => (typeof given === 'function' ? given(ms, elapsed) : given);
-  return (ms: number, elapsed: number): Moment => {
+  return (ms: number, elapsed: number): PolledMoment => {
     const reported = read(ms, elapsed);
     const { cluster = three, on = ['n3'], errors = [], events = [], thresholds = {} } = reported;
     const polled = cluster.poll(ms).map((one) => ('reply' in one && isOf(one, on) ? changed(one, reported) : one));
@@ -68,6 +68,6 @@ function changed(one: Observation, { totals, load, ahead = 0 }: Reported): Obser
 
 export const n3Dead = reporting({ cluster: three.kill('n3') });
 
-export const linkDown = (ms: number): Moment => ({
+export const linkDown = (ms: number): PolledMoment => ({
   observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }],
 });

@@ -10,18 +10,18 @@ import type {
 } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 import { aCluster, aConsumer, at, clockSkew, streamConfig, type TestCluster } from './builders';
-import type { Moment } from './rule-table';
+import type { PolledMoment } from './rule-table';
 
 /** How a stream differs from the builder's. */
-export interface StreamChange extends Partial<Omit<ReportedStream, 'config' | 'state'>> {
+export interface WorkChange extends Partial<Omit<ReportedStream, 'config' | 'state'>> {
   readonly config?: Partial<ReportedStreamConfig>;
   readonly state?: Partial<StreamState>;
 }
 
 /** The stream `S` on n1, and its upstream `UP` on n2. */
 export interface Work {
-  readonly S?: StreamChange;
-  readonly UP?: StreamChange;
+  readonly S?: WorkChange;
+  readonly UP?: WorkChange;
   readonly sources?: Partial<RuleSources>;
 }
 
@@ -29,7 +29,7 @@ export const twoStreams = aCluster().withServers('n1', 'n2', 'n3').withStream('S
 
 /** A state for `ruleTable`. */
 export function work(given: Work | ((ms: number, elapsed: number) => Work), cluster: TestCluster = twoStreams) {
-  return (ms: number, elapsed: number): Moment => {
+  return (ms: number, elapsed: number): PolledMoment => {
     const {
       S = {},
       UP = { config: { maxAge: 1e12, placementTags: ['x'] } },
@@ -43,7 +43,7 @@ export function work(given: Work | ((ms: number, elapsed: number) => Work), clus
 /** The server of `S` does not respond. */
 export const serverDown = work({}, twoStreams.kill('n1').withMetaLeader('n2'));
 
-function changed(stream: ReportedStream, { config, state, ...rest }: StreamChange): ReportedStream {
+function changed(stream: ReportedStream, { config, state, ...rest }: WorkChange): ReportedStream {
   const { name, group } = stream;
   return {
     ...stream,

@@ -57,6 +57,6 @@ function judgeFor(account: AccountUsage, input: RuleInput) {
 }
 
 function withMostConsumers(streams: readonly StreamModel[]): readonly string[] {
-  const most = streams.reduce((largest, { consumers }) => Math.max(largest, consumers?.count ?? 0), 0);
-  return streams.flatMap(({ name, consumers }) => (consumers?.count === most ? [name] : [])).slice(0, 12);
+  const highest = streams.reduce((largest, { consumers }) => Math.max(largest, consumers?.count ?? 0), 0);
+  return streams.flatMap(({ name, consumers }) => (consumers?.count === highest ? [name] : [])).slice(0, 12);
 }

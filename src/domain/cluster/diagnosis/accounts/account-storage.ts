@@ -4,8 +4,9 @@ import type { AccountUsage, Quota } from '../../model/account-usage';
 import type { StreamModel } from '../../model/cluster-model';
 import { bad, unknown, type FindingCandidate, type FindingRule, type RuleResult } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
-import { lastingGrowth, messageSize, roomOf, withSample, type Sample } from './growth';
+import { advanceGrowth, type Growth } from '../growth';
 import { isNearLimit, limitName, quotaKey, streamFinder } from './quotas';
+import { messageSize, roomOf } from './stream-room';
 import { accountSubject, surveyRule } from './survey-rule';
 
 const stores = [
@@ -22,12 +23,13 @@ interface Store {
   readonly used: number;
   readonly limit: number;
   readonly streams: readonly StreamModel[];
-  readonly samples: readonly Sample[];
+  /** Bytes per ms. */
+  readonly growth: number;
 }
 
 /** An account's file or memory storage is full, will be soon, or nearly is. */
 export function accountStorage(): FindingRule {
-  let history = new Map<string, readonly Sample[]>();
+  let history = new Map<string, Growth>();
   return surveyRule(
     ({ accounts }) => accounts(),
     ({ value, asOf }, input) => {
@@ -47,9 +49,9 @@ export function accountStorage(): FindingRule {
           if (used === null) return unknown(id);
           if (used === 0) return [];
           const [bytes, limit] = [approximate(used), approximate(gauge.limit)];
-          const samples = withSample(earlier.get(id) ?? [], { at: asOf, bytes }, window);
-          history.set(id, samples);
-          const found = judge({ id, used: bytes, limit, streams, samples }, input);
+          const growth = advanceGrowth(earlier.get(id), asOf, bytes, window);
+          history.set(id, growth);
+          const found = judge({ id, used: bytes, limit, streams, growth: growth.rate }, input);
           if (found === null) return [];
           const values = {
             ...{ setting: limitName(setting, quota), used: { bytes }, limit: { bytes: limit } },
@@ -70,7 +72,7 @@ function storedIn(streams: readonly StreamModel[]): number | null {
 }
 
 function judge(store: Store, input: RuleInput): Pick<FindingCandidate, 'code' | 'severity' | 'values'> | null {
-  const { id, used, limit, streams, samples } = store;
+  const { id, used, limit, streams, growth } = store;
   const { thresholds, model, isRaised } = input;
   const free = limit - used;
   const isNear = isNearLimit(used / limit, id, input);
@@ -78,7 +80,6 @@ function judge(store: Store, input: RuleInput): Pick<FindingCandidate, 'code' | 
   if (free <= 0 || (isNear && free < largestMessage(streams)))
     return { code: 'accountFull', severity: 'P1', values: {} };
   const window = thresholdFor(thresholds, 'account-growth-window');
-  const growth = lastingGrowth(samples, window) ?? 0;
   const horizon = thresholdFor(thresholds, 'account-full-within') * (isRaised(id) ? 1.5 : 1);
   if (growth * horizon >= free && streams.reduce((sum, one) => sum + roomOf(one, model.now, window), 0) >= free) {
     const values = { left: { duration: free / growth }, hourly: { bytes: growth * 3_600_000 } };

@@ -6,7 +6,7 @@ import { accountId, domainName } from '../../../base/ids';
 import { localMs } from '../../../base/time';
 import type { AccountUsage, Quota } from '../../model/account-usage';
 import type { RuleSources } from '../rule-input';
-import { roomOf } from './growth';
+import { roomOf } from './stream-room';
 import type { RefusedSignIn } from './sources';
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];
@@ -74,8 +74,8 @@ const refusing = (every: number, one: (index: number) => Partial<RefusedSignIn>,
       })),
   }));
 const noRefusals = refusing(Infinity, () => ({}));
-const manyUsers = (index: number) => ({ user: `u${index % 4}` });
-const slow = (index: number) => ({ ...manyUsers(index), waited: 2001 });
+const fourUsers = (index: number) => ({ user: `u${index % 4}` });
+const slow = (index: number) => ({ ...fourUsers(index), waited: 2001 });
 
 ruleTable([
   {
@@ -225,12 +225,12 @@ ruleTable([
     severity: 'P1',
     says: /is refusing the sign-ins of many users \| At least \d+ refused in the last minute\. Users: u0, u1, u2, u3\./,
     good: noRefusals,
-    bad: refusing(250, manyUsers),
+    bad: refusing(250, fourUsers),
     unknown: noSurvey,
     harmless: {
       'one user in a loop': refusing(250, () => ({})),
-      'a few mistakes': refusing(2000, manyUsers),
-      'one burst': refusing(250, (index) => ({ ...manyUsers(index), at: at(20_000) })),
+      'a few mistakes': refusing(2000, fourUsers),
+      'one burst': refusing(250, (index) => ({ ...fourUsers(index), at: at(20_000) })),
     },
   },
   {
@@ -253,7 +253,7 @@ it('keeps one finding while an account fills up', () => {
 
 it('does not blame each user for a general failure of sign-ins, during it or after it', () => {
   const refusals = Array.from({ length: 400 }, (_, index) => ({
-    ...{ at: at(index * 250), address: null, waited: 3, ...manyUsers(index) },
+    ...{ at: at(index * 250), address: null, waited: 3, ...fourUsers(index) },
   }));
   const state = given((ms) => ({ refusedSignIns: () => refusals.filter((one) => one.at <= at(ms)) }));
   const watch = new Watch().keep(state, 100_000);

@@ -12,7 +12,7 @@ const longWait: DurationMs = 950;
 /** A connection that lasted longer was not waiting for an auth callout. */
 const longestWait: DurationMs = 15_000;
 /** Servers do not tell whether they have an auth callout, and a few slow refusals also happen without one. */
-const manySlow = 10;
+const minSlow = 10;
 /** Fewer are one application's trouble. */
 const severalUsers = 3;
 const failingId = 'signInsFailing';
@@ -50,7 +50,7 @@ function calloutDown(
   const refusals = isRaised ? recent : within(recent, minute, input);
   const slow = refusals.filter(({ waited }) => waited !== null && waited >= longWait && waited <= longestWait);
   const [first] = slow;
-  if (first === undefined || slow.length < Math.max(manySlow, refusals.length / 2)) return null;
+  if (first === undefined || slow.length < Math.max(minSlow, refusals.length / 2)) return null;
   if (Math.max(byUser(slow).size, addressesOf(slow).length) < severalUsers) return null;
   const hasService = input.hasCalloutService()?.value;
   if (hasService === undefined && isRaised) return unknown(failingId);

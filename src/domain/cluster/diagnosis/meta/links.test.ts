@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState, type Moment } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type ClusterState, type PolledMoment } from '../../../../testing/rule-table';
 import { TestTopology } from '../../../../testing/topology';
 import { groupByCause } from '../causes';
 
@@ -10,7 +10,7 @@ const mesh = new TestTopology().mesh('C1', names);
 const cut = (a: string, b: string) => mesh.link(a, b, { seenBy: 'nobody' });
 const disconnected: ClusterState = (ms) => ({ observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }] });
 
-type Polls = (ms: number, elapsed: number) => Moment;
+type Polls = (ms: number, elapsed: number) => PolledMoment;
 
 /** The links are polled every `period` ms. */
 function linked(

@@ -9,7 +9,7 @@ import type { ClusterModel, StreamModel } from '../../model/cluster-model';
 import { peerIdOf } from '../../raft/peer-id';
 import type { FindingRule } from '../finding-rule';
 import { countingReports, restartedServers } from '../restart-grace';
-import { about, serverCauses, type Asset } from './assets';
+import { about, serverCauses, type JudgedAsset } from './assets';
 import { Suspects } from './suspects';
 
 /** What one server reports about its replica of a stream or consumer. */
@@ -21,7 +21,7 @@ interface Report<Config> {
 }
 
 interface Member {
-  readonly asset: Asset;
+  readonly asset: JudgedAsset;
   readonly code: 'replicaConfigDiffers' | 'replicaPeersDiffer';
   readonly server: ServerName;
   readonly leader: ServerName;
@@ -64,7 +64,11 @@ export function replicasDisagree(): FindingRule {
   return (input) => {
     const { model } = input;
     const restarted = restartedServers(input);
-    const visit = <Config extends object>(asset: Asset, all: readonly Report<Config>[], fields: Fields<Config>) => {
+    const visit = <Config extends object>(
+      asset: JudgedAsset,
+      all: readonly Report<Config>[],
+      fields: Fields<Config>,
+    ) => {
       const reports = asset.group.desired === null ? countingReports(all, asset.group.quorum.of, restarted) : [];
       const member = disagreement(asset, reports, fields);
       if (member !== null) {
@@ -112,7 +116,7 @@ function* consumerReports(model: ClusterModel, stream: StreamModel, records: rea
 }
 
 function disagreement<Config extends object>(
-  asset: Asset,
+  asset: JudgedAsset,
   reports: readonly Report<Config>[],
   compared: Fields<Config>,
 ): Member | null {

@@ -7,7 +7,7 @@ import { consumerSubject, routeBrokenId, serverDownId, streamSubject } from '../
 import type { Some } from './suspects';
 
 /** What has a Raft group and replicas. */
-export type Asset = StreamModel | ConsumerModel;
+export type JudgedAsset = StreamModel | ConsumerModel;
 
 /** A finding names no more than these. */
 const maxSubjects = 12;
@@ -15,7 +15,7 @@ const maxSubjects = 12;
 /** A finding about these members, whose assets are all of one kind. The evidence is that of the one named `first`. */
 export function about(
   model: ClusterModel,
-  members: Some<{ readonly asset: Asset }>,
+  members: Some<{ readonly asset: JudgedAsset }>,
   values: FindingCandidate['values'],
 ): Pick<FindingCandidate, 'subjects' | 'count' | 'values'> {
   const subjectOf = ({ asset }: (typeof members)[number]) =>

@@ -113,7 +113,7 @@ function advance(
   next: Pick<Mark, 'at' | 'created'>,
 ): Mark {
   const all = replicas.map(({ state }) => figuresOf(state));
-  const highest = (figure: keyof Figures) => all.reduce<Count>((most, figures) => max(most, figures[figure]), 0);
+  const highest = (figure: keyof Figures) => all.reduce<Count>((top, figures) => max(top, figures[figure]), 0);
   const fresh = { ...next, odd: null, last: highest('last'), first: highest('first'), removed: highest('removed') };
   // The replica that set the mark has been rebuilt.
   if (mark === undefined || compareFigures(fresh, mark).some((order) => order < 0)) return fresh;

@@ -4,11 +4,11 @@ import { thresholdFor } from '../../../session/installation/thresholds';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
-import { about, isDetached, serverCauses, worstFirst, type Asset } from './assets';
+import { about, isDetached, serverCauses, worstFirst, type JudgedAsset } from './assets';
 import { Suspects, type Some } from './suspects';
 
 interface Member {
-  readonly asset: Asset;
+  readonly asset: JudgedAsset;
   readonly server: ServerName;
   readonly lag: number;
   readonly isStuck: boolean;
@@ -34,7 +34,7 @@ export function replicaBehind(): FindingRule {
     const { model, thresholds } = input;
     const before = lagging;
     lagging = new Map();
-    const visit = (asset: Asset, stream: StreamModel, replica: ReplicaModel) => {
+    const visit = (asset: JudgedAsset, stream: StreamModel, replica: ReplicaModel) => {
       const { server, state, asOf } = replica;
       const lag = lagOf(asset, replica);
       if (lag === 0 || server === null) return;
@@ -76,12 +76,12 @@ export function replicaBehind(): FindingRule {
   };
 }
 
-function limitOf({ thresholds }: RuleInput, asset: Asset, stream: StreamModel): number {
+function limitOf({ thresholds }: RuleInput, asset: JudgedAsset, stream: StreamModel): number {
   return thresholdFor(thresholds, 'peer-lag-critical', asset.config, stream.config);
 }
 
 /** In operations: Raft entries or messages, whichever are more. `null`: unknown. */
-function lagOf({ group }: Asset, replica: ReplicaModel): number | null {
+function lagOf({ group }: JudgedAsset, replica: ReplicaModel): number | null {
   const { role, presence, log, store } = replica;
   // Building a new replica is part of a reconfiguration.
   if (role === 'pending' || group.desired !== null || replica.mark === 'ok') return 0;

@@ -47,9 +47,9 @@ export const leadersUneven: FindingRule = (input) => {
 /** Servers that run many Raft groups, or as many as `max_ha_assets` allows. */
 export const haAssets: FindingRule = ({ model, thresholds, isRaised }) => {
   const servers = [...model.servers.values()].sort((a, b) => assetsOf(b) - assetsOf(a));
-  const many = thresholdFor(thresholds, 'ha-assets') * (isRaised('haAssetsMany') ? 0.9 : 1);
+  const maxAssets = thresholdFor(thresholds, 'ha-assets') * (isRaised('haAssetsMany') ? 0.9 : 1);
   const atLimit = servers.filter((server) => assetsOf(server) >= (server.totals?.maxHaAssets ?? Infinity));
-  const busy = servers.filter((server) => assetsOf(server) > many && !atLimit.includes(server));
+  const busy = servers.filter((server) => assetsOf(server) > maxAssets && !atLimit.includes(server));
   return [...resultOf('haAssetLimit', atLimit), ...resultOf('haAssetsMany', busy)];
 };
 

@@ -9,7 +9,7 @@ interface Sample {
   readonly value: number;
 }
 
-export interface Growth {
+export interface Increase {
   readonly by: number;
   readonly within: DurationMs;
 }
@@ -19,7 +19,7 @@ export class Counters {
   readonly #servers = new Map<ServerName, { readonly id: ServerId | null; readonly samples: readonly Sample[] }>();
 
   /** Records a value. Returns the growth since the last sample that is at least `window` old, or since the first. */
-  read({ name, id }: ServerModel, counter: Count, at: LocalMs, window: DurationMs): Growth | null {
+  read({ name, id }: ServerModel, counter: Count, at: LocalMs, window: DurationMs): Increase | null {
     const value = approximate(counter);
     const known = this.#servers.get(name);
     const last = known?.samples.at(-1);
@@ -41,6 +41,6 @@ export class Counters {
 
 export const minute: DurationMs = 60_000;
 
-export function perMinute({ by, within }: Growth): number {
+export function perMinute({ by, within }: Increase): number {
   return Math.round((by * minute) / within);
 }

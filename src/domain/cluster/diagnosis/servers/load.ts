@@ -1,7 +1,7 @@
 import { approximate } from '../../../base/count';
 import type { FindingRule } from '../finding-rule';
 import { Counters, minute, perMinute } from './counters';
-import { serversRule, type Judged, type Verdict } from './servers-rule';
+import { serversRule, type Judged, type ServerVerdict } from './servers-rule';
 
 /** Peaks are normal, so all of these but the connection limit must last for `load-for`. */
 export function loadRules(): readonly FindingRule[] {
@@ -17,7 +17,7 @@ export function loadRules(): readonly FindingRule[] {
 }
 
 /** `GOMEMLIMIT` is a goal of the garbage collector, which a process exceeds if it needs the memory. */
-function memoryHigh({ server: { load }, varz, threshold, reaches }: Judged): Verdict {
+function memoryHigh({ server: { load }, varz, threshold, reaches }: Judged): ServerVerdict {
   if (load === null || varz === null) return 'unknown';
   const [used, limit] = [approximate(load.memory), approximate(varz.memoryLimit ?? 0)];
   const share = used / limit;
@@ -31,7 +31,7 @@ function memoryHigh({ server: { load }, varz, threshold, reaches }: Judged): Ver
   };
 }
 
-function cpuHigh({ server: { load }, varz, threshold, reaches }: Judged): Verdict {
+function cpuHigh({ server: { load }, varz, threshold, reaches }: Judged): ServerVerdict {
   if (load === null || varz === null) return 'unknown';
   const cores = Math.min(load.cores, varz.maxProcs ?? Infinity);
   const share = Math.min(1, load.cpu / 100 / cores);
@@ -40,7 +40,7 @@ function cpuHigh({ server: { load }, varz, threshold, reaches }: Judged): Verdic
   return { code: 'cpuHigh', severity: 'P3', weight: share, values, holdFor: threshold('load-for') };
 }
 
-function connectionsNearLimit({ server: { load }, varz, threshold, reaches }: Judged): Verdict {
+function connectionsNearLimit({ server: { load }, varz, threshold, reaches }: Judged): ServerVerdict {
   if (load === null || varz === null) return 'unknown';
   const limit = varz.maxConnections === 'unlimited' ? 0 : approximate(varz.maxConnections);
   const share = load.connections / limit;

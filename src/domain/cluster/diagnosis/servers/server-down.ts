@@ -7,7 +7,7 @@ import type { RuleInput } from '../rule-input';
 import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
 import { cleanStops } from './clean-stops';
 import { restartLoopId } from './restart-loop';
-import type { Verdict } from './servers-rule';
+import type { ServerVerdict } from './servers-rule';
 
 /**
  * A server is out of service: it does not respond, is leaving, or stores nothing. All of these are one finding, which
@@ -34,11 +34,11 @@ function absenceOf(
   { name, presence, seenBy }: ServerModel,
   { metas, servers }: ClusterModel,
   isCleanStop: boolean,
-): Verdict | null {
+): ServerVerdict | null {
   const common = { severity: 'P2', values: {} } as const;
   if (presence.kind === 'answering') return presence.leaving ? { ...common, code: 'serverLeaving' } : null;
   if (presence.kind === 'unknown') return 'unknown';
-  const unheard: Verdict | null =
+  const unheard: ServerVerdict | null =
     seenBy === undefined
       ? null
       : {
@@ -66,7 +66,7 @@ const disabledFor: DurationMs = 10_000;
  * A server disables JetStream when its Raft log meets a full disk, and stops a replica at any other write error.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L619
  */
-function storeFailureOf(server: ServerModel, input: RuleInput): Verdict {
+function storeFailureOf(server: ServerModel, input: RuleInput): ServerVerdict {
   const { outOfStorage, health, totalsAt } = server;
   if (outOfStorage !== null) return { code: 'outOfStorage', severity: 'P1', values: {}, since: outOfStorage };
   const error = health?.errors.find(isWriteError);

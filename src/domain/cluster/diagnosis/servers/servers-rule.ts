@@ -12,7 +12,7 @@ import { serverSubject } from '../subjects';
 /** What is wrong with one server. Among servers of equal severity, that with the highest `weight` is the worst. */
 export type Complaint = Omit<FindingCandidate, 'id' | 'subjects' | 'count'> & { readonly weight?: number };
 
-export type Verdict = Complaint | 'good' | 'unknown';
+export type ServerVerdict = Complaint | 'good' | 'unknown';
 
 /** One responding server, with what the rules know about its present process. */
 export interface Judged {
@@ -30,7 +30,7 @@ const clearsAt = 0.9;
  * one certificate expires everywhere. The evidence is that of the worst server, which it names as `server`. A server
  * that cannot be judged keeps its last verdict.
  */
-export function serversRule(id: string, judge: (judged: Judged, input: RuleInput) => Verdict): FindingRule {
+export function serversRule(id: string, judge: (judged: Judged, input: RuleInput) => ServerVerdict): FindingRule {
   let complaints = new Map<ServerName, Complaint>();
   return (input) => {
     const { model, thresholds, varz, isRaised } = input;

@@ -47,9 +47,9 @@ function nearlyFull(
     const severity = levels.find(([, name]) => fill.weight >= threshold(name))?.[0];
     if (severity === undefined && !reaches(fill.weight, 'storage-warn')) return 'good';
     const { used, limit } = fill.values;
-    const most = mostStored(model, server.name, storage);
+    const maxStored = mostStored(model, server.name, storage);
     // The streams' limits must also explain the usage, which exceeds them for a moment with each write.
-    const isBounded = most < limit.bytes && used.bytes <= 1.01 * most;
+    const isBounded = maxStored < limit.bytes && used.bytes <= 1.01 * maxStored;
     return { code, severity: isBounded ? 'P3' : (severity ?? 'P3'), ...fill };
   });
 }

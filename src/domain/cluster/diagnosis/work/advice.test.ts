@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { aCluster } from '../../../../testing/builders';
 import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { twoStreams, work, worker, type StreamChange } from '../../../../testing/work-states';
+import { twoStreams, work, worker, type WorkChange } from '../../../../testing/work-states';
 import type { FindingCode } from '../codes';
 import { workRules } from './rules';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const replicated = three.withStream('S', ['n1', 'n2', 'n3']);
 const bounded = { maxBytes: 1e12 };
-const stream = ({ config, ...rest }: StreamChange, cluster = twoStreams) =>
+const stream = ({ config, ...rest }: WorkChange, cluster = twoStreams) =>
   work({ S: { ...rest, config: { ...bounded, placementTags: ['none'], ...config } } }, cluster);
 
 function advice(code: FindingCode, says: RegExp, bad: RuleCase['bad'], rest: Partial<RuleCase> = {}): RuleCase {
@@ -60,7 +60,9 @@ ruleTable(cases, workRules);
 
 it('advice about many streams is one finding', () => {
   const names = Array.from({ length: 40 }, (_, index) => `S${index}`);
-  const many = names.reduce((cluster, name) => cluster.withStream(name, ['n1'], { config: true }), three);
-  const findings = new Watch(workRules).keep(many, 20_000).replay.advice.filter(({ code }) => code === 'streamNoLimit');
+  const unlimited = names.reduce((cluster, name) => cluster.withStream(name, ['n1'], { config: true }), three);
+  const findings = new Watch(workRules)
+    .keep(unlimited, 20_000)
+    .replay.advice.filter(({ code }) => code === 'streamNoLimit');
   expect(findings.map(({ count, subjects }) => [count, subjects.length])).toEqual([[40, 12]]);
 });

@@ -4,7 +4,7 @@ import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
 import type { FindingValue } from '../finding';
 import type { FindingRule } from '../finding-rule';
 import type { Case, Verdict } from './case';
-import { advanceGrowth, type Growth } from './growth';
+import { advanceGrowth, type Growth } from '../growth';
 import { advanceProgress, type Progress } from './progress';
 import { eachConsumer, groupId } from './row-rule';
 
@@ -82,7 +82,7 @@ function longestWait({ config }: ConsumerModel): DurationMs {
 }
 
 /** Fewer outstanding messages without an ack may be long jobs. */
-const manyOutstanding = 5;
+const minOutstanding = 5;
 
 /** At its limit, a consumer with a long `ack_wait` delivers nothing for that long, so it is not waited for in full. */
 const longestAckWait: DurationMs = 240_000;
@@ -102,7 +102,7 @@ function stalled(one: FlowCase, { ackedAt }: Progress): Verdict | null {
   const waited = still - one.threshold('stalled-after');
   if (waited < (isBlocked ? Math.min(wait, longestAckWait) : 2 * wait)) return null;
   const isBackingOff = wait > (config.ackWait ?? 0);
-  const mayBePlanned = waited < wait && (ackPending < manyOutstanding || isBackingOff);
+  const mayBePlanned = waited < wait && (ackPending < minOutstanding || isBackingOff);
   const values = { ...figuresOf(one), still: { duration: still } };
   return { code: 'consumerStalled', severity: mayBePlanned ? 'P3' : 'P2', values, since: ackedAt };
 }

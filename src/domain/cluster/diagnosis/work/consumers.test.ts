@@ -9,7 +9,7 @@ import {
   serverTime,
   work,
   worker,
-  type StreamChange,
+  type WorkChange,
 } from '../../../../testing/work-states';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../../base/ids';
 import type { ReportedConsumer, ReportedConsumerConfig } from '../../../replies/jsz';
@@ -22,7 +22,7 @@ type Change = Partial<ReportedConsumer>;
 function consumer(
   change: Change | ((ms: number, elapsed: number) => Change),
   config: Partial<ReportedConsumerConfig> = {},
-  stream: (ms: number) => StreamChange = () => ({}),
+  stream: (ms: number) => WorkChange = () => ({}),
 ) {
   return work((ms, elapsed) => ({
     S: { ...stream(ms), consumers: [worker(typeof change === 'function' ? change(ms, elapsed) : change, config)] },

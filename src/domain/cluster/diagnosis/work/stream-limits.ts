@@ -5,7 +5,7 @@ import { clearsAt, confirmed, type Case, type Verdict } from './case';
 import { standstillIds } from './consumer-flow';
 import { consumersOf } from './consumers-of';
 import { fillOf, fillValues, type Fill } from './fill';
-import { advanceGrowth, type Growth } from './growth';
+import { advanceGrowth, type Growth } from '../growth';
 import { eachStream } from './row-rule';
 
 /** A forecast reaches at most this many times as far ahead as the growth has lasted. */

@@ -4,7 +4,7 @@ import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/clust
 import type { FindingRule } from '../finding-rule';
 import { confirmed } from './case';
 import { consumersOf } from './consumers-of';
-import { advanceGrowth, type Growth } from './growth';
+import { advanceGrowth, type Growth } from '../growth';
 import { hasClient } from './progress';
 import { eachStream } from './row-rule';
 

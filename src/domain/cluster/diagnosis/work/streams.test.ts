@@ -8,14 +8,14 @@ import {
   twoStreams,
   work,
   worker,
-  type StreamChange,
+  type WorkChange,
 } from '../../../../testing/work-states';
 import type { ReportedStreamConfig, SourceFacts } from '../../../replies/jsz';
 import type { Observation } from '../../../replies/observation';
 import { workRules } from './rules';
 
 const good = work({});
-const stream = (S: StreamChange) => work({ S });
+const stream = (S: WorkChange) => work({ S });
 const rejecting = { discard: 'new', maxMessages: 100 } as const;
 
 /** Gains a message a second. */
@@ -24,7 +24,7 @@ const growing = (config: Partial<ReportedStreamConfig>, count = (elapsed: number
     S: { config, state: { messages: count(elapsed), firstTime: serverTime(0), lastTime: serverTime(ms) } },
   }));
 
-const mirror = (change: Partial<SourceFacts> = {}, rest: StreamChange = {}): StreamChange => ({
+const mirror = (change: Partial<SourceFacts> = {}, rest: WorkChange = {}): WorkChange => ({
   config: { mirrorOf: 'UP' },
   mirror: link(change),
   ...rest,
@@ -34,8 +34,8 @@ const behindUpstream = (settings: object) =>
     S: mirror({}, { config: { mirrorOf: 'UP', other: { mirror: { name: 'UP', ...settings } } } }),
     UP: { state: { messages: 50_000, lastSeq: 50_000 } },
   });
-const source: StreamChange = { config: { sourcesOf: ['UP'] }, sources: [link()] };
-const recreated: StreamChange = { created: serverTime(20_000), state: { messages: 3, lastSeq: 3 } };
+const source: WorkChange = { config: { sourcesOf: ['UP'] }, sources: [link()] };
+const recreated: WorkChange = { created: serverTime(20_000), state: { messages: 3, lastSeq: 3 } };
 const older = twoStreams.changeServer('n1', { version: '2.14.10' });
 const ephemerals = (count: number, waiting = 0) =>
   Array.from({ length: count }, (_, index) => worker({ waiting }, { durable: false }, `e${index}`));

@@ -113,7 +113,7 @@ export function upstreamLag(): FindingRule {
     const { row, stamp, earlier } = one;
     const links = linksOf(row);
     if (links.length === 0) return null;
-    const worst = links.reduce((most, link) => (link.lag > most.lag ? link : most));
+    const worst = links.reduce((furthest, link) => (link.lag > furthest.lag ? link : furthest));
     // Without contact, the lag is that of the last message received.
     if (!isInContact(worst)) return 'unknown';
     const lag = Math.max(approximate(worst.lag), mirrorGap(one.model, row));
