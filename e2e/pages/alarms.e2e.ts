@@ -14,7 +14,9 @@ test('the server page lists health check errors and links each to its stream', a
   const cluster = demoCluster();
   const error = "JetStream stream 'APP > AUDIT' is not current: stream write error: no space left on device";
   nodeOf(cluster, 'n2').unwell = [{ type: 'STREAM', account: 'APP', stream: 'AUDIT', error }];
-  await openHealthy(page, await start(cluster), 'servers/n2');
+  await openDemo(page, await start(cluster));
+  await expect(page.getByTestId('overview-sentence')).toHaveText('Critical');
+  await goTo(page, 'servers/n2');
   const reasons = page.getByTestId('health-reasons');
   await expect(reasons).toContainText('n2 is failing its health check');
   await reasons.getByRole('link', { name: error }).click();
