@@ -107,7 +107,14 @@ describe.concurrent('servers', { timeout }, () => {
     const { cluster, prove } = world;
     await world.create('R3', { num_replicas: 3 });
     await world.create('R1', { placement: { tags: ['az:b'] } });
-    const back = (name: string) => cluster.start(name).then(() => cluster.waitUntilHealthy());
+    const servers = world.page.watch('servers');
+    // A process that ends before any poll has identified it is not counted.
+    const back = async (name: string) => {
+      await cluster.start(name);
+      await cluster.waitUntilHealthy();
+      const { server_id: run } = (await cluster.monitor(name, '/varz')) as { server_id: string };
+      await servers.until((rows) => rows.some(({ id }) => id === run), `the new process of ${name}`);
+    };
     const replace = (name: string) => cluster.kill(name).then(() => back(name));
 
     await prove({
