@@ -55,6 +55,13 @@ test('the cluster over time', async ({ page }) => {
     await recorded(12);
     await expect(verdict).toHaveText('Outage');
     await save(page, 'overview-outage', viewports);
+    await page.getByTestId('finding').first().getByRole('link').click();
+    await expect(page.getByTestId('incident-guide')).toBeVisible();
+    await save(
+      page,
+      'incident',
+      viewports.filter(({ width }) => width === 390 || width === 1440),
+    );
   } finally {
     await stopServices();
     await traffic.stop();
