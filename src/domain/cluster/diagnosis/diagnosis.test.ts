@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
 import type { Severity } from './finding';
-import { bad, everyPoll, type FindingRule } from './finding-rule';
+import { bad, everyPoll, slowly, type FindingRule } from './finding-rule';
 
 const three = aCluster()
   .withServers('n1', 'n2', 'n3')
@@ -172,4 +172,22 @@ describe('a rule with many findings', () => {
       ),
     ).toEqual([50, 60]);
   });
+});
+
+it.each([
+  [1, [500, 0, 0, 0, 0, 500]],
+  [1000, [100, 100, 100, 100, 100, 100]],
+])('with %i streams, the slow rules that run after each poll number %j', (streams, expected) => {
+  let cluster = aCluster().withServers('n1');
+  for (let index = 0; index < streams; index += 1) cluster = cluster.withStream(`S${index}`, ['n1']);
+  let ran: number[] = [];
+  const rules = Array.from({ length: 500 }, (_, index) => slowly(() => (ran.push(index), [])));
+  const replay = new Replay(undefined, rules);
+  const runs = expected.map((_, poll) => {
+    ran = [];
+    polls(replay, cluster, poll * 2000, 1);
+    return ran;
+  });
+  expect(runs.map(({ length }) => length)).toEqual(expected);
+  expect(new Set(runs.slice(0, 5).flat()).size).toBe(500);
 });

@@ -1,5 +1,6 @@
 import { keepIdentity } from '../../base/equality';
 import type { LocalMs } from '../../base/time';
+import type { ClusterModel } from '../model/cluster-model';
 import { compareSeverity, type Finding } from './finding';
 import type { ScheduledRule } from './finding-rule';
 import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
@@ -7,6 +8,10 @@ import type { RuleInput, RuleSources } from './rule-input';
 
 /** The worst and oldest are listed, and stay so. The others are only counted. */
 const maxFindingsPerRule = { critical: 500, other: 50 } as const;
+
+/** Rows that the slow rules may visit after one poll, unless that would take them longer than their usual five polls. */
+const maxRowsPerPoll = 100_000;
+const pollsPerTurn = 5;
 
 interface RunningRule extends ScheduledRule {
   tracks: FindingTracks;
@@ -47,9 +52,19 @@ export class Diagnosis {
     );
     if (due.length === 0) return;
     const ruleErrors = this.#rules.flatMap(({ error }) => error ?? []);
-    for (const running of due) this.#run(running, { ...sources, ruleErrors });
+    for (const running of this.#share(due, sources.model)) this.#run(running, { ...sources, ruleErrors });
     this.findings = keepIdentity(this.findings, this.#rules.flatMap(({ findings }) => findings).sort(worstFirst));
     this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
+  }
+
+  /** In a large cluster the slow rules take turns, so that no poll stalls the engine. */
+  #share(due: readonly RunningRule[], { streams, consumers }: ClusterModel): readonly RunningRule[] {
+    const isSlow = ({ period, whileDisconnected = false }: RunningRule) => period > 0 && !whileDisconnected;
+    const evenShare = Math.ceil(this.#rules.filter(isSlow).length / pollsPerTurn);
+    const quota = Math.max(evenShare, maxRowsPerPoll / (streams.size + consumers.size));
+    const waiting = due.filter(isSlow).sort((a, b) => (a.ranAt ?? 0) - (b.ranAt ?? 0));
+    const postponed = new Set(waiting.slice(quota));
+    return due.filter((running) => !postponed.has(running));
   }
 
   #run(running: RunningRule, sources: Omit<RuleInput, 'isRaised'>): void {
