@@ -59,7 +59,7 @@ export class Diagnosis {
 
   /** In a large cluster the slow rules take turns, so that no poll stalls the engine. */
   #share(due: readonly RunningRule[], { streams, consumers }: ClusterModel): readonly RunningRule[] {
-    const isSlow = ({ period, whileDisconnected = false }: RunningRule) => period > 0 && !whileDisconnected;
+    const isSlow = ({ period, whileDisconnected }: RunningRule) => period > 0 && whileDisconnected !== true;
     const evenShare = Math.ceil(this.#rules.filter(isSlow).length / pollsPerTurn);
     const quota = Math.max(evenShare, maxRowsPerPoll / (streams.size + consumers.size));
     const waiting = due.filter(isSlow).sort((a, b) => (a.ranAt ?? 0) - (b.ranAt ?? 0));
