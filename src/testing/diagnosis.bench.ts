@@ -64,7 +64,7 @@ test('the rules take no more time per stream as a cluster grows', { timeout: 900
     for (const [state, times] of Object.entries(await measure(streams))) {
       const mean = times.reduce((sum, time) => sum + time) / times.length;
       report(`rules per round, ${streams} streams, ${state}`, 'ms', times);
-      report(`rules per round, ${streams} streams, ${state}: mean`, 'ms', [mean], { max: 100 });
+      report(`rules per round, ${streams} streams, ${state}: mean`, 'ms', [mean], { max: periods.liveness / 10 });
       perStream.set(state, [...(perStream.get(state) ?? []), mean / streams]);
     }
   for (const [state, [smallest = 0, ...larger]] of perStream)
