@@ -18,6 +18,7 @@ import { explainProblem } from './nats/explain-problem';
 import { serviceTransport } from './nats/service-transport';
 import type { ServiceSetup } from './read-setup';
 import { fileHistoryStore } from './state/history-store';
+import { safeName } from './state/safe-name';
 import { openStateFolder } from './state/state-folder';
 import type { Terminal } from './terminal';
 import { readWebhookState, Webhook } from './webhook/webhook';
@@ -81,10 +82,11 @@ export async function startService(
   const metrics = () => renderMetrics({ view: session.holder.view, webhook, now: clock.now() });
   const gate = new Gate(state.path, port, setup.standingCode, setup.metricsToken);
   const files = { awaited: new AwaitedRanges(clock), downloads };
-  const sockets = new PageSockets(gate, session.holder, files);
+  const clusters = [{ id: safeName(target.name), holder: session.holder, files, webhook }] as const;
+  const sockets = new PageSockets(gate, clusters);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
-    route({ pages, gate, sockets, files, webhook, metrics }, request, response).catch((error: unknown) => {
+    route({ pages, gate, sockets, clusters, metrics }, request, response).catch((error: unknown) => {
       if (!request.readableAborted) fault(error);
       response.destroy();
     });

@@ -1,13 +1,10 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
+import { userInfo } from 'node:os';
 import { err, ok, type Result } from '../../lib/result';
+import type { Place } from '../http/place';
+import type { Admission, HttpRefusal } from './admission';
 import { browserTokens, oneTimeCodes, type Secrets } from './secrets';
-
-/** Why a request is not served. */
-export interface HttpRefusal {
-  readonly status: number;
-  readonly text: string;
-}
 
 const foreignOrigin: HttpRefusal = { status: 403, text: 'Only the pages of this service may use it.' };
 const notSignedIn: HttpRefusal = { status: 401, text: 'This browser is not signed in. Run "conclave open".' };
@@ -45,9 +42,13 @@ export class Gate {
     return { status: 403, text };
   }
 
-  /** Returns the token of the signed-in browser that sent the request. */
-  async admit(request: IncomingMessage): Promise<Result<string, HttpRefusal>> {
-    return isFromOwnPage(request) ? this.#signedIn(request) : err(foreignOrigin);
+  /** Says who sent the request. */
+  async admit(request: IncomingMessage, _place: Place): Promise<Result<Admission, HttpRefusal>> {
+    if (!isFromOwnPage(request)) return err(foreignOrigin);
+    const token = await this.#signedIn(request);
+    if (!token.ok) return token;
+    const person = { name: userInfo().username, role: 'administrator' } as const;
+    return ok({ person, session: token.value, isStillValid: () => this.#tokens.isValid(token.value) });
   }
 
   /** Metrics are for the holder of their token, and for a signed-in browser, in which their address may be typed. */
@@ -69,7 +70,7 @@ export class Gate {
     if (!isFromOwnPage(request)) return err(foreignOrigin);
     const isValid =
       (this.#standingCode !== null && isSame(code, this.#standingCode)) || (await this.#codes.useUp(code));
-    if ((await this.admit(request)).ok) return ok(null);
+    if ((await this.#signedIn(request)).ok) return ok(null);
     return isValid ? ok(this.#cookie(await this.#tokens.issue(), this.#tokens.lifetime)) : err(invalidCode);
   }
 
@@ -77,11 +78,6 @@ export class Gate {
   async signOut(token: string): Promise<string> {
     await this.#tokens.useUp(token);
     return this.#cookie('', 0);
-  }
-
-  /** Whether a token has neither expired nor been revoked since it was admitted. */
-  isStillValid(token: string): Promise<boolean> {
-    return this.#tokens.isValid(token);
   }
 
   /** Cookies ignore ports, so two services on one machine need different names. */

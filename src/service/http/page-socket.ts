@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { WebSocket } from 'ws';
 import { trendKinds, trendRanges } from '../../domain/cluster/trends/trend';
+import { may, type Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
 import {
   protocolVersion,
@@ -10,10 +11,9 @@ import {
   type UnreadableMessage,
 } from '../../engine/protocol';
 import { servePage } from '../../engine/serve-page';
-import type { SessionHolder } from '../../engine/session-holder';
 import { sessionOps } from '../../engine/session-ops';
-import type { ServiceFiles } from '../files/file-requests';
 import { PageFiles } from '../files/page-files';
+import type { ServedCluster } from '../served-cluster';
 
 /** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
 const maxBacklog = 64 * 1024;
@@ -42,8 +42,8 @@ const envelope = v.variant('type', [
 export function servePageSocket(
   socket: WebSocket,
   pageBuild: string | null,
-  holder: SessionHolder,
-  { awaited, downloads }: ServiceFiles,
+  { holder, files: { awaited, downloads } }: ServedCluster,
+  person: Person,
 ): void {
   const { build, entry, clock } = holder.engine;
   // As JSON, so that a page of any build can read it and offer a reload.
@@ -71,6 +71,8 @@ export function servePageSocket(
     const message = read(codec, data);
     if (message === null) socket.close(1007, 'not a message of this build');
     else if (message.type === 'unreadable') files.fail(message.address);
+    else if (message.type === 'req' && !may(person, message.op))
+      post({ type: 'res', id: message.id, ok: false, error: { code: 'notAvailable' } });
     else page.receive(message);
   });
 }

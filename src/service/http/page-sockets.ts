@@ -2,13 +2,12 @@ import { STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { DurationMs } from '../../domain/base/time';
-import type { SessionHolder } from '../../engine/session-holder';
-import { err } from '../../lib/result';
-import type { Gate, HttpRefusal } from '../access/gate';
-import type { ServiceFiles } from '../files/file-requests';
+import type { Admission, HttpRefusal } from '../access/admission';
+import type { Gate } from '../access/gate';
+import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
 import { servePageSocket } from './page-socket';
-import { targetOf } from './respond.mjs';
+import { placeOf } from './place';
 
 /** A page that is gone without closing its socket would keep its watches, and their polls, alive (ms). */
 const pingEvery: DurationMs = 30_000;
@@ -16,8 +15,7 @@ const pingEvery: DurationMs = 30_000;
 const maxMessageBytes = 65 * 1024 * 1024;
 
 interface OpenPage {
-  /** Of the browser that it is open in. */
-  readonly token: string;
+  readonly admission: Admission;
   isResponding: boolean;
 }
 
@@ -34,32 +32,36 @@ export class PageSockets {
 
   constructor(
     private readonly gate: Gate,
-    private readonly holder: SessionHolder,
-    private readonly files: ServiceFiles,
+    private readonly clusters: ServedClusters,
   ) {}
 
   async upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void> {
     connection.on('error', () => connection.destroy());
-    const target = targetOf(request);
-    const refusal = this.gate.checkHost(request) ?? (target?.pathname === '/engine' ? null : noSuchSocket);
-    const admitted = refusal === null ? await this.gate.admit(request) : err(refusal);
+    const place = placeOf(request, this.clusters);
+    const foreign = this.gate.checkHost(request);
+    if (foreign !== null || !place.ok || place.value.target.pathname !== '/engine') {
+      refuse(connection, foreign ?? noSuchSocket);
+      return;
+    }
+    const { cluster, target } = place.value;
+    const admitted = await this.gate.admit(request, place.value);
     if (!admitted.ok) {
       refuse(connection, admitted.error);
       return;
     }
     this.#server.handleUpgrade(request, connection, head, (socket) => {
-      const page: OpenPage = { token: admitted.value, isResponding: true };
+      const page: OpenPage = { admission: admitted.value, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
       socket.on('error', () => socket.terminate());
       socket.on('close', () => this.#pages.delete(socket));
-      servePageSocket(socket, target?.searchParams.get('build') ?? null, this.holder, this.files);
+      servePageSocket(socket, target.searchParams.get('build'), cluster, page.admission.person);
     });
   }
 
-  /** Closes the pages of a browser that is no longer signed in. */
-  closeAllOf(token: string): void {
-    for (const [socket, page] of this.#pages) if (page.token === token) socket.close(1008, 'signed out');
+  /** Closes the pages of a session that has ended. */
+  closeAllOf(session: string): void {
+    for (const [socket, page] of this.#pages) if (page.admission.session === session) socket.close(1008, 'signed out');
   }
 
   close(): void {
@@ -73,8 +75,8 @@ export class PageSockets {
       if (page.isResponding) socket.ping();
       else socket.terminate();
       page.isResponding = false;
-      void this.gate.isStillValid(page.token).then((isValid) => {
-        if (!isValid) this.closeAllOf(page.token);
+      void page.admission.isStillValid().then((isValid) => {
+        if (!isValid) this.closeAllOf(page.admission.session);
       });
     }
   }

@@ -1,12 +1,17 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Gate, HttpRefusal } from '../access/gate';
+import { may, type Operation } from '../../domain/session/access/roles';
+import type { Admission } from '../access/admission';
+import type { Gate } from '../access/gate';
 import { filesPath } from '../files/addresses';
-import { serveFileRequest, type ServiceFiles } from '../files/file-requests';
+import { serveFileRequest } from '../files/file-requests';
 import { metricsType } from '../metrics';
-import type { Webhook } from '../webhook/webhook';
+import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
-import { end, targetOf } from './respond.mjs';
+import { placeOf, type HttpCall } from './place';
+import { refuse, send, sendJson } from './reply';
+import { end } from './respond.mjs';
+import { serveSession } from './session-route';
 import { sendFile } from './static-files.mjs';
 
 export interface RouteDeps {
@@ -14,12 +19,9 @@ export interface RouteDeps {
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly gate: Gate;
   readonly sockets: PageSockets;
-  readonly files: ServiceFiles;
-  readonly webhook: Webhook | null;
+  readonly clusters: ServedClusters;
   readonly metrics: () => string;
 }
-
-const maxCodeBytes = 1024;
 
 /** Handles every request that is not for a WebSocket. */
 export async function route(deps: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -27,83 +29,40 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   // Safari does not count a page's own WebSocket as 'self'.
   const wsOrigins = foreign === null ? [`ws://${request.headers.host ?? ''}`] : [];
   for (const [name, value] of Object.entries(securityHeaders({ wsOrigins }))) response.setHeader(name, value);
-  const target = targetOf(request);
+  const place = placeOf(request, deps.clusters);
   if (foreign !== null) refuse(response, foreign);
-  else if (target === undefined) end(response, 400, 'Invalid URL.');
+  else if (place.ok) await serve(deps, { ...place.value, request, response });
+  else refuse(response, place.error);
+}
+
+async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
+  const { cluster, target, request, response } = call;
+  const path = target.pathname;
+  const isPost = request.method === 'POST';
+  /** Serves those whose role lists the operation. */
+  const guarded = async (operation: Operation, handle: (admission: Admission) => unknown) => {
+    const admitted = await deps.gate.admit(request, call);
+    if (!admitted.ok) refuse(response, admitted.error);
+    else if (may(admitted.value.person, operation)) await handle(admitted.value);
+    else end(response, 403, 'Your role does not allow this.');
+  };
+
   // Not the state of the cluster: a supervisor would remove the console just when it is needed.
-  else if (target.pathname === '/livez' || target.pathname === '/readyz') end(response, 200, 'ok');
-  else if (target.pathname === '/session')
-    await (request.method === 'POST' ? signIn : session)(deps, request, response);
-  else if (target.pathname === '/webhook') await webhookStatus(deps, request, response);
-  else if (target.pathname === '/metrics') await scrape(deps, request, response);
-  else if (target.pathname.startsWith(`/${filesPath}`)) await file(deps, target, request, response);
-  else sendFile(deps.pages, target.pathname, request, response);
+  if (path === '/livez' || path === '/readyz') end(response, 200, 'ok');
+  else if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
+  else if (path === '/metrics') await scrape(deps, call);
+  else if (path === '/webhook')
+    await guarded(isPost ? 'testWebhook' : 'webhookStatus', async () => {
+      if (isPost) await cluster.webhook?.test();
+      sendJson(response, cluster.webhook?.status ?? null);
+    });
+  else if (path.startsWith(`/${filesPath}`))
+    await guarded('transferFiles', () => serveFileRequest(cluster.files, target, request, response));
+  else sendFile(deps.pages, path, request, response);
 }
 
-/** The body is the code of a one-time address. */
-async function signIn({ gate }: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  if (!(Number(request.headers['content-length']) <= maxCodeBytes)) {
-    end(response, 413, 'This is not a code.');
-    return;
-  }
-  const code = (await request.setEncoding('utf8').toArray()).join('');
-  const cookie = await gate.signIn(request, code);
-  if (cookie.ok && cookie.value !== null) response.setHeader('Set-Cookie', cookie.value);
-  if (cookie.ok) end(response, 200, 'Signed in.');
-  else refuse(response, cookie.error);
-}
-
-/** DELETE signs out. GET tells a page why its socket was refused, which browsers do not reveal. */
-async function session(
-  { gate, sockets }: RouteDeps,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
-  const token = await gate.admit(request);
-  if (!token.ok) refuse(response, token.error);
-  else if (request.method === 'DELETE') {
-    response.setHeader('Set-Cookie', await gate.signOut(token.value));
-    sockets.closeAllOf(token.value);
-    end(response, 200, 'Signed out.');
-  } else end(response, 200, 'Signed in.');
-}
-
-async function file(
-  { gate, files }: RouteDeps,
-  target: URL,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
-  const token = await gate.admit(request);
-  if (token.ok) await serveFileRequest(files, target, request, response);
-  else refuse(response, token.error);
-}
-
-/** POST sends a test message first. */
-async function webhookStatus(
-  { gate, webhook }: RouteDeps,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
-  const token = await gate.admit(request);
-  if (!token.ok) {
-    refuse(response, token.error);
-    return;
-  }
-  if (request.method === 'POST') await webhook?.test();
-  send(response, 'application/json', JSON.stringify(webhook?.status ?? null));
-}
-
-async function scrape({ gate, metrics }: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function scrape({ gate, metrics }: RouteDeps, { request, response }: HttpCall): Promise<void> {
   const refusal = await gate.checkMetrics(request);
   if (refusal === null) send(response, metricsType, metrics());
   else refuse(response.setHeader('WWW-Authenticate', 'Bearer'), refusal);
-}
-
-function send(response: ServerResponse, type: string, body: string): void {
-  response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(body);
-}
-
-function refuse(response: ServerResponse, { status, text }: HttpRefusal): void {
-  end(response, status, text);
 }

@@ -1,0 +1,30 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { err, ok, type Result } from '../../lib/result';
+import type { HttpRefusal } from '../access/admission';
+import type { ServedCluster, ServedClusters } from '../served-cluster';
+import { targetOf } from './respond.mjs';
+
+/** What a request is for. */
+export interface Place {
+  readonly cluster: ServedCluster;
+  /** Without the cluster's prefix. */
+  readonly target: URL;
+}
+
+/** A request that has passed the check of its host. */
+export interface HttpCall extends Place {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+}
+
+/** Each cluster has all paths under `/clusters/<id>/`. The first has them under `/` as well. */
+export function placeOf(request: IncomingMessage, clusters: ServedClusters): Result<Place, HttpRefusal> {
+  const target = targetOf(request);
+  if (target === undefined) return err({ status: 400, text: 'Invalid URL.' });
+  const [, id, rest = ''] = /^\/clusters\/([^/]+)(\/.*)$/.exec(target.pathname) ?? [];
+  if (id === undefined) return ok({ cluster: clusters[0], target });
+  const cluster = clusters.find((one) => one.id === id);
+  if (cluster === undefined) return err({ status: 404, text: 'This service has no such cluster.' });
+  target.pathname = rest;
+  return ok({ cluster, target });
+}
