@@ -1,20 +1,17 @@
-import type { InstallationSettings } from '../engine/protocol';
 import { err, ok, type Result } from '../lib/result';
+import { readClusters, type ClusterSetups } from './clusters/read-clusters';
 import type { CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { readPages } from './http/pages';
-import { resolveAccountTarget, resolveTarget, type NatsTarget } from './nats/target';
 import { stateFolderOf } from './open-address';
-import { readSettings, readStandingCode } from './settings';
+import { readStandingCode } from './settings';
 import type { Terminal } from './terminal';
 import { readWebhookSetup, type WebhookSetup } from './webhook/setup';
 
 /** Everything that the command line names, read and checked. */
 export interface ServiceSetup {
   readonly build: string;
-  readonly target: NatsTarget;
-  readonly accounts: readonly NatsTarget[];
-  readonly settings: InstallationSettings;
+  readonly clusters: ClusterSetups;
   readonly standingCode: string | null;
   readonly metricsToken: string | null;
   readonly webhook: WebhookSetup | null;
@@ -36,17 +33,8 @@ export function readSetup(
   { build, pagesFolder }: Program,
   terminal: Terminal,
 ): Result<ServiceSetup, StartFailure> {
-  const target = resolveTarget(flags, env);
-  if (!target.ok) return target;
-  const accounts: NatsTarget[] = [];
-  for (const context of flags['account-context'] ?? []) {
-    const account = resolveAccountTarget(context, env);
-    if (!account.ok) return account;
-    accounts.push(account.value);
-  }
-  for (const note of [target.value, ...accounts].flatMap(({ notes }) => notes)) terminal.warn(note);
-  const settings = readSettings(flags.config, terminal.warn);
-  if (!settings.ok) return settings;
+  const clusters = readClusters(flags, env, terminal);
+  if (!clusters.ok) return clusters;
   const standingCode = readStandingCode(flags['code-file']);
   if (!standingCode.ok) return standingCode;
   const metricsToken = readStandingCode(flags['metrics-token-file'], '--metrics-token-file');
@@ -64,9 +52,7 @@ export function readSetup(
   if (!stateFolder.ok) return stateFolder;
   return ok({
     build,
-    target: target.value,
-    accounts,
-    settings: settings.value,
+    clusters: clusters.value,
     standingCode: standingCode.value,
     metricsToken: metricsToken.value,
     webhook: webhook.value,

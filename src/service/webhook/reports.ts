@@ -22,7 +22,7 @@ export class Reports {
    * @param targetName stands in for the cluster's name while that is unknown
    */
   constructor(
-    private readonly address: string,
+    private readonly address: () => string,
     private readonly targetName: string,
   ) {}
 
@@ -43,7 +43,7 @@ export class Reports {
         };
       }),
       findingCount: open.length,
-      url: `${this.address}/${paths.overview(cluster.key, { incident: id })}`,
+      url: `${this.address()}/${paths.overview(cluster.key, { incident: id })}`,
     };
   }
 
@@ -81,7 +81,7 @@ export class Reports {
   #withoutFindings(since: LocalMs, cluster: ClusterNames | null) {
     return {
       ...{ avoid: '', start: isoTime(since), cluster: cluster?.name || this.targetName, findings: [], findingCount: 0 },
-      url: `${this.address}/${cluster === null ? '' : paths.overview(cluster.key)}`,
+      url: `${this.address()}/${cluster === null ? '' : paths.overview(cluster.key)}`,
     };
   }
 }

@@ -41,7 +41,7 @@ export interface WebhookDeps {
   readonly setup: WebhookSetup;
   readonly stateFolder: string;
   /** Where the service listens. */
-  readonly url: string;
+  readonly url: () => string;
   readonly targetName: string;
   readonly situation: () => Situation;
   readonly clock: Clock;
@@ -64,7 +64,7 @@ export class Webhook {
   constructor({ announced, waiting, delivery }: Stored, deps: WebhookDeps) {
     const { setup, clock, onError } = deps;
     this.#deps = deps;
-    this.#reports = new Reports(setup.link ?? deps.url, deps.targetName);
+    this.#reports = new Reports(() => setup.link ?? deps.url(), deps.targetName);
     this.#announcer = new Announcer(announced, setup.level, this.#reports);
     this.#outbox = new Outbox(waiting, delivery, {
       clock,

@@ -1,0 +1,92 @@
+import { join } from 'node:path';
+import { createCommands } from '../../commands/create-commands';
+import type { ConnectProblem } from '../../domain/session/access/errors';
+import type { EngineDeps } from '../../engine/deps';
+import { systemClock } from '../../engine/system-clock';
+import { err, ok, type Result } from '../../lib/result';
+import { ClusterSession } from '../cluster-session';
+import type { StartFailure } from '../failure';
+import { AwaitedRanges } from '../files/awaited-ranges';
+import { Downloads } from '../files/downloads';
+import { knownServers } from '../known-servers';
+import { renderMetrics } from '../metrics';
+import { explainProblem } from '../nats/explain-problem';
+import { serviceTransport } from '../nats/service-transport';
+import type { ServedCluster } from '../served-cluster';
+import { fileHistoryStore } from '../state/history-store';
+import type { StateFolder } from '../state/state-folder';
+import type { Terminal } from '../terminal';
+import type { WebhookSetup } from '../webhook/setup';
+import { readWebhookState, Webhook } from '../webhook/webhook';
+import type { ClusterSetup } from './read-clusters';
+
+export interface ClusterDeps {
+  /** Used by no other cluster. */
+  readonly state: StateFolder;
+  readonly build: string;
+  readonly webhook: WebhookSetup | null;
+  readonly terminal: Terminal;
+  /** Where the service listens. Known once the cluster is started. */
+  readonly url: () => string;
+}
+
+export interface OpenCluster {
+  readonly served: ServedCluster;
+  readonly metrics: () => string;
+  /** Resolves after the first attempt to sign in. */
+  readonly start: () => Promise<Result<null, StartFailure>>;
+  readonly stop: () => Promise<void>;
+}
+
+/** Problems that an outage causes. */
+const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noReply', 'connectionLimit', 'unknown'];
+
+/** Creates everything that belongs to one cluster. Connects to nothing yet. */
+export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promise<OpenCluster> {
+  const { id, target, accounts, settings } = setup;
+  const { state, build, terminal } = deps;
+  const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
+  const clock = systemClock();
+  const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
+  const history = fileHistoryStore(state.path, terminal.warn);
+  const engine: EngineDeps = {
+    ...state.stores,
+    entry: 'full',
+    build,
+    clock,
+    connectTransport: serviceTransport(target, accounts, servers),
+    history,
+    // The default is a tenth of the memory that the model of 10,000 streams takes.
+    maxRecordingBytes: 1024 * 1024,
+    keys: null,
+    locks: null,
+    commands: () => Promise.resolve(createCommands),
+  };
+  const session = new ClusterSession(engine, { target, accounts, settings, terminal });
+  const { holder } = session;
+  const webhook =
+    deps.webhook &&
+    new Webhook(await readWebhookState(state.path, terminal.warn), {
+      ...{ setup: deps.webhook, stateFolder: state.path, url: deps.url, targetName: target.name, clock, terminal },
+      situation: () => session.situation,
+      onError: holder.fault,
+    });
+  return {
+    served: { id, holder, files: { awaited: new AwaitedRanges(clock), downloads }, webhook },
+    metrics: () => renderMetrics({ view: holder.view, webhook, now: clock.now() }),
+    async start() {
+      const signedIn = await session.start();
+      if (signedIn.ok) await servers.reached();
+      else if (servers.wereReached && outageProblems.includes(signedIn.error.code)) {
+        terminal.warn(`${explainProblem(signedIn.error, target).problem} Trying again until the cluster responds.`);
+      } else return err(explainProblem(signedIn.error, target));
+      webhook?.start();
+      return ok(null);
+    },
+    async stop() {
+      session.stop();
+      await Promise.all([webhook?.stop(), history.settled()]);
+      await downloads.close();
+    },
+  };
+}
