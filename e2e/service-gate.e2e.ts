@@ -2,8 +2,9 @@ import { readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { runConclave } from '../scripts/service/process.mjs';
 import { expect, test } from './pages/test';
+import { addressFor, signInAs } from './support/people';
 import { startService, type TestService } from './support/service';
-import { ask, knock, redeem, signIn, type RequestHeaders } from './support/service-client';
+import { ask, knock, openSocket, redeem, signIn, type RequestHeaders } from './support/service-client';
 
 let service: TestService;
 test.beforeEach(async ({ start }) => {
@@ -55,7 +56,7 @@ test('a foreign or missing Origin is refused, also with a valid cookie or code',
   expect(await statuses({ cookie, 'sec-fetch-site': 'same-origin' })).toEqual([403, 200]);
 });
 
-test('a foreign Host is refused on every path, also with a matching Origin and a valid cookie', async () => {
+test('a foreign Host is refused except by the probes, also with a matching Origin and a valid cookie', async () => {
   const { cookie } = await signIn(service, service.address);
   const { port } = new URL(service.url);
   const statusesAs = async (host: string) => {
@@ -68,7 +69,7 @@ test('a foreign Host is refused on every path, also with a matching Origin and a
     return replies.map(({ status }) => status);
   };
   for (const host of [`evil.example:${port}`, `localhost.evil.example:${port}`, '127.0.0.1', '127.0.0.1:1'])
-    expect(await statusesAs(host), host).toEqual([403, 403, 403, 403, 403]);
+    expect(await statusesAs(host), host).toEqual([403, 200, 403, 403, 403]);
   for (const host of [`127.0.0.1:${port}`, `localhost:${port}`])
     expect(await statusesAs(host), host).toEqual([200, 200, 200, 200, 101]);
 });
@@ -167,4 +168,15 @@ test('every response has the security headers, and none allows another origin to
     expect(headers).not.toHaveProperty('access-control-allow-origin');
     expect(JSON.stringify(headers)).not.toContain('evil.example');
   }
+});
+
+test('an address for another person replaces the session of a browser, whose pages close', async () => {
+  const viewer = await signInAs(service, 'viewer');
+  const testWebhook = async (headers: RequestHeaders) => (await ask(service, 'POST', '/webhook', headers)).status;
+  expect(await testWebhook(viewer)).toBe(403);
+  const page = await openSocket(service, viewer, 'any');
+  const { headers } = await redeem(service, await addressFor(service, 'administrator'), viewer);
+  expect(await page.closeCode).toBe(1008);
+  expect(await statuses(viewer)).toEqual(notSignedIn);
+  expect(await testWebhook({ ...viewer, cookie: headers['set-cookie']?.[0]?.split(';')[0] ?? '' })).toBe(200);
 });

@@ -16,7 +16,7 @@ describe('the command line', () => {
     const listed = [...usage.matchAll(/(--[a-z-]+)( [A-Z]+)?/g)];
     expect(listed.length).toBeGreaterThan(15);
     for (const [, option = ''] of listed) {
-      const isKnown = readCommandLine([option]).ok || readCommandLine([option, '1']).ok;
+      const isKnown = [[option], [option, '1'], ['open', option, '1']].some((args) => readCommandLine(args).ok);
       expect(isKnown, option).toBe(true);
     }
   });

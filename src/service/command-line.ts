@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { err, ok, type Result } from '../lib/result';
+import { accessOptions, accessUsage } from './access/options';
 import type { StartFailure } from './failure';
 
 const defaultPort = 4280;
@@ -32,6 +33,8 @@ Service:
   --no-address            print no one-time address, for output that goes to a log
   --pages FOLDER          the built pages; default: those of the package
   -h, --help, --version
+
+${accessUsage}
 
 Notifications and metrics (docs/webhook.md):
   --webhook-file FILE        the URL to which incidents are sent; or CONCLAVE_WEBHOOK_URL
@@ -68,6 +71,7 @@ const options = {
   'webhook-level': text,
   'webhook-link': text,
   'metrics-token-file': text,
+  ...accessOptions,
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
 } as const;
@@ -103,6 +107,8 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
     const isOpen = positionals[0] === 'open';
     if (positionals.length > (isOpen ? 1 : 0))
       return err({ problem: 'The only command is "open". Name a context with --context.', next: seeHelp });
+    if (!isOpen && (flags.role ?? flags.name) !== undefined)
+      return err({ problem: '--role and --name belong to "conclave open".', next: seeHelp });
     const empty = Object.entries(flags).find(([, value]) => [value].flat().includes(''));
     if (empty !== undefined) return err({ problem: `--${empty[0]} is empty.`, next: seeHelp });
     const port = flags.port ?? String(defaultPort);

@@ -1,4 +1,6 @@
 import { err, ok, type Result } from '../lib/result';
+import { isName, nameRule, ownerGrant, type Grant } from './access/grant';
+import { readRole } from './access/options';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import type { ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
@@ -7,6 +9,11 @@ import { defaultStateFolder, runningAt } from './state/state-folder';
 
 /** `conclave open`: a new one-time address of a running service. Whoever can write its state folder may have one. */
 export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): Promise<Result<string, StartFailure>> {
+  const owner = ownerGrant();
+  const { name = owner.name } = flags;
+  if (flags.name !== undefined && !isName(name)) return err({ problem: 'This name cannot be used.', next: nameRule });
+  const role = readRole(flags.role ?? owner.role);
+  if (!role.ok) return role;
   const folder = stateFolderOf(flags, env);
   if (!folder.ok) return folder;
   const url = await runningAt(folder.value);
@@ -15,7 +22,8 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
       problem: `No service is running with the state folder ${folder.value}.`,
       next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
     });
-  return ok(addressWithCode(url, await oneTimeCodes(folder.value).issue()));
+  const grant: Grant = { by: 'address', name, role: role.value };
+  return ok(addressWithCode(url, await oneTimeCodes(folder.value).issue(JSON.stringify(grant))));
 }
 
 export function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, StartFailure> {

@@ -1,5 +1,7 @@
 import { ok, type Result } from '../lib/result';
 import { Gate } from './access/gate';
+import { localSite } from './access/site';
+import { waysForPeople } from './access/ways-in';
 import { openClusters } from './clusters/open-clusters';
 import type { StartFailure } from './failure';
 import { listen } from './http/listen';
@@ -32,8 +34,9 @@ export async function startService(
     return listening;
   }
   const { server, port } = listening.value;
-  const url = `http://127.0.0.1:${String(port)}`;
-  const gate = new Gate(stateFolder, port, setup.standingCode, setup.metricsToken);
+  const site = localSite(port);
+  const { url } = site;
+  const gate = new Gate(site, waysForPeople(site, stateFolder, setup), setup.metricsToken);
   const sockets = new PageSockets(gate, clusters);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {

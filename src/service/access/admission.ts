@@ -1,9 +1,13 @@
+import type { IncomingMessage } from 'node:http';
 import type { Person } from '../../domain/session/access/roles';
+import type { Result } from '../../lib/result';
+import type { Place } from '../http/place';
 
 /** Why a request is not served. */
 export interface HttpRefusal {
   readonly status: number;
   readonly text: string;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** Who sent a request. */
@@ -13,4 +17,24 @@ export interface Admission {
   readonly session: string;
   /** Whether the session still exists, with the same role. */
   readonly isStillValid: () => Promise<boolean>;
+  /** Ends the session, and returns the `Set-Cookie` header that removes it. Absent if the service cannot end it. */
+  readonly signOut?: () => Promise<string>;
+}
+
+/** What a browser signs in with. */
+export type Proof =
+  | { readonly kind: 'code'; readonly code: string }
+  | { readonly kind: 'password'; readonly name: string; readonly password: string }
+  | { readonly kind: 'token'; readonly token: string };
+
+/** `null`: the request is not for this way in, and the next one is asked. */
+export type Decision<T> = Result<T, HttpRefusal> | null;
+
+/** One way to be let in. The gate has checked the request's host and origin before it asks. */
+export interface WayIn {
+  /** Also asked about requests that no browser sent. Only for a secret that browsers do not add by themselves. */
+  readonly admitsPrograms?: boolean;
+  readonly admit: (request: IncomingMessage, place: Place) => Promise<Decision<Admission>>;
+  /** Exchanges a proof for a `Set-Cookie` header. A `null` value: the browser keeps the cookie that it has. */
+  readonly signIn?: (proof: Proof, request: IncomingMessage, place: Place) => Promise<Decision<string | null>>;
 }

@@ -1,13 +1,18 @@
-import { createHash, randomBytes } from 'node:crypto';
-import { mkdir, readdir, rm, stat, unlink, writeFile } from 'node:fs/promises';
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { mkdir, readdir, readFile, rm, stat, unlink, writeFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { DurationMs } from '../../domain/base/time';
 
 const day: DurationMs = 24 * 3_600_000;
+/** A further secret with the same note replaces the oldest, so that nobody can fill the disk by signing in. */
+const maxWithSameNote = 100;
+/** Earlier versions take a file without this ending for an administrator's, whatever it contains. */
+const noted = '.json';
 
 /**
- * Random secrets that expire. Each is an empty file named after its hash, so they survive a restart, another process
- * can add one, and the state folder reveals none.
+ * Random secrets that expire. Each is a file named after its hash, so they survive a restart, another process can add
+ * one, and the state folder reveals none. The file holds a note, such as whom the secret belongs to, or is empty.
  */
 export class Secrets {
   constructor(
@@ -15,41 +20,74 @@ export class Secrets {
     readonly lifetime: DurationMs,
   ) {}
 
-  async issue(): Promise<string> {
+  async issue(note = ''): Promise<string> {
     await mkdir(this.folder, { recursive: true, mode: 0o700 });
-    for (const name of await readdir(this.folder)) {
-      const file = join(this.folder, name);
-      if (!(await this.#isCurrent(file))) await rm(file, { force: true });
-    }
+    await this.#makeRoom(note);
     const secret = randomBytes(24).toString('base64url');
-    await writeFile(this.#fileOf(secret), '', { mode: 0o600 });
+    await writeFile(`${this.#fileOf(secret)}${note === '' ? '' : noted}`, note, { mode: 0o600 });
     return secret;
   }
 
-  isValid(secret: string): Promise<boolean> {
-    return this.#isCurrent(this.#fileOf(secret));
+  /** `null`: the secret is not valid. */
+  async noteOf(secret: string): Promise<string | null> {
+    return (await this.#find(secret))?.note ?? null;
+  }
+
+  async isValid(secret: string): Promise<boolean> {
+    return (await this.#find(secret)) !== null;
   }
 
   /** Returns whether the secret was valid. Of several simultaneous calls, that is true for one at most. */
   async useUp(secret: string): Promise<boolean> {
-    const file = this.#fileOf(secret);
-    if (!(await this.#isCurrent(file))) return false;
-    return unlink(file).then(
+    const found = await this.#find(secret);
+    if (found === null) return false;
+    return unlink(found.file).then(
       () => true,
       () => false,
     );
   }
 
-  #isCurrent(file: string): Promise<boolean> {
-    return stat(file).then(
-      ({ mtimeMs }) => Date.now() - mtimeMs < this.lifetime,
-      () => false,
-    );
+  async #makeRoom(note: string): Promise<void> {
+    const alike: Stored[] = [];
+    for (const name of await readdir(this.folder)) {
+      const file = join(this.folder, name);
+      const stored = await read(file);
+      if (stored !== null && !this.#isCurrent(stored)) await rm(file, { force: true });
+      else if (stored?.note === note) alike.push(stored);
+    }
+    const surplus = alike.sort((one, other) => other.issuedAt - one.issuedAt).slice(maxWithSameNote - 1);
+    for (const { file } of surplus) await rm(file, { force: true });
+  }
+
+  async #find(secret: string): Promise<Stored | null> {
+    const file = this.#fileOf(secret);
+    const withNote = await read(`${file}${noted}`);
+    // A crash can leave a file empty, which must not pass for a secret that never had a note.
+    if (withNote?.note === '') return null;
+    const stored = withNote ?? (await read(file));
+    return stored !== null && this.#isCurrent(stored) ? stored : null;
+  }
+
+  #isCurrent({ issuedAt }: Stored): boolean {
+    return Date.now() - issuedAt < this.lifetime;
   }
 
   #fileOf(secret: string): string {
-    return join(this.folder, createHash('sha256').update(secret).digest('hex'));
+    return join(this.folder, digest(secret));
   }
+}
+
+interface Stored {
+  readonly file: string;
+  readonly note: string;
+  readonly issuedAt: number;
+}
+
+function read(file: string): Promise<Stored | null> {
+  return Promise.all([readFile(file, 'utf8'), stat(file)]).then(
+    ([note, { mtimeMs }]) => ({ file, note, issuedAt: mtimeMs }),
+    () => null,
+  );
 }
 
 /** The codes of one-time addresses. */
@@ -65,4 +103,19 @@ export function browserTokens(stateFolder: string): Secrets {
 /** The code goes in the fragment, which browsers send neither to servers nor to proxies. */
 export function addressWithCode(url: string, code: string): string {
   return `${url}/#code=${code}`;
+}
+
+/** SHA-256, in hexadecimal. Enough for random secrets, not for passwords. */
+export function digest(secret: string): string {
+  return createHash('sha256').update(secret).digest('hex');
+}
+
+/** Takes the same time wherever the two differ. */
+export function isSame(one: string, other: string): boolean {
+  // Hashed, because constant-time comparison requires equal lengths.
+  return timingSafeEqual(Buffer.from(digest(one)), Buffer.from(digest(other)));
+}
+
+export function bearerOf({ headers }: IncomingMessage): string | null {
+  return /^Bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1] ?? null;
 }

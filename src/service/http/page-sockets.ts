@@ -2,6 +2,7 @@ import { STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { DurationMs } from '../../domain/base/time';
+import { may } from '../../domain/session/access/roles';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
 import type { ServedClusters } from '../served-cluster';
@@ -13,6 +14,15 @@ import { placeOf } from './place';
 const pingEvery: DurationMs = 30_000;
 /** Servers accept messages of up to 64 MiB, and a page may publish one (bytes). */
 const maxMessageBytes = 65 * 1024 * 1024;
+/** For those who only look (bytes). */
+const maxRequestBytes = 1024 * 1024;
+/** How soon a page notices that its session has ended or its role has changed (ms). */
+const readmitEvery: DurationMs = 1000;
+/** A page's jobs run until its socket has closed, so one that does not confirm the close is cut off (ms). */
+const closeTimeout: DurationMs = 500;
+const maxPages = 2000;
+/** So that one person cannot take them all. */
+const maxPagesOfPerson = 200;
 
 interface OpenPage {
   readonly admission: Admission;
@@ -21,14 +31,10 @@ interface OpenPage {
 
 /** The sockets of all open pages: admits them, and closes those that are dead or no longer signed in. */
 export class PageSockets {
-  readonly #server = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    maxPayload: maxMessageBytes,
-    perMessageDeflate: { zlibDeflateOptions: { level: 1 } },
-  });
+  readonly #forWriters = socketServer(maxMessageBytes);
+  readonly #forReaders = socketServer(maxRequestBytes);
   readonly #pages = new Map<WebSocket, OpenPage>();
-  readonly #timer = setInterval(() => this.#check(), pingEvery);
+  readonly #timers = [setInterval(() => this.#ping(), pingEvery), setInterval(() => this.#readmit(), readmitEvery)];
 
   constructor(
     private readonly gate: Gate,
@@ -37,19 +43,20 @@ export class PageSockets {
 
   async upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void> {
     connection.on('error', () => connection.destroy());
+    const foreign = this.gate.site.enter(request);
     const place = placeOf(request, this.clusters);
-    const foreign = this.gate.checkHost(request);
     if (foreign !== null || !place.ok || place.value.target.pathname !== '/engine') {
       refuse(connection, foreign ?? noSuchSocket);
       return;
     }
     const { cluster, target } = place.value;
     const admitted = await this.gate.admit(request, place.value);
-    if (!admitted.ok) {
-      refuse(connection, admitted.error);
+    if (!admitted.ok || !this.#hasRoomFor(admitted.value)) {
+      refuse(connection, admitted.ok ? tooManyPages : admitted.error);
       return;
     }
-    this.#server.handleUpgrade(request, connection, head, (socket) => {
+    const server = may(admitted.value.person, 'runCommand') ? this.#forWriters : this.#forReaders;
+    server.handleUpgrade(request, connection, head, (socket) => {
       const page: OpenPage = { admission: admitted.value, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
@@ -61,28 +68,51 @@ export class PageSockets {
 
   /** Closes the pages of a session that has ended. */
   closeAllOf(session: string): void {
-    for (const [socket, page] of this.#pages) if (page.admission.session === session) socket.close(1008, 'signed out');
+    for (const [socket, page] of this.#pages) if (page.admission.session === session) expel(socket);
   }
 
   close(): void {
-    clearInterval(this.#timer);
-    this.#server.close();
+    for (const timer of this.#timers) clearInterval(timer);
+    for (const server of [this.#forWriters, this.#forReaders]) server.close();
     for (const socket of this.#pages.keys()) socket.close(1012, 'the service is stopping');
   }
 
-  #check(): void {
+  #hasRoomFor({ person }: Admission): boolean {
+    const own = [...this.#pages.values()].filter(({ admission }) => admission.person.name === person.name);
+    return this.#pages.size < maxPages && own.length < maxPagesOfPerson;
+  }
+
+  #ping(): void {
     for (const [socket, page] of this.#pages) {
       if (page.isResponding) socket.ping();
       else socket.terminate();
       page.isResponding = false;
-      void page.admission.isStillValid().then((isValid) => {
-        if (!isValid) this.closeAllOf(page.admission.session);
+    }
+  }
+
+  #readmit(): void {
+    for (const [socket, { admission }] of this.#pages) {
+      const check = admission.isStillValid().catch(() => false);
+      void check.then((isValid) => {
+        if (!isValid) expel(socket);
       });
     }
   }
 }
 
+function socketServer(maxPayload: number): WebSocketServer {
+  const perMessageDeflate = { zlibDeflateOptions: { level: 1 } };
+  return new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, perMessageDeflate });
+}
+
+/** From now on, no message of this socket is read. The page asks why, and comes back if it may. */
+function expel(socket: WebSocket): void {
+  socket.close(1008, 'the session has ended or changed');
+  setTimeout(() => socket.terminate(), closeTimeout).unref();
+}
+
 const noSuchSocket: HttpRefusal = { status: 404, text: 'There is no such socket.' };
+const tooManyPages: HttpRefusal = { status: 503, text: 'Too many pages are open.' };
 
 function refuse(connection: Duplex, { status, text }: HttpRefusal): void {
   const head = [

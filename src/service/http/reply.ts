@@ -10,6 +10,7 @@ export function sendJson(response: ServerResponse, body: unknown): void {
   send(response, 'application/json', JSON.stringify(body));
 }
 
-export function refuse(response: ServerResponse, { status, text }: HttpRefusal): void {
+export function refuse(response: ServerResponse, { status, text, headers = {} }: HttpRefusal): void {
+  for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
   end(response, status, text);
 }

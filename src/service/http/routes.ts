@@ -25,12 +25,13 @@ export interface RouteDeps {
 
 /** Handles every request that is not for a WebSocket. */
 export async function route(deps: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const foreign = deps.gate.checkHost(request);
-  // Safari does not count a page's own WebSocket as 'self'.
-  const wsOrigins = foreign === null ? [`ws://${request.headers.host ?? ''}`] : [];
+  const foreign = deps.gate.site.enter(request);
+  const wsOrigins = deps.gate.site.socketOrigins(request);
   for (const [name, value] of Object.entries(securityHeaders({ wsOrigins }))) response.setHeader(name, value);
   const place = placeOf(request, deps.clusters);
-  if (foreign !== null) refuse(response, foreign);
+  // Not the state of the cluster: a supervisor would remove the console just when it is needed. Probes send any host.
+  if (place.ok && ['/livez', '/readyz'].includes(place.value.target.pathname)) end(response, 200, 'ok');
+  else if (foreign !== null) refuse(response, foreign);
   else if (place.ok) await serve(deps, { ...place.value, request, response });
   else refuse(response, place.error);
 }
@@ -47,9 +48,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
     else end(response, 403, 'Your role does not allow this.');
   };
 
-  // Not the state of the cluster: a supervisor would remove the console just when it is needed.
-  if (path === '/livez' || path === '/readyz') end(response, 200, 'ok');
-  else if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
+  if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
   else if (path === '/metrics') await scrape(deps, call);
   else if (path === '/webhook')
     await guarded(isPost ? 'testWebhook' : 'webhookStatus', async () => {
@@ -61,8 +60,9 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   else sendFile(deps.pages, path, request, response);
 }
 
-async function scrape({ gate, metrics }: RouteDeps, { request, response }: HttpCall): Promise<void> {
-  const refusal = await gate.checkMetrics(request);
+async function scrape({ gate, metrics }: RouteDeps, call: HttpCall): Promise<void> {
+  const { request, response } = call;
+  const refusal = await gate.checkMetrics(request, call);
   if (refusal === null) send(response, metricsType, metrics());
   else refuse(response.setHeader('WWW-Authenticate', 'Bearer'), refusal);
 }

@@ -1,10 +1,22 @@
+import * as v from 'valibot';
+import type { DurationMs } from '../../domain/base/time';
+import { err, ok, type Result } from '../../lib/result';
+import type { HttpRefusal, Proof } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { parseJson } from '../state/json-file';
 import type { PageSockets } from './page-sockets';
 import type { HttpCall } from './place';
 import { refuse } from './reply';
 import { end } from './respond.mjs';
 
-const maxCodeBytes = 1024;
+const maxProofBytes = 1024;
+/** Anyone can start such a request, so it may not hold its connection for long (ms). */
+const proofTimeout: DurationMs = 10_000;
+
+const typedProof = v.variant('kind', [
+  v.object({ kind: v.literal('password'), name: v.string(), password: v.string() }),
+  v.object({ kind: v.literal('token'), token: v.string() }),
+]);
 
 /** POST signs in and DELETE signs out. GET tells a page why its socket was refused, which browsers do not reveal. */
 export async function serveSession(gate: Gate, sockets: PageSockets, call: HttpCall): Promise<void> {
@@ -12,22 +24,32 @@ export async function serveSession(gate: Gate, sockets: PageSockets, call: HttpC
   if (request.method === 'POST') return signIn(gate, call);
   const admitted = await gate.admit(request, call);
   if (!admitted.ok) refuse(response, admitted.error);
-  else if (request.method === 'DELETE') {
-    response.setHeader('Set-Cookie', await gate.signOut(admitted.value.session));
+  else if (request.method !== 'DELETE') end(response, 200, 'Signed in.');
+  else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
+  else {
+    response.setHeader('Set-Cookie', await admitted.value.signOut());
     sockets.closeAllOf(admitted.value.session);
     end(response, 200, 'Signed out.');
-  } else end(response, 200, 'Signed in.');
+  }
 }
 
-/** The body is the code of a one-time address. */
-async function signIn(gate: Gate, { request, response }: HttpCall): Promise<void> {
-  if (!(Number(request.headers['content-length']) <= maxCodeBytes)) {
-    end(response, 413, 'This is not a code.');
-    return;
-  }
-  const code = (await request.setEncoding('utf8').toArray()).join('');
-  const cookie = await gate.signIn(request, code);
+async function signIn(gate: Gate, call: HttpCall): Promise<void> {
+  const { request, response } = call;
+  const proof = await readProof(call);
+  const cookie = proof.ok ? await gate.signIn(proof.value, request, call) : proof;
   if (cookie.ok && cookie.value !== null) response.setHeader('Set-Cookie', cookie.value);
   if (cookie.ok) end(response, 200, 'Signed in.');
   else refuse(response, cookie.error);
+}
+
+/** The body is the code of an address as text, or what was typed into the sign-in form as JSON. */
+async function readProof({ request }: HttpCall): Promise<Result<Proof, HttpRefusal>> {
+  if (!(Number(request.headers['content-length']) <= maxProofBytes))
+    return err({ status: 413, text: 'This is too long to sign in with.', headers: { Connection: 'close' } });
+  const timer = setTimeout(() => request.destroy(), proofTimeout);
+  const chunks = request.setEncoding('utf8').toArray();
+  const body = (await chunks.finally(() => clearTimeout(timer))).join('');
+  if (request.headers['content-type']?.startsWith('application/json') !== true) return ok({ kind: 'code', code: body });
+  const proof = parseJson(body, typedProof);
+  return proof === null ? err({ status: 400, text: 'This is neither a password nor a token.' }) : ok(proof);
 }

@@ -1,0 +1,69 @@
+import type { IncomingMessage } from 'node:http';
+import { isDeepStrictEqual } from 'node:util';
+import type { Person } from '../../domain/session/access/roles';
+import { ok } from '../../lib/result';
+import { Serial } from '../state/serial';
+import type { Admission, Decision } from './admission';
+import { readGrant, type Grant } from './grant';
+import type { Secrets } from './secrets';
+import type { Site } from './site';
+
+/** Says whom a grant lets in now. */
+type PersonOf = (grant: Grant) => Decision<Person>;
+
+/** The browsers that people have signed in. Each has one cookie, whichever way it signed in. */
+export class BrowserSessions {
+  readonly #starts = new Serial();
+
+  constructor(
+    private readonly site: Site,
+    private readonly tokens: Secrets,
+  ) {}
+
+  async admit(request: IncomingMessage, personOf: PersonOf): Promise<Decision<Admission>> {
+    for (const token of this.site.cookies(request)) {
+      const decision = await this.#personOf(token, personOf);
+      if (decision === null) continue;
+      if (!decision.ok) return decision;
+      const person = decision.value;
+      return ok({
+        person,
+        session: token,
+        isStillValid: async () => {
+          const now = await this.#personOf(token, personOf);
+          return now?.ok === true && now.value.role === person.role;
+        },
+        signOut: async () => {
+          await this.tokens.useUp(token);
+          return this.site.cookie('', 0);
+        },
+      });
+    }
+    return null;
+  }
+
+  /** Whether the browser has a session with this grant, or without one, with any. */
+  async has(request: IncomingMessage, wanted?: Grant): Promise<boolean> {
+    const grants = await Promise.all(this.site.cookies(request).map((token) => this.#grantOf(token)));
+    return grants.some((grant) => grant !== null && isDeepStrictEqual(grant, wanted ?? grant));
+  }
+
+  /** Ends the session that the browser has, and returns the `Set-Cookie` header of a new one. */
+  start(request: IncomingMessage, grant: Grant): Promise<string> {
+    return this.#starts.run(async () => {
+      const token = await this.tokens.issue(JSON.stringify(grant));
+      for (const earlier of this.site.cookies(request)) await this.tokens.useUp(earlier);
+      return this.site.cookie(token, this.tokens.lifetime);
+    });
+  }
+
+  async #personOf(token: string, personOf: PersonOf): Promise<Decision<Person>> {
+    const grant = await this.#grantOf(token);
+    return grant === null ? null : personOf(grant);
+  }
+
+  async #grantOf(token: string): Promise<Grant | null> {
+    const note = await this.tokens.noteOf(token);
+    return note === null ? null : readGrant(note);
+  }
+}

@@ -1,0 +1,39 @@
+import { userInfo } from 'node:os';
+import * as v from 'valibot';
+import { roles } from '../../domain/session/access/roles';
+import { parseJson } from '../state/json-file';
+
+const grantSchema = v.variant('by', [
+  v.object({ by: v.literal('address'), name: v.string(), role: v.picklist(roles) }),
+  // The role is the file's, at each request. `stamp` changes with the password or token.
+  v.object({ by: v.picklist(['password', 'token']), name: v.string(), stamp: v.string() }),
+]);
+
+/** Whom a code or a cookie lets in, and how they proved it. */
+export type Grant = v.InferOutput<typeof grantSchema>;
+
+/** `null` if the note is damaged. Secrets from before there were roles have none, and are an administrator's. */
+export function readGrant(note: string): Grant | null {
+  return note === '' ? ownerGrant() : parseJson(note, grantSchema);
+}
+
+/** For whoever runs this process. */
+export function ownerGrant(): Grant & { readonly by: 'address' } {
+  return { by: 'address', name: ownerName(), role: 'administrator' };
+}
+
+/** Names appear in the audit log and in files with one `name:role` a line. */
+export function isName(name: string): boolean {
+  return /^[^\p{C}\s:#](?:[^\p{C}:]{0,126}[^\p{C}\s:])?$/u.test(name);
+}
+
+export const nameRule = 'A name has up to 128 characters, no ":" or control characters, and does not start with "#".';
+
+function ownerName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    // Containers often run with a user ID that has no name.
+    return `uid ${String(process.getuid?.() ?? 'unknown')}`;
+  }
+}

@@ -1,0 +1,100 @@
+import type { IncomingMessage } from 'node:http';
+import type { DurationMs } from '../../domain/base/time';
+import { isLoopback } from './addresses';
+import type { HttpRefusal } from './admission';
+
+/** Where browsers reach the service. `X-Forwarded-Host` and its like are never read, because anyone can send them. */
+export class Site {
+  /** Without a trailing slash. */
+  readonly url: string;
+  /** The path under which a proxy shows the service, such as `/conclave`. Empty at the root. */
+  private readonly prefix: string;
+  readonly #main: URL;
+  readonly #hosts: readonly string[];
+
+  /** The first address is the one that is printed. Others differ from it only in the host's name. */
+  constructor(main: URL, ...others: readonly URL[]) {
+    this.#main = main;
+    this.#hosts = [main, ...others].map(({ host }) => host);
+    this.prefix = main.pathname.replace(/\/$/, '');
+    this.url = `${main.origin}${this.prefix}`;
+  }
+
+  /**
+   * Applies to every request, so that a site whose name resolves to this machine gets nothing (DNS rebinding). Removes
+   * the prefix from the request's URL, unless the proxy has.
+   */
+  enter(request: IncomingMessage): HttpRefusal | null {
+    if (!this.#isOwnHost(request)) return this.#foreignHost();
+    const { url = '/' } = request;
+    if (url === this.prefix) return { status: 308, text: `See ${this.url}/`, headers: { Location: `${this.url}/` } };
+    if (url.startsWith(`${this.prefix}/`)) request.url = url.slice(this.prefix.length);
+    return null;
+  }
+
+  #isOwnHost({ headers }: IncomingMessage): boolean {
+    return this.#hosts.includes(headers.host ?? '');
+  }
+
+  #foreignHost(): HttpRefusal {
+    const advice = isLoopback(this.#main.hostname)
+      ? 'A tunnel must use the same port number. For another address, start the service with --url.'
+      : 'A proxy must pass on the Host header.';
+    return { status: 403, text: `This service responds only as ${this.#hosts.join(' or ')}. ${advice}` };
+  }
+
+  /** For the pages' policy, because Safari does not count a page's own WebSocket as 'self'. */
+  socketOrigins(request: IncomingMessage): readonly string[] {
+    return this.#isOwnHost(request) ? [this.#originOf(request).replace('http', 'ws')] : [];
+  }
+
+  /**
+   * `SameSite` is not enough: pages on other ports and sibling domains count as the same site. Browsers send `Origin`
+   * with everything except a plain GET, which says in `Sec-Fetch-Site` where it comes from. Over plain HTTP beyond
+   * loopback they omit that too. Such a GET is let through: it changes nothing, and no other origin can read the reply.
+   */
+  isFromOwnPage(request: IncomingMessage): boolean {
+    const { method, headers } = request;
+    if (headers.origin !== undefined) return headers.origin === this.#originOf(request);
+    if (method !== 'GET' || headers.upgrade !== undefined) return false;
+    const source = headers['sec-fetch-site'];
+    return source === undefined ? !this.#isSecure && !isLoopback(this.#main.hostname) : source === 'same-origin';
+  }
+
+  /** A `Set-Cookie` header. `kind` tells this service's cookies apart; a person's has none. Lifetime 0 removes it. */
+  cookie(value: string, lifetime: DurationMs, kind = ''): string {
+    const attributes = `Path=/; Max-Age=${String(lifetime / 1000)}; ${this.#isSecure ? 'Secure; ' : ''}HttpOnly`;
+    return `${this.#cookieName(kind)}=${value}; ${attributes}; SameSite=Strict`;
+  }
+
+  /** Another server on this host can set a cookie of the same name, so there may be several. */
+  cookies({ headers }: IncomingMessage, kind = ''): readonly string[] {
+    const start = `${this.#cookieName(kind)}=`;
+    const cookies = (headers.cookie ?? '').split(';').map((cookie) => cookie.trim());
+    const values = cookies.filter((cookie) => cookie.startsWith(start)).map((cookie) => cookie.slice(start.length));
+    return values.slice(0, maxCookies);
+  }
+
+  /** Cookies ignore ports, so two services on one host need different names. No sibling domain can set a `__Host-`. */
+  #cookieName(kind: string): string {
+    const port = this.#main.port || (this.#isSecure ? '443' : '80');
+    const name = `conclave-${port}${this.prefix.replaceAll('/', '.')}${kind === '' ? '' : `-${kind}`}`;
+    return this.#isSecure ? `__Host-${name}` : name;
+  }
+
+  #originOf({ headers }: IncomingMessage): string {
+    return `${this.#main.protocol}//${headers.host ?? ''}`;
+  }
+
+  get #isSecure(): boolean {
+    return this.#main.protocol === 'https:';
+  }
+}
+
+/** Each costs a look at the disk. */
+const maxCookies = 8;
+
+/** The site of a service that is reached directly, on this machine. */
+export function localSite(port: number): Site {
+  return new Site(new URL(`http://127.0.0.1:${String(port)}`), new URL(`http://localhost:${String(port)}`));
+}
