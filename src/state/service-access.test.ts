@@ -9,16 +9,21 @@ import {
 } from './service-access';
 
 /** Responds with these statuses in turn. `null`: no response. Returns the requests. */
-function serve(...statuses: (number | null)[]): readonly RequestInit[] {
-  const requests: RequestInit[] = [];
-  vi.stubGlobal('fetch', (_url: string, init: RequestInit) => {
-    const status = statuses[requests.push(init) - 1] ?? null;
+function serve(...statuses: (number | null)[]): readonly (RequestInit & { url: string })[] {
+  const requests: (RequestInit & { url: string })[] = [];
+  vi.stubGlobal('fetch', (url: string, init: RequestInit) => {
+    const status = statuses[requests.push({ ...init, url }) - 1] ?? null;
     return status === null ? Promise.reject(new TypeError('failed')) : Promise.resolve(new Response('', { status }));
   });
   return requests;
 }
 
-beforeEach(noteAdmitted);
+const visit = (path: string) => vi.stubGlobal('location', new URL(path, 'http://127.0.0.1'));
+
+beforeEach(() => {
+  visit('/');
+  noteAdmitted();
+});
 
 describe('a one-time code', () => {
   it('is sent once, however many sockets wait for it', async () => {
@@ -28,7 +33,7 @@ describe('a one-time code', () => {
     expect(accessDenial.getState()).toBeNull();
   });
 
-  it.each([null, 502])('is tried again after the response %s', async (status) => {
+  it.each([null, 404, 502])('is tried again after the response %s', async (status) => {
     const requests = serve(status, 200);
     await signInWithCode('code');
     expect(accessDenial.getState()).toBeNull();
@@ -46,10 +51,22 @@ describe('a one-time code', () => {
   });
 });
 
+it.each([
+  ['/clusters/a/wall.html?wall=a1&scale=1.2', 'session?wall=a1'],
+  ['/wall.html?scale=1.2', 'session'],
+  ['/index.html?wall=a1', 'session'],
+])('the page %s asks for %s', async (page, url) => {
+  visit(page);
+  const requests = serve(200);
+  await checkAccess();
+  expect(requests).toMatchObject([{ url }]);
+});
+
 describe('the check after a lost socket', () => {
   it.each([
     [200, true, null],
     [401, false, 'ended'],
+    [410, false, 'revoked'],
     [null, false, null],
   ])('takes the response %s as admitted: %s, denial: %s', async (status, isAdmitted, denial) => {
     serve(status);

@@ -2,8 +2,11 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
 
-/** Why the service does not let this browser in. `ended`: its sign-in expired, or it signed out in another tab. */
-export type AccessDenial = 'notSignedIn' | 'codeRejected' | 'signedOut' | 'ended';
+/**
+ * Why the service does not let this browser in. `ended`: its sign-in expired, or it signed out in another tab.
+ * `revoked`: the page is a wall, and an administrator has revoked it.
+ */
+export type AccessDenial = 'notSignedIn' | 'codeRejected' | 'signedOut' | 'ended' | 'revoked';
 
 /** A frozen service accepts connections but never responds (ms). */
 const responseTimeout: DurationMs = 10_000;
@@ -15,6 +18,11 @@ let pendingCode: string | null = null;
 let redeeming = Promise.resolve();
 /** Counts the sockets that opened. */
 let admissions = 0;
+
+/** The id of the wall that this page is. Its requests name it, and are then judged by that wall's cookie alone. */
+export function ownWall(): string | null {
+  return location.pathname.endsWith('/wall.html') ? new URLSearchParams(location.search).get('wall') : null;
+}
 
 export function useAccessDenial(): AccessDenial | null {
   return useStore(accessDenial);
@@ -31,9 +39,10 @@ export function redeemCode(): Promise<void> {
   redeeming = redeeming.then(async () => {
     const code = pendingCode;
     const status = code === null ? null : await requestSession({ method: 'POST', body: code });
-    if (status === null) return;
+    // Some proxies respond with 404 while their service is down.
+    if (status === null || status === 404) return;
     if (pendingCode === code) pendingCode = null;
-    if (status !== 200) accessDenial.setState('codeRejected', true);
+    if (status !== 200) accessDenial.setState(status === 410 ? 'revoked' : 'codeRejected', true);
   });
   return redeeming;
 }
@@ -48,6 +57,7 @@ export function noteAdmitted(): void {
 export async function checkAccess(): Promise<boolean> {
   const before = admissions;
   const status = await requestSession({});
+  if (status === 410) accessDenial.setState('revoked', true);
   // A refusal is out of date if a socket has opened since.
   if (status === 401 && admissions === before)
     accessDenial.setState((known) => known ?? (admissions > 0 ? 'ended' : 'notSignedIn'), true);
@@ -69,6 +79,8 @@ export async function signOutOfService(): Promise<boolean> {
 async function requestSession(init: RequestInit): Promise<number | null> {
   // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
   const options: RequestInit = { ...init, cache: 'no-store', referrerPolicy: 'same-origin' };
-  const reply = await fetch('session', { ...options, signal: AbortSignal.timeout(responseTimeout) }).catch(() => null);
+  const wall = ownWall();
+  const path = wall === null ? 'session' : `session?wall=${encodeURIComponent(wall)}`;
+  const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(responseTimeout) }).catch(() => null);
   return reply === null || reply.status >= 500 ? null : reply.status;
 }

@@ -1,14 +1,23 @@
+import type { DurationMs } from '../domain/base/time';
 import { Codec } from '../engine/codec';
 import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../engine/protocol';
 import type { SpawnEngine } from './engine-port';
 import { OfferedFiles } from './offered-files';
-import { checkAccess, noteAdmitted, redeemCode } from './service-access';
+import { checkAccess, noteAdmitted, ownWall, redeemCode } from './service-access';
 import { trust } from './trust';
+
+/** How often a wall renews its cookie, which each check of its access does (ms). */
+const renewEvery: DurationMs = 24 * 3_600_000;
 
 /** Reaches the engine in the service that served this page. Each call opens one WebSocket. */
 export function serviceSpawner(build: string): SpawnEngine {
   const url = new URL(`engine?build=${encodeURIComponent(build)}`, document.baseURI);
   url.protocol = url.protocol.replace('http', 'ws');
+  const wall = ownWall();
+  if (wall !== null) {
+    url.searchParams.set('wall', wall);
+    setInterval(() => void checkAccess(), renewEvery);
+  }
   let hasFailed = false;
   return (listener) => {
     const closed = new AbortController();
@@ -27,6 +36,7 @@ export function serviceSpawner(build: string): SpawnEngine {
 
     const onOpen = () => {
       noteAdmitted();
+      if (wall !== null) void checkAccess();
       for (const bytes of unsent ?? []) socket?.send(bytes);
       unsent = null;
     };

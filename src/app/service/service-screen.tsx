@@ -62,6 +62,8 @@ function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
           {problem !== null && <ProblemNotice problem={problem} />}
         </>
       );
+    case 'revoked':
+      return <Notice tone="warn" announce title={t('service:wallRevoked')} />;
     case 'notSignedIn':
     case 'codeRejected':
     case 'signedOut':

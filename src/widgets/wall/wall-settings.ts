@@ -105,6 +105,23 @@ export function wallQuery({ pages, rotate, scale, theme, language, timeZone }: W
     .join('&');
 }
 
+/** At scale 1, the smallest text as a part of the screen's shorter side: 40 px at 1080p. */
+const smallestText = 40 / 1080;
+/** Of IBM Plex Sans, as a part of the font size. */
+const capHeight = 0.7;
+/** Capitals must span 16 minutes of arc to be read with ease (in radians). */
+const legibleAngle = (16 / 60) * (Math.PI / 180);
+
+/** The least scale, in steps of 0.05, at which all text on a 16:9 screen is legible. `isEnough`: it is within the range. */
+export function suggestedScale(
+  diagonalInches: number,
+  distanceMetres: number,
+): { readonly scale: number; readonly isEnough: boolean } {
+  const shorterSide = diagonalInches * 0.0254 * (9 / Math.hypot(16, 9));
+  const needed = Math.ceil((20 * distanceMetres * legibleAngle) / (shorterSide * smallestText * capHeight)) / 20;
+  return { scale: Math.min(Math.max(needed, scaleRange.min), scaleRange.max), isEnough: needed <= scaleRange.max };
+}
+
 function isTimeZone(timeZone: string): boolean {
   try {
     return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';

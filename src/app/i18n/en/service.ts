@@ -23,6 +23,7 @@ export default {
   signIn:
     'To sign in, run this command where the service runs, with the same --context, --server or --state. Open the address that it prints in any tab of this browser, and this page continues automatically.',
   command: 'Command that prints a one-time address',
+  wallRevoked: 'This wall was revoked',
   lost: {
     title: 'The Conclave service is not responding',
     next: 'Check that the service and any tunnel to it are running. This page reconnects automatically.',

@@ -22,6 +22,7 @@ export default {
   signIn:
     '如需登录，请在运行服务的机器上执行以下命令，并带上与服务相同的 --context、--server 或 --state。在此浏览器的任意标签页中打开输出的地址后，此页面会自动继续。',
   command: '输出一次性地址的命令',
+  wallRevoked: '此大屏已被吊销',
   lost: {
     title: 'Conclave 服务无响应',
     next: '请确认服务及通往它的隧道（如有）正在运行。此页面会自动重连。',
