@@ -21,6 +21,7 @@ export interface ClusterSessionOptions {
   readonly accounts: readonly NatsTarget[];
   readonly settings: InstallationSettings;
   readonly terminal: Terminal;
+  readonly onConnected: () => Promise<void>;
 }
 
 /** The service's session with its cluster. Signs in until that succeeds; from then on the transport reconnects. */
@@ -73,6 +74,7 @@ export class ClusterSession {
       const user = result.value.userName ?? result.value.user;
       terminal.say(`Connected to ${status.connectedTo ?? target.name}${user === null ? '' : ` as ${user}`}.`);
       this.#checkDomain();
+      await this.#options.onConnected();
       await Promise.all(accounts.map((account) => this.#signInToAccount(session, account, true)));
       onFirst?.(ok(null));
     } else if (!result.ok && result.error.code === 'connect') {

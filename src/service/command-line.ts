@@ -5,15 +5,16 @@ import type { StartFailure } from './failure';
 
 const defaultPort = 4280;
 
-export const usage = `Serves the Conclave console for one NATS cluster on 127.0.0.1.
+export const usage = `Serves the Conclave console for NATS clusters on 127.0.0.1.
 
   conclave                                      use the selected nats context
   conclave --context prod
+  conclave --context prod --context staging     several clusters, with a switch
   conclave --server nats://n1:4222 --creds sys.creds
   conclave open --context prod                  print another one-time address
 
 Connection, as a user of the system account:
-  --context NAME          a nats context, or the path of its file
+  --context NAME          a nats context, or the path of its file; repeatable
   -s, --server URLS       nats://, tls://, ws:// or wss://, separated by commas
   --creds FILE            a credentials file
   --nkey FILE             an NKey seed
@@ -24,6 +25,11 @@ Connection, as a user of the system account:
   --tlsfirst              for servers with handshake_first
   --inbox-prefix PREFIX   for replies, instead of _INBOX
   --account-context NAME  also sign in to an account, to publish and back up; repeatable
+
+With several clusters, each is described by its context alone (docs/service.md):
+  --context LABEL=NAME          calls the cluster LABEL instead of NAME
+  --account-context LABEL=NAME  an account of that cluster
+  --config LABEL=FILE           a config.json for that cluster only
 
 Service:
   --port NUMBER           default ${String(defaultPort)}; 0 for any free port
@@ -46,7 +52,7 @@ Notifications and metrics (docs/webhook.md):
 
 const text = { type: 'string' } as const;
 const options = {
-  context: text,
+  context: { ...text, multiple: true },
   server: { ...text, short: 's' },
   creds: text,
   nkey: text,
@@ -61,7 +67,7 @@ const options = {
   'account-context': { ...text, multiple: true },
   port: text,
   state: text,
-  config: text,
+  config: { ...text, multiple: true },
   'code-file': text,
   'no-address': { type: 'boolean' },
   pages: text,

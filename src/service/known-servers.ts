@@ -18,7 +18,7 @@ export async function knownServers(
   urls: readonly string[],
   warn: (text: string) => void,
 ): Promise<KnownServers> {
-  const file = join(stateFolder, 'servers.json');
+  const file = fileIn(stateFolder);
   const configured = urls.join(',');
   const last = await readJsonFile(file, stored, warn);
   const wereReached = last?.configured === configured;
@@ -40,4 +40,14 @@ export async function knownServers(
       return save();
     },
   };
+}
+
+/** The URLs of all servers that were last reached with this state folder. */
+export async function lastServers(stateFolder: string, warn: (text: string) => void): Promise<readonly string[]> {
+  const last = await readJsonFile(fileIn(stateFolder), stored, warn);
+  return last === null ? [] : [...last.configured.split(','), ...last.advertised];
+}
+
+function fileIn(stateFolder: string): string {
+  return join(stateFolder, 'servers.json');
 }

@@ -12,6 +12,8 @@ export const metricsType = 'text/plain; version=0.0.4; charset=utf-8';
 export const maxNamed = 500;
 
 export interface MetricsInput {
+  /** Labels every sample. `null`: the service has no other cluster. */
+  readonly context: string | null;
   readonly view: Situation['view'];
   readonly webhook: Pick<Webhook, 'status' | 'attempts'> | null;
   readonly now: LocalMs;
@@ -20,6 +22,12 @@ export interface MetricsInput {
 type Labels = Readonly<Record<string, string>>;
 /** `null` is unknown, and is left out. */
 type Sample = readonly [labels: Labels, value: number | boolean | null];
+
+interface Metric {
+  readonly suffix: string;
+  readonly help: string;
+  readonly samples: readonly Sample[];
+}
 
 const streamStates: Readonly<Record<StreamHealth, string>> = {
   healthy: 'healthy',
@@ -33,7 +41,20 @@ const streamStates: Readonly<Record<StreamHealth, string>> = {
 };
 
 /** In the Prometheus text format. No label has the name of a stream, a consumer or an account. */
-export function renderMetrics({ view, webhook, now }: MetricsInput): string {
+export function renderMetrics(clusters: readonly MetricsInput[]): string {
+  // The format allows each metric once, with all its samples together.
+  const merged = new Map<string, Metric>();
+  for (const cluster of clusters) {
+    const own = cluster.context === null ? {} : { context: cluster.context };
+    for (const { suffix, help, samples } of metricsOf(cluster)) {
+      const labelled = samples.map(([labels, value]): Sample => [{ ...own, ...labels }, value]);
+      merged.set(suffix, metric(suffix, help, [...(merged.get(suffix)?.samples ?? []), ...labelled]));
+    }
+  }
+  return [...merged.values()].map(metricText).join('');
+}
+
+function metricsOf({ view, webhook, now }: MetricsInput): readonly Metric[] {
   const model = view?.model;
   const isLive = model?.link === 'live' && (model.rounds.get('liveness')?.answered.length ?? 0) > 0;
   const seen = [...(model?.servers.values() ?? [])].flatMap(({ lastSeen }) => lastSeen ?? []);
@@ -54,10 +75,10 @@ export function renderMetrics({ view, webhook, now }: MetricsInput): string {
     ...(isLive ? clusterMetrics(model) : []),
     ...(isLive && view?.incidents ? incidentMetrics([...view.incidents.values()]) : []),
     ...(webhook ? webhookMetrics(webhook) : []),
-  ].join('');
+  ];
 }
 
-function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): readonly string[] {
+function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): readonly Metric[] {
   const all = [...servers.values()];
   const known = all.filter(({ presence }) => presence.kind !== 'unknown').slice(0, maxNamed);
   const groups = [...metas.values()].slice(0, maxNamed);
@@ -91,7 +112,7 @@ function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): rea
   ];
 }
 
-function incidentMetrics(incidents: readonly Incident[]): readonly string[] {
+function incidentMetrics(incidents: readonly Incident[]): readonly Metric[] {
   const ongoing = incidents.filter(({ phase }) => phase !== 'resolved');
   const problems = ongoing.filter(isProblem).map(({ severity }) => severity);
   const open = ongoing.flatMap(({ findings }) => findings.filter(({ phase }) => phase === 'open'));
@@ -115,7 +136,7 @@ function incidentMetrics(incidents: readonly Incident[]): readonly string[] {
   ];
 }
 
-function webhookMetrics({ status, attempts }: NonNullable<MetricsInput['webhook']>): readonly string[] {
+function webhookMetrics({ status, attempts }: NonNullable<MetricsInput['webhook']>): readonly Metric[] {
   const { lastSuccess, lastFailure, isFailing, waiting, dropped } = status;
   const results = Object.entries(attempts).map(([result, count]): Sample => [{ result }, count]);
   return [
@@ -145,7 +166,11 @@ function countAlike(rows: readonly Labels[]): readonly Sample[] {
   return [...counts.values()];
 }
 
-function metric(suffix: string, help: string, samples: readonly Sample[]): string {
+function metric(suffix: string, help: string, samples: readonly Sample[]): Metric {
+  return { suffix, help, samples };
+}
+
+function metricText({ suffix, help, samples }: Metric): string {
   const name = `conclave_${suffix}`;
   const lines = samples.flatMap(([labels, value]) =>
     value === null ? [] : [`${name}${labelText(labels)} ${String(Number(value))}\n`],

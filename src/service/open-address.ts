@@ -2,6 +2,9 @@ import { err, ok, type Result } from '../lib/result';
 import { isName, nameRule, ownerGrant, type Grant } from './access/grant';
 import { readRole } from './access/options';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
+import { homeOf } from './clusters/cluster-folders';
+import { splitLabel } from './clusters/labels';
+import type { StateLocation } from './clusters/service-state';
 import type { ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
 import { targetName } from './nats/target';
@@ -23,20 +26,28 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
       next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
     });
   const grant: Grant = { by: 'address', name, role: role.value };
-  return ok(addressWithCode(url, await oneTimeCodes(folder.value).issue(JSON.stringify(grant))));
+  const home = await homeOf(folder.value);
+  return ok(addressWithCode(url, await oneTimeCodes(home).issue(JSON.stringify(grant))));
 }
 
-export function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, StartFailure> {
-  const given = flags.state ?? env['STATE_DIRECTORY'] ?? '';
-  if (given !== '') return ok(given);
-  const name = targetName(flags, env);
-  return name.ok ? ok(defaultStateFolder(name.value, env)) : name;
+export function stateLocation({ state }: ServiceFlags, env: NodeJS.ProcessEnv): StateLocation {
+  const given = state ?? env['STATE_DIRECTORY'] ?? '';
+  return given === '' ? { folderOf: (label) => defaultStateFolder(label, env) } : { given };
+}
+
+/** A folder that the service started with these flags has locked. */
+function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, StartFailure> {
+  const location = stateLocation(flags, env);
+  if ('given' in location) return ok(location.given);
+  const { label, context } = splitLabel(flags.context?.[0], env);
+  const name = label === null ? targetName({ ...flags, context }, env) : ok(label);
+  return name.ok ? ok(location.folderOf(name.value)) : name;
 }
 
 /** The `conclave open` command that finds the service started with these flags. */
 export function openCommand({ state, context, server }: ServiceFlags, stateFolder: string): string {
-  if (state === undefined && server === undefined && context !== undefined)
-    return `conclave open --context ${quoted(context)}`;
+  if (state === undefined && server === undefined && context?.[0] !== undefined)
+    return `conclave open --context ${quoted(context[0])}`;
   return `conclave open --state ${quoted(stateFolder)}`;
 }
 

@@ -1,9 +1,10 @@
 import { err, ok, type Result } from '../lib/result';
 import { readClusters, type ClusterSetups } from './clusters/read-clusters';
+import type { StateLocation } from './clusters/service-state';
 import type { CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { readPages } from './http/pages';
-import { stateFolderOf } from './open-address';
+import { stateLocation } from './open-address';
 import { readStandingCode } from './settings';
 import type { Terminal } from './terminal';
 import { readWebhookSetup, type WebhookSetup } from './webhook/setup';
@@ -16,7 +17,7 @@ export interface ServiceSetup {
   readonly metricsToken: string | null;
   readonly webhook: WebhookSetup | null;
   readonly pages: ReadonlyMap<string, Buffer>;
-  readonly stateFolder: string;
+  readonly state: StateLocation;
   readonly port: number;
 }
 
@@ -48,8 +49,6 @@ export function readSetup(
   if (!webhook.ok) return webhook;
   const pages = readPages(flags.pages ?? pagesFolder, build);
   if (!pages.ok) return pages;
-  const stateFolder = stateFolderOf(flags, env);
-  if (!stateFolder.ok) return stateFolder;
   return ok({
     build,
     clusters: clusters.value,
@@ -57,7 +56,7 @@ export function readSetup(
     metricsToken: metricsToken.value,
     webhook: webhook.value,
     pages: pages.value,
-    stateFolder: stateFolder.value,
+    state: stateLocation(flags, env),
     port,
   });
 }

@@ -1,11 +1,10 @@
+import type { ClusterTag } from '../domain/session/installation/served-clusters';
 import type { SessionHolder } from '../engine/session-holder';
 import type { ServiceFiles } from './files/file-requests';
 import type { Webhook } from './webhook/webhook';
 
 /** One of the service's clusters. Clusters share no connection, poll or stored data. */
-export interface ServedCluster {
-  /** Unique in the service, safe in a URL, and the same after a restart. */
-  readonly id: string;
+export interface ServedCluster extends ClusterTag {
   readonly holder: SessionHolder;
   readonly files: ServiceFiles;
   readonly webhook: Webhook | null;

@@ -13,6 +13,17 @@ export const processTerminal: Terminal = {
   explain: ({ problem, next }) => console.error(harmless(`${problem}\n${next}`)),
 };
 
+/** Starts each line with a cluster's label, if it has one. */
+export function terminalOf(label: string | null, terminal: Terminal): Terminal {
+  if (label === null) return terminal;
+  const named = (text: string) => text.replaceAll(/^/gm, () => `[${label}] `);
+  return {
+    say: (text) => terminal.say(named(text)),
+    warn: (text) => terminal.warn(named(text)),
+    explain: ({ problem, next }) => terminal.explain({ problem: named(problem), next: named(next) }),
+  };
+}
+
 /** Names come from the cluster, and must not control the terminal. */
 function harmless(text: string): string {
   return text.replaceAll(/[^\P{Cc}\n]/gu, ' ');

@@ -2,7 +2,7 @@
 import { act, renderHook } from '@testing-library/react';
 import * as v from 'valibot';
 import { expect, it, vi } from 'vitest';
-import { keepInput, keptInput, reloadWithInput, useKeptState } from './kept-input';
+import { keepInput, keptInput, moveWithInput, reloadWithInput, useKeptState } from './kept-input';
 
 it('starts with the kept value only if it fits the schema', () => {
   keepInput('fits', 'typed');
@@ -28,5 +28,19 @@ it('stores input only when the page ends after a click on Reload, and never the 
   expect(stored()).toBeNull();
   window.dispatchEvent(new Event('pagehide'));
   expect(stored()).toContain('["body",{"file":null}]');
+  sessionStorage.clear();
+});
+
+it('gives input only to a page of the cluster that it was typed for', async () => {
+  const typedOn = async (pathname: string) => {
+    vi.stubGlobal('location', { pathname });
+    vi.resetModules();
+    return (await import('./kept-input')).keptInput('subject', v.string());
+  };
+  vi.stubGlobal('location', { replace: () => undefined });
+  keepInput('subject', 'orders.new');
+  moveWithInput(new URL('http://console.test/clusters/eu/'));
+  window.dispatchEvent(new Event('pagehide'));
+  expect([await typedOn('/clusters/us/'), await typedOn('/clusters/eu/index.html')]).toEqual([undefined, 'orders.new']);
   sessionStorage.clear();
 });

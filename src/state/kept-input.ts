@@ -1,14 +1,17 @@
 import { useEffect, useState, type Dispatch, type SetStateAction } from 'react';
 import * as v from 'valibot';
 import { tabStorage } from '../lib/storage';
+import { clusterPrefix } from './cluster-path';
 
 /**
  * Carries what was typed across the reload that an upgrade needs. It is in storage only from the end of one page until the
  * start of the next. Never keep credentials or the typed confirmation of an action.
  *
+ * Each of the service's clusters has its own, because they share the origin and may share all names.
  * Another build reads the values, so they are validated, and their names and shapes should stay the same.
  */
-const storageKey = 'conclave.input';
+const keyFor = (pathname: string) => `conclave.input${clusterPrefix(pathname)}`;
+const storageKey = keyFor('location' in globalThis ? location.pathname : '');
 const stored = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(v.tuple([v.string(), v.unknown()]))), []);
 
 const inputs = new Map(v.parse(stored, tabStorage.get(storageKey)));
@@ -17,8 +20,14 @@ tabStorage.remove(storageKey);
 /** Reloads the page. The URL keeps the place, and the next page gets the kept input. */
 export function reloadWithInput(): void {
   // Not stored at once, because the user may still choose to stay.
-  addEventListener('pagehide', store);
+  addEventListener('pagehide', () => store(storageKey));
   location.reload();
+}
+
+/** Like {@link reloadWithInput}, but to another address of the same cluster. */
+export function moveWithInput(address: URL): void {
+  addEventListener('pagehide', () => store(keyFor(address.pathname)));
+  location.replace(address);
 }
 
 /** Keeps a value that JSON can represent. Bytes are left out: a file may be far larger than the storage. */
@@ -46,7 +55,7 @@ export function useKeptState<Value>(
   return [value, setValue];
 }
 
-function store(): void {
+function store(key: string): void {
   const withoutBytes = (_key: string, value: unknown) => (value instanceof Uint8Array ? null : value);
-  tabStorage.set(storageKey, JSON.stringify([...inputs], withoutBytes));
+  tabStorage.set(key, JSON.stringify([...inputs], withoutBytes));
 }

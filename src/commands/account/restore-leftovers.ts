@@ -96,7 +96,7 @@ export async function findRestoreLeftovers(
   const stream = restoredStream(command);
   // The account is unreachable, which proves nothing about the stream.
   if (deps.apiPrefix(command.account, command.domain) === null) return err({ kind: 'noAccess' });
-  const isRunning = await isRestoring(stream, page);
+  const isRunning = await isRestoring(deps, stream, page);
   if (isRunning === true) return ok({ kind: 'running' });
   const preflight = await runPreflight(deps, { kind: 'streamAgainst', stream, config: command.config });
   if (preflight.kind !== 'streamAgainst') return ok({ kind: 'unknown' });

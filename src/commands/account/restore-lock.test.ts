@@ -5,6 +5,7 @@ import { isRestoring, whileRestoring } from './restore-lock';
 const [big, other] = ['BIG', 'OTHER'].map((name) => streamKey(domainName(''), accountId('APP'), streamName(name)));
 if (big === undefined || other === undefined) throw new Error('no streams');
 
+const session = {};
 const page = { closed: new AbortController().signal, service: null };
 
 /** Stubs the browser that this page runs in. */
@@ -23,29 +24,39 @@ describe('a running restore', () => {
       return run({ name }).finally(() => held.pop());
     };
     browser({ query, request });
-    const seen = await whileRestoring(big, async () => {
+    const seen = await whileRestoring(session, big, async () => {
       vi.resetModules();
       const next = await import('./restore-lock');
-      return [await isRestoring(big, page), await next.isRestoring(big, page), await next.isRestoring(other, page)];
+      return [
+        await isRestoring(session, big, page),
+        await next.isRestoring(session, big, page),
+        await next.isRestoring(session, other, page),
+      ];
     });
     expect(seen).toEqual([true, true, false]);
-    expect(await isRestoring(big, page)).toBe(false);
+    expect(await isRestoring(session, big, page)).toBe(false);
   });
 
   it('is known for certain in the service, until the last of two for one stream has ended', async () => {
     vi.stubGlobal('navigator', {});
     const served = { ...page, service: { openDownload: () => expect.unreachable() } };
-    const seen = await whileRestoring(big, async () => {
-      await whileRestoring(big, () => Promise.resolve());
-      return [await isRestoring(big, served), await isRestoring(other, served)];
+    const seen = await whileRestoring(session, big, async () => {
+      await whileRestoring(session, big, () => Promise.resolve());
+      return [await isRestoring(session, big, served), await isRestoring(session, other, served)];
     });
     expect(seen).toEqual([true, false]);
+  });
+
+  it('is not taken for one of the same stream in another cluster of the service', async () => {
+    vi.stubGlobal('navigator', {});
+    const served = { ...page, service: { openDownload: () => expect.unreachable() } };
+    expect(await whileRestoring(session, big, () => isRestoring({}, big, served))).toBe(false);
   });
 
   it('still runs if the browser denies locks, but other pages cannot detect it', async () => {
     const refuse = () => Promise.reject(new DOMException('storage is switched off', 'SecurityError'));
     browser({ query: refuse, request: refuse });
-    expect(await whileRestoring(big, () => isRestoring(big, page))).toBe(true);
-    expect(await isRestoring(big, page)).toBeNull();
+    expect(await whileRestoring(session, big, () => isRestoring(session, big, page))).toBe(true);
+    expect(await isRestoring(session, big, page)).toBeNull();
   });
 });

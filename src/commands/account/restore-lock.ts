@@ -4,15 +4,15 @@ import { withWebLock } from '../../lib/web-lock';
 
 /** Shared by all pages of the browser, and released when a page closes. `null` in an insecure context or in Node. */
 const webLocks = () => ('navigator' in globalThis && 'locks' in navigator ? navigator.locks : null);
-/** The restores of this engine. In the service, two pages may restore the same stream. */
-const here = new Set<{ readonly stream: StreamKey }>();
+/** In the service, two pages may restore the same stream, and two sessions' clusters may have streams of one name. */
+const here = new Set<{ readonly session: object; readonly stream: StreamKey }>();
 
 /** Omits the cluster, because its name depends on which servers responded at sign-in and may differ between pages. */
 const nameOf = (stream: StreamKey) => `conclave-restore\n${stream}`;
 
 /** Runs a restore under a lock, so that every page can see that it is in progress. */
-export async function whileRestoring<T>(stream: StreamKey, run: () => Promise<T>): Promise<T | null> {
-  const restore = { stream };
+export async function whileRestoring<T>(session: object, stream: StreamKey, run: () => Promise<T>): Promise<T | null> {
+  const restore = { session, stream };
   here.add(restore);
   try {
     return await withWebLock(webLocks(), nameOf(stream), { mode: 'shared' }, run);
@@ -22,8 +22,12 @@ export async function whileRestoring<T>(stream: StreamKey, run: () => Promise<T>
 }
 
 /** `null`: unknown. Another page may be restoring it. */
-export async function isRestoring(stream: StreamKey, { service }: QueryingPage): Promise<boolean | null> {
-  if ([...here].some((restore) => restore.stream === stream)) return true;
+export async function isRestoring(
+  session: object,
+  stream: StreamKey,
+  { service }: QueryingPage,
+): Promise<boolean | null> {
+  if ([...here].some((restore) => restore.session === session && restore.stream === stream)) return true;
   if (service !== null) return false;
   const locks = webLocks();
   if (locks === null) return null;

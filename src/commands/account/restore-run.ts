@@ -63,7 +63,7 @@ export class RestoreRun {
 
   /** Holds a lock so that other pages can see that the restore is running. */
   run(): Promise<AccountQueryFailure | null> {
-    return whileRestoring(this.#report.stream, () => this.#run());
+    return whileRestoring(this.deps, this.#report.stream, () => this.#run());
   }
 
   async #run(): Promise<AccountQueryFailure | null> {

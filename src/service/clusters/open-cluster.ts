@@ -9,7 +9,7 @@ import type { StartFailure } from '../failure';
 import { AwaitedRanges } from '../files/awaited-ranges';
 import { Downloads } from '../files/downloads';
 import { knownServers } from '../known-servers';
-import { renderMetrics } from '../metrics';
+import type { MetricsInput } from '../metrics';
 import { explainProblem } from '../nats/explain-problem';
 import { serviceTransport } from '../nats/service-transport';
 import type { ServedCluster } from '../served-cluster';
@@ -23,6 +23,8 @@ import type { ClusterSetup } from './read-clusters';
 export interface ClusterDeps {
   /** Used by no other cluster. */
   readonly state: StateFolder;
+  /** `null`: the service has no other cluster. */
+  readonly label: string | null;
   readonly build: string;
   readonly webhook: WebhookSetup | null;
   readonly terminal: Terminal;
@@ -32,8 +34,8 @@ export interface ClusterDeps {
 
 export interface OpenCluster {
   readonly served: ServedCluster;
-  readonly metrics: () => string;
-  /** Resolves after the first attempt to sign in. */
+  readonly metrics: () => MetricsInput;
+  /** Resolves after the first attempt to sign in. Only a service's single cluster can fail. */
   readonly start: () => Promise<Result<null, StartFailure>>;
   readonly stop: () => Promise<void>;
 }
@@ -44,7 +46,7 @@ const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noRep
 /** Creates everything that belongs to one cluster. Connects to nothing yet. */
 export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promise<OpenCluster> {
   const { id, target, accounts, settings } = setup;
-  const { state, build, terminal } = deps;
+  const { state, label, build, terminal } = deps;
   const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
   const clock = systemClock();
   const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
@@ -62,24 +64,34 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     locks: null,
     commands: () => Promise.resolve(createCommands),
   };
-  const session = new ClusterSession(engine, { target, accounts, settings, terminal });
+  const session = new ClusterSession(engine, {
+    target,
+    accounts,
+    settings,
+    terminal,
+    onConnected: () => servers.reached(),
+  });
   const { holder } = session;
   const webhook =
     deps.webhook &&
     new Webhook(await readWebhookState(state.path, terminal.warn), {
-      ...{ setup: deps.webhook, stateFolder: state.path, url: deps.url, targetName: target.name, clock, terminal },
+      ...{ setup: deps.webhook, stateFolder: state.path, clock, terminal },
+      origin: { url: deps.url, tag: { id, label }, targetName: target.name },
       situation: () => session.situation,
       onError: holder.fault,
     });
   return {
-    served: { id, holder, files: { awaited: new AwaitedRanges(clock), downloads }, webhook },
-    metrics: () => renderMetrics({ view: holder.view, webhook, now: clock.now() }),
+    served: { id, label, holder, files: { awaited: new AwaitedRanges(clock), downloads }, webhook },
+    metrics: () => ({ context: label, view: holder.view, webhook, now: clock.now() }),
     async start() {
       const signedIn = await session.start();
-      if (signedIn.ok) await servers.reached();
-      else if (servers.wereReached && outageProblems.includes(signedIn.error.code)) {
-        terminal.warn(`${explainProblem(signedIn.error, target).problem} Trying again until the cluster responds.`);
-      } else return err(explainProblem(signedIn.error, target));
+      if (!signedIn.ok) {
+        const failure = explainProblem(signedIn.error, target);
+        if (servers.wereReached && outageProblems.includes(signedIn.error.code))
+          terminal.warn(`${failure.problem} Trying again until the cluster responds.`);
+        else if (label === null) return err(failure);
+        else terminal.explain({ ...failure, next: `${failure.next}\nTrying again until it succeeds.` });
+      }
       webhook?.start();
       return ok(null);
     },

@@ -1,37 +1,82 @@
 import type { InstallationSettings } from '../../engine/protocol';
-import { ok, type Result } from '../../lib/result';
+import { invariant } from '../../lib/invariant';
+import { err, ok, type Result } from '../../lib/result';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { resolveAccountTarget, resolveTarget, type NatsTarget } from '../nats/target';
 import { readSettings } from '../settings';
 import { safeName } from '../state/safe-name';
-import type { Terminal } from '../terminal';
+import { terminalOf, type Terminal } from '../terminal';
+import { ambiguousClusters, ambiguousOptions } from './ambiguity';
+import { forCluster, splitLabel } from './labels';
 
 /** What the command line says about one cluster. */
 export interface ClusterSetup {
+  /** Names its path and its state. Derived from the label. */
   readonly id: string;
+  /** As given, or else the target's name. */
+  readonly label: string;
   readonly target: NatsTarget;
   readonly accounts: readonly NatsTarget[];
   readonly settings: InstallationSettings;
 }
 
+/** In the order of the command line. */
 export type ClusterSetups = readonly [ClusterSetup, ...ClusterSetup[]];
+
+type Named = Pick<ClusterSetup, 'label' | 'target'>;
 
 export function readClusters(
   flags: ServiceFlags,
   env: NodeJS.ProcessEnv,
   terminal: Terminal,
 ): Result<ClusterSetups, StartFailure> {
-  const target = resolveTarget(flags, env);
-  if (!target.ok) return target;
-  const accounts: NatsTarget[] = [];
-  for (const context of flags['account-context'] ?? []) {
-    const account = resolveAccountTarget(context, env);
-    if (!account.ok) return account;
-    accounts.push(account.value);
+  const named = readTargets(flags, env);
+  if (!named.ok) return named;
+  const labels = named.value.map(({ label }) => label);
+  const accounts = (flags['account-context'] ?? []).map((word) => forCluster(word, labels));
+  if (labels.length > 1 && accounts.some(({ label }) => label === null))
+    return err({
+      problem: 'With several clusters, each --account-context must say which one it belongs to.',
+      next: `Write --account-context LABEL=CONTEXT, where LABEL is one of these: ${labels.join(', ')}.`,
+    });
+  const configs = (flags.config ?? []).map((word) => forCluster(word, labels));
+  const clusters: ClusterSetup[] = [];
+  for (const { label, target } of named.value) {
+    const { warn } = terminalOf(labels.length > 1 ? label : null, terminal);
+    const users: NatsTarget[] = [];
+    for (const { value } of accounts.filter((one) => (one.label ?? label) === label)) {
+      const account = resolveAccountTarget(value, env);
+      if (!account.ok) return account;
+      users.push(account.value);
+    }
+    for (const note of [target, ...users].flatMap(({ notes }) => notes)) warn(note);
+    const config = configs.findLast((one) => one.label === label) ?? configs.findLast((one) => one.label === null);
+    const settings = readSettings(config?.value, warn);
+    if (!settings.ok) return settings;
+    clusters.push({ id: safeName(label), label, target, accounts: users, settings: settings.value });
   }
-  for (const note of [target.value, ...accounts].flatMap(({ notes }) => notes)) terminal.warn(note);
-  const settings = readSettings(flags.config, terminal.warn);
-  if (!settings.ok) return settings;
-  return ok([{ id: safeName(target.value.name), target: target.value, accounts, settings: settings.value }]);
+  // A misspelt label looks like a file for all clusters, which another such file would replace unnoticed.
+  if (labels.length > 1 && configs.length > new Set(configs.map(({ label }) => label)).size)
+    return err({
+      problem: '--config is given twice for the same clusters.',
+      next: `Give --config FILE once for all, and --config LABEL=FILE once for any of these: ${labels.join(', ')}.`,
+    });
+  const [first, ...rest] = clusters;
+  invariant(first !== undefined, 'there is a target even without --context');
+  return ok([first, ...rest]);
+}
+
+function readTargets(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<readonly Named[], StartFailure> {
+  const words = flags.context ?? [undefined];
+  const refusal = words.length > 1 ? ambiguousOptions(flags, env) : null;
+  if (refusal !== null) return err(refusal);
+  const named: Named[] = [];
+  for (const { label, context } of words.map((word) => splitLabel(word, env))) {
+    const target = resolveTarget({ ...flags, context }, env);
+    if (!target.ok) return target;
+    named.push({ label: label ?? target.value.name, target: target.value });
+  }
+  const clash = ambiguousClusters(named);
+  return clash === null ? ok(named) : err(clash);
 }

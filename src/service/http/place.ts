@@ -21,10 +21,16 @@ export interface HttpCall extends Place {
 export function placeOf(request: IncomingMessage, clusters: ServedClusters): Result<Place, HttpRefusal> {
   const target = targetOf(request);
   if (target === undefined) return err({ status: 400, text: 'Invalid URL.' });
-  const [, id, rest = ''] = /^\/clusters\/([^/]+)(\/.*)$/.exec(target.pathname) ?? [];
-  if (id === undefined) return ok({ cluster: clusters[0], target });
+  const { id, rest } = splitPath(target.pathname);
+  if (id === null) return ok({ cluster: clusters[0], target });
   const cluster = clusters.find((one) => one.id === id);
   if (cluster === undefined) return err({ status: 404, text: 'This service has no such cluster.' });
   target.pathname = rest;
   return ok({ cluster, target });
+}
+
+/** `id` is `null` for a path outside `/clusters/<id>/`. */
+export function splitPath(path: string): { readonly id: string | null; readonly rest: string } {
+  const [, id = null, rest = path] = /^\/clusters\/([^/]+)(\/.*)$/.exec(path) ?? [];
+  return { id, rest };
 }

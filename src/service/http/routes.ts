@@ -2,10 +2,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { may, type Operation } from '../../domain/session/access/roles';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { listClusters } from '../clusters/cluster-list';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
 import { metricsType } from '../metrics';
 import type { ServedClusters } from '../served-cluster';
+import { serveOutsideClusters } from './cluster-paths';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
 import { placeOf, type HttpCall } from './place';
@@ -32,6 +34,7 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   // Not the state of the cluster: a supervisor would remove the console just when it is needed. Probes send any host.
   if (place.ok && ['/livez', '/readyz'].includes(place.value.target.pathname)) end(response, 200, 'ok');
   else if (foreign !== null) refuse(response, foreign);
+  else if (serveOutsideClusters(deps, request, response)) return;
   else if (place.ok) await serve(deps, { ...place.value, request, response });
   else refuse(response, place.error);
 }
@@ -50,6 +53,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
 
   if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
   else if (path === '/metrics') await scrape(deps, call);
+  else if (path === '/clusters') await guarded('listClusters', () => sendJson(response, listClusters(deps.clusters)));
   else if (path === '/webhook')
     await guarded(isPost ? 'testWebhook' : 'webhookStatus', async () => {
       if (isPost) await cluster.webhook?.test();

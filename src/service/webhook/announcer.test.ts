@@ -13,7 +13,7 @@ import { stopGrace } from './urgency';
 
 const replicated = aCluster().withServers('n1', 'n2', 'n3').withStream('THREE', ['n1', 'n2', 'n3']);
 const withSingle = replicated.withStream('ONE', ['n3']);
-const reports = new Reports(() => 'http://console.test', 'prod');
+const reports = new Reports({ url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' });
 const minute = 60_000;
 
 /** The real rules and incidents, with a poll every 2 s. */

@@ -90,7 +90,15 @@ export class Announcer {
 
   #start(id: string, report: Report, parts: Parts, now: LocalMs): WebhookMessage {
     const key = createHash('sha256')
-      .update(JSON.stringify([report.cluster, id, report.start, now]))
+      .update(
+        JSON.stringify([
+          report.cluster,
+          id,
+          report.start,
+          now,
+          ...(report.context === undefined ? [] : [report.context]),
+        ]),
+      )
       .digest('hex')
       .slice(0, 16);
     this.announced = [...this.announced, { id, key, at: now, report, ...parts }];

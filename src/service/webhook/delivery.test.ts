@@ -16,7 +16,8 @@ import { readWebhookSetup } from './setup';
 import { readWebhookState, Webhook } from './webhook';
 
 const now = localMs(1_700_000_000_000);
-const report = new Reports(() => 'http://console.test', 'prod').noSession(now, null);
+const origin = { url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' };
+const report = new Reports(origin).noSession(now, null);
 const onError = (error: unknown) => expect.unreachable(String(error));
 const patient = { timeout: 30_000 };
 
@@ -143,7 +144,7 @@ it('a message that is owed outlives the service, and goes to the URL that the fi
   if (!setup.ok || setup.value === null) throw new Error('no setup');
   const warn = vi.fn();
   const deps = {
-    ...{ setup: setup.value, stateFolder, clock, url: () => 'http://console.test', targetName: 'prod' },
+    ...{ setup: setup.value, stateFolder, clock, origin },
     situation: () => ({ view: null, failure: null }),
     terminal: { say: vi.fn(), warn, explain: vi.fn() },
     onError,

@@ -1,4 +1,5 @@
 import type { DurationMs, LocalMs } from '../../domain/base/time';
+import { labelledName } from '../../domain/session/installation/served-clusters';
 import { isoTime, type WebhookMessage } from './message';
 import { lostServerCodes } from './urgency';
 
@@ -23,11 +24,11 @@ export function formatMessage(format: WebhookFormat, message: WebhookMessage, no
 
 /** The labels identify an alert, so they are the same in both messages. */
 function alertOf(message: WebhookMessage, now: LocalMs): object {
-  const { status, name, severity, cluster, incident } = message;
+  const { status, name, severity, cluster, context, incident } = message;
   const word =
     status === 'test' ? 'info' : severity === 'P1' || lostServerCodes.includes(name) ? 'critical' : 'warning';
   return {
-    labels: { alertname: name, severity: word, priority: severity, cluster, incident, source: 'conclave' },
+    labels: { alertname: name, severity: word, priority: severity, cluster, context, incident, source: 'conclave' },
     annotations: { summary: message.title, description: details(message, message.findings.length) },
     startsAt: message.start,
     endsAt: status === 'resolved' ? message.end : isoTime(now + alertLasts[status]),
@@ -37,8 +38,8 @@ function alertOf(message: WebhookMessage, now: LocalMs): object {
 
 /** All that may contain a user's text is set as code, in which no chat applies markup. */
 function chatText(message: WebhookMessage): string {
-  const { status, severity, cluster, title, start, end, endEstimated, url } = message;
-  const headline = `\`${asCode(`${cluster}: ${title}`).replaceAll('\n', ' ')}\``;
+  const { status, severity, cluster, context = null, title, start, end, endEstimated, url } = message;
+  const headline = `\`${asCode(`${labelledName(context, cluster)}: ${title}`).replaceAll('\n', ' ')}\``;
   const link = `<${url.replaceAll('&', '&amp;')}|Open in Conclave>`;
   if (end !== null)
     return `Resolved: ${headline}\nFrom ${chatTime(start)} to ${chatTime(end)}${endEstimated ? ' or earlier' : ''}. ${link}`;

@@ -10,6 +10,8 @@ export const reportSchema = v.object({
   avoid: v.string(),
   start: v.string(),
   cluster: v.string(),
+  /** The cluster's label, if the service has several. */
+  context: v.optional(v.string()),
   /** The first of `findingCount`, beginning with the cause. */
   findings: v.array(v.object({ ...texts, subjects: v.array(v.string()), subjectCount: v.number() })),
   findingCount: v.number(),

@@ -1,5 +1,6 @@
 import type { LocalMs } from '../../domain/base/time';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import type { ClusterTag } from '../../domain/session/installation/served-clusters';
 import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
 import type { ClusterRow } from '../../engine/protocol';
 import type { StartFailure } from '../failure';
@@ -13,18 +14,20 @@ export const clusterUnreachable = 'clusterUnreachable';
 
 type ClusterNames = Pick<ClusterRow, 'key' | 'name'>;
 
+/** Which cluster a report is about, and where it can be seen. */
+export interface ReportOrigin {
+  /** The address under which people reach the service, without a trailing slash. */
+  readonly url: () => string;
+  readonly tag: ClusterTag;
+  /** Stands in for the cluster's name while that is unknown. */
+  readonly targetName: string;
+}
+
 /** Writes what the webhook says. */
 export class Reports {
   readonly #t = englishTranslator();
 
-  /**
-   * @param address under which people reach the service, without a trailing slash
-   * @param targetName stands in for the cluster's name while that is unknown
-   */
-  constructor(
-    private readonly address: () => string,
-    private readonly targetName: string,
-  ) {}
+  constructor(private readonly origin: ReportOrigin) {}
 
   incident(incident: Incident, cluster: ClusterNames): Report {
     const { id, severity, findings, since } = incident;
@@ -33,7 +36,7 @@ export class Reports {
     const open = findings.filter((finding) => finding.phase === 'open');
     return {
       ...{ name: cause.code, severity, title, evidence, risk, steps: [...steps], avoid, start: isoTime(since) },
-      cluster: cluster.name || this.targetName,
+      ...this.#names(cluster),
       findings: open.slice(0, maxFindings).map((finding) => {
         const text = describeFinding(this.#t, finding);
         return {
@@ -43,7 +46,7 @@ export class Reports {
         };
       }),
       findingCount: open.length,
-      url: `${this.address()}/${paths.overview(cluster.key, { incident: id })}`,
+      url: this.#link(paths.overview(cluster.key, { incident: id })),
     };
   }
 
@@ -80,8 +83,18 @@ export class Reports {
 
   #withoutFindings(since: LocalMs, cluster: ClusterNames | null) {
     return {
-      ...{ avoid: '', start: isoTime(since), cluster: cluster?.name || this.targetName, findings: [], findingCount: 0 },
-      url: `${this.address()}/${cluster === null ? '' : paths.overview(cluster.key)}`,
+      ...{ avoid: '', start: isoTime(since), ...this.#names(cluster), findings: [], findingCount: 0 },
+      url: this.#link(cluster === null ? '' : paths.overview(cluster.key)),
     };
+  }
+
+  #names(cluster: ClusterNames | null): Pick<Report, 'cluster' | 'context'> {
+    const { targetName, tag } = this.origin;
+    return { cluster: cluster?.name || targetName, ...(tag.label === null ? {} : { context: tag.label }) };
+  }
+
+  #link(place: string): string {
+    const { url, tag } = this.origin;
+    return `${url()}/${tag.label === null ? '' : `clusters/${tag.id}/`}${place}`;
   }
 }

@@ -17,7 +17,7 @@ import { formatMessage } from './formats';
 import { messageOf, messageSchema, type WebhookMessage } from './message';
 import { maxWaiting, Outbox } from './outbox';
 import { post } from './post';
-import { Reports } from './reports';
+import { Reports, type ReportOrigin } from './reports';
 import type { WebhookSetup } from './setup';
 
 const lookEvery: DurationMs = 1000;
@@ -40,9 +40,7 @@ const nothingStored: Stored = {
 export interface WebhookDeps {
   readonly setup: WebhookSetup;
   readonly stateFolder: string;
-  /** Where the service listens. */
-  readonly url: () => string;
-  readonly targetName: string;
+  readonly origin: ReportOrigin;
   readonly situation: () => Situation;
   readonly clock: Clock;
   readonly terminal: Terminal;
@@ -64,7 +62,7 @@ export class Webhook {
   constructor({ announced, waiting, delivery }: Stored, deps: WebhookDeps) {
     const { setup, clock, onError } = deps;
     this.#deps = deps;
-    this.#reports = new Reports(() => setup.link ?? deps.url(), deps.targetName);
+    this.#reports = new Reports({ ...deps.origin, url: () => setup.link ?? deps.origin.url() });
     this.#announcer = new Announcer(announced, setup.level, this.#reports);
     this.#outbox = new Outbox(waiting, delivery, {
       clock,

@@ -1,0 +1,61 @@
+import type { ServiceFlags } from '../command-line';
+import type { StartFailure } from '../failure';
+import type { NatsTarget, TargetFlags } from '../nats/target';
+
+/** All clusters share one thread, and the switch shows them without scrolling. */
+export const maxClusters = 10;
+
+const connectionFlags = [
+  ...(['server', 'creds', 'nkey', 'user', 'password-file', 'token-file'] as const),
+  ...(['tlsca', 'tlscert', 'tlskey', 'tlsfirst', 'inbox-prefix'] as const),
+] satisfies readonly (keyof TargetFlags)[];
+const connectionVariable = /^NATS_(URL|USER|PASSWORD|TOKEN|CREDS|NKEY|JWT|SEED|CA|CERT|KEY|SOCKS_PROXY)$/;
+
+/** Why several contexts cannot be served with these options. What is meant for one cluster must not reach another. */
+export function ambiguousOptions(flags: ServiceFlags, env: NodeJS.ProcessEnv): StartFailure | null {
+  if ((flags.context?.length ?? 0) > maxClusters)
+    return {
+      problem: `One service shows at most ${String(maxClusters)} clusters.`,
+      next: 'Run another service with its own --port for the others.',
+    };
+  const flag = connectionFlags.find((name) => flags[name] !== undefined);
+  if (flag !== undefined)
+    return {
+      problem: `--${flag} cannot be used with several contexts, because it would apply to every cluster.`,
+      next: 'Put the setting into the context that it belongs to.',
+    };
+  const variable = Object.keys(env).find((name) => connectionVariable.test(name) && env[name]);
+  if (variable === undefined) return null;
+  return {
+    problem: `${variable} cannot be set with several contexts, because it would apply to every cluster.`,
+    next: 'Unset it, and put the setting into the context that it belongs to.',
+  };
+}
+
+interface LabelledTarget {
+  readonly label: string;
+  readonly target: NatsTarget;
+}
+
+/** Why two of these clusters cannot be told apart. Two sessions with one cluster would not wait for each other's actions. */
+export function ambiguousClusters(clusters: readonly LabelledTarget[]): StartFailure | null {
+  for (const [index, { label, target }] of clusters.entries()) {
+    const earlier = clusters.slice(0, index);
+    const listeners = new Set(target.addresses.map(({ listener }) => listener));
+    const twin = earlier.find((other) => other.target.addresses.some(({ listener }) => listeners.has(listener)));
+    if (twin !== undefined)
+      return {
+        problem:
+          twin.label === label
+            ? `The context "${label}" is given twice.`
+            : `The contexts "${twin.label}" and "${label}" name the same server.`,
+        next: 'Give --context once for each cluster. For a user of another account, use --account-context.',
+      };
+    if (earlier.some((other) => other.label === label))
+      return {
+        problem: `Two clusters would be called "${label}".`,
+        next: 'Give the one that you are adding a label of its own: --context LABEL=CONTEXT',
+      };
+  }
+  return null;
+}

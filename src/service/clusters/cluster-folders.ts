@@ -1,0 +1,76 @@
+/**
+ * Which state folder belongs to which cluster. That depends on the clusters' ids and on what is on disk, never on their
+ * order. One folder is also the service's *home*, with its people and walls.
+ */
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { err, ok, type Result } from '../../lib/result';
+import type { StartFailure } from '../failure';
+import { lastServers } from '../known-servers';
+import { unlessMissing } from '../state/files';
+import { readJsonFile } from '../state/json-file';
+import { replaceFile } from '../state/replace-file';
+import { runningAt } from '../state/state-folder';
+import type { ClusterSetup, ClusterSetups } from './read-clusters';
+
+type Warn = (text: string) => void;
+
+/** In a folder that several clusters have shared: whose state is at its top. */
+const ownerFile = 'owner.json';
+const ownerSchema = v.object({ cluster: v.string() });
+/** In the default folder of a cluster that was served with others: the home of that service. */
+const homeFile = 'home.json';
+const homeSchema = v.object({ folder: v.string() });
+
+/** The id of the cluster whose state is at the top of a given folder. The others' is in `clusters/<id>`. */
+export async function ownerOf(
+  folder: string,
+  clusters: ClusterSetups,
+  warn: Warn,
+): Promise<Result<string | null, StartFailure>> {
+  const file = join(folder, ownerFile);
+  const stored = await readJsonFile(file, ownerSchema, warn);
+  if (stored !== null) return ok(stored.cluster);
+  const below = (await unlessMissing(readdir(join(folder, 'clusters')))) ?? [];
+  if (clusters.length === 1 && below.length === 0) return ok(clusters[0].id);
+  if (clusters.every(({ id }) => below.includes(id))) return ok(null);
+  // A service with one cluster does not record its name, but its servers.
+  const servers = await lastServers(folder, warn);
+  const isAtTop = ({ id, target }: ClusterSetup) =>
+    !below.includes(id) && (servers.length === 0 || target.signIn.urls.some((url) => servers.includes(url)));
+  const [owner, rival] = clusters.filter(isAtTop);
+  if (owner === undefined || (rival !== undefined && servers.length > 0))
+    return err({
+      problem: `${folder} holds the state of one cluster, and its servers do not tell which of these it is.`,
+      next: 'Start Conclave once with that cluster alone, or give another --state.',
+    });
+  await replaceFile(file, JSON.stringify({ cluster: owner.id }));
+  return ok(owner.id);
+}
+
+/** Chooses the home among the clusters' default folders: the one that was the home before, or else the most used. */
+export async function chooseHome(folders: readonly [string, ...string[]], warn: Warn): Promise<string> {
+  if (folders.length === 1) return folders[0];
+  const ranked = await Promise.all(
+    folders.map(async (folder) => ({
+      folder,
+      wasHome: Number((await notedHome(folder, warn)) === folder),
+      use: (await unlessMissing(readdir(join(folder, 'access'), { recursive: true })))?.length ?? 0,
+    })),
+  );
+  const home = ranked.sort((a, b) => b.wasHome - a.wasHome || b.use - a.use)[0]?.folder ?? folders[0];
+  for (const folder of folders) await replaceFile(join(folder, homeFile), JSON.stringify({ folder: home }));
+  return home;
+}
+
+/** The home of the service that is using this folder right now. */
+export async function homeOf(folder: string): Promise<string> {
+  const home = await notedHome(folder, () => undefined).catch(() => null);
+  const url = await runningAt(folder);
+  return home !== null && url !== null && url === (await runningAt(home)) ? home : folder;
+}
+
+async function notedHome(folder: string, warn: Warn): Promise<string | null> {
+  return (await readJsonFile(join(folder, homeFile), homeSchema, warn))?.folder ?? null;
+}
