@@ -3,21 +3,19 @@ import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { invariant } from '../lib/invariant';
-import { ConnectPage } from '../pages/connect/connect-page';
+import type { WantedUser } from '../pages/connect/connect-page';
 import { EngineClient } from '../state/engine-client';
 import { EngineProvider } from '../state/engine-context';
 import { engineHome } from '../state/engine-home';
-import { installationSettings, readInstallation, useInstallation } from '../state/installation';
+import { readInstallation } from '../state/installation';
 import { workerSpawner } from '../state/spawn-worker';
+import { Connect, loadDemo } from './connect';
 import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen';
 import { Gate } from './gate';
 import { preferredLanguage } from './i18n/language';
 import { showLanguage, startI18n } from './i18n/start';
 import { makeRouter } from './router';
-import { ConfigBanner } from './shell/config-banner';
-import { LanguageSwitch } from './shell/language-switch';
 import { LeaveGuard } from './shell/leave-guard';
-import { Brand } from './shell/logo';
 
 declare const __BUILD__: string;
 
@@ -25,12 +23,10 @@ declare const __BUILD__: string;
  * Boots a document. The entry point supplies the engine and the shell, so a read-only document bundles only what it
  * names.
  */
-export async function start(engineUrl: string, shell: ReactNode): Promise<void> {
-  const root = document.getElementById('root');
-  invariant(root !== null, 'every document has a root');
+export async function start(engineUrl: string, shell: ReactNode, user: WantedUser = 'system'): Promise<void> {
   const messages = startI18n().then(() => showLanguage(preferredLanguage()));
   const [{ connect, open }] = await Promise.all([
-    engineHome() === 'service' ? withService(messages) : withWorker(engineUrl),
+    engineHome() === 'service' ? withService(messages) : withWorker(engineUrl, user),
     messages,
   ]);
   const router = makeRouter(() => (
@@ -41,12 +37,15 @@ export async function start(engineUrl: string, shell: ReactNode): Promise<void> 
   ));
   // With its route matched, the page is rendered in one pass.
   await router.load();
-  const client = await open(() => router.load());
+  render(await open(() => router.load()), <RouterProvider router={router} />);
+}
+
+export function render(client: EngineClient, content: ReactNode): void {
+  const root = document.getElementById('root');
+  invariant(root !== null, 'every document has a root');
   createRoot(root).render(
     <StrictMode>
-      <EngineProvider client={client}>
-        <RouterProvider router={router} />
-      </EngineProvider>
+      <EngineProvider client={client}>{content}</EngineProvider>
     </StrictMode>,
   );
 }
@@ -73,34 +72,8 @@ async function withService(messages: Promise<unknown>): Promise<PreparedEngine> 
 }
 
 /** Starts the page's own engine, which the user signs in on the connect screen. */
-async function withWorker(engineUrl: string): Promise<PreparedEngine> {
+async function withWorker(engineUrl: string, user: WantedUser): Promise<PreparedEngine> {
   const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
   await readInstallation(client);
-  return { connect: <Connect offer={await loadDemo(client)} />, open: () => Promise.resolve(client) };
-}
-
-/** The connect screen, configured for this installation. */
-function Connect({ offer }: { readonly offer: ReactNode }) {
-  const { servers } = useInstallation().config;
-  return (
-    <>
-      <ConfigBanner />
-      <ConnectPage
-        mark={<Brand />}
-        settings={<LanguageSwitch />}
-        servers={servers}
-        installation={installationSettings()}
-        offer={offer}
-      />
-    </>
-  );
-}
-
-/** Demo sign-in exists only in the demo build. In other builds the condition is false at compile time. */
-async function loadDemo(client: EngineClient): Promise<ReactNode> {
-  if (import.meta.env.MODE === 'demo') {
-    const { prepareDemo } = await import('./demo/demo');
-    return prepareDemo(client);
-  }
-  return null;
+  return { connect: <Connect user={user} offer={await loadDemo(client, user)} />, open: () => Promise.resolve(client) };
 }

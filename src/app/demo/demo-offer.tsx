@@ -9,11 +9,12 @@ import { connectRequest, signInToAccounts, type DemoRole } from './demo-request'
 
 export interface DemoOfferProps {
   readonly cluster: DemoCluster;
+  readonly offersAdmin: boolean;
   readonly onRole: (role: DemoRole) => void;
 }
 
 /** One-click sign-in to the demo cluster that was started with this page. */
-export function DemoOffer({ cluster, onRole }: DemoOfferProps) {
+export function DemoOffer({ cluster, offersAdmin, onRole }: DemoOfferProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
   const engine = useEngine();
@@ -27,10 +28,12 @@ export function DemoOffer({ cluster, onRole }: DemoOfferProps) {
     <Panel title={t('connect:demo.title', { name: cluster.name })}>
       <p className="text-text-2">{t('connect:demo.body')}</p>
       <div className="mt-3 flex flex-wrap gap-2">
-        <Button look="primary" {...refused} onClick={() => void open('admin')}>
-          {t('connect:demo.asAdmin')}
-        </Button>
-        <Button {...refused} onClick={() => void open('observer')}>
+        {offersAdmin && (
+          <Button look="primary" {...refused} onClick={() => void open('admin')}>
+            {t('connect:demo.asAdmin')}
+          </Button>
+        )}
+        <Button look={offersAdmin ? 'normal' : 'primary'} {...refused} onClick={() => void open('observer')}>
           {t('connect:demo.asObserver')}
         </Button>
       </div>

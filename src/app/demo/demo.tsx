@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
+import type { WantedUser } from '../../pages/connect/connect-page';
 import type { EngineClient } from '../../state/engine-client';
 import { tabStorage } from '../../lib/storage';
 import { DemoFailed, DemoOffer } from './demo-offer';
@@ -24,18 +25,18 @@ const roleSchema = v.fallback(v.nullable(v.picklist(['admin', 'observer'])), nul
  * Exchanges the code printed by `npm start` for the demo cluster's credentials. A reloaded tab signs in again with the
  * role last chosen. Returns `null` if the page was opened without a code.
  */
-export async function prepareDemo(client: EngineClient): Promise<ReactNode> {
+export async function prepareDemo(client: EngineClient, user: WantedUser = 'system'): Promise<ReactNode> {
   addEventListener('popstate', reloadOnNewCode);
   const code = takeCode();
   if (code === null) return null;
   const cluster = await fetchDemoCredentials(code);
   if (typeof cluster === 'string') return <DemoFailed reason={cluster} />;
   const last = v.parse(roleSchema, tabStorage.get(roleKey));
-  if (last !== null) void signInAgain(client, cluster, last);
+  if (last !== null) void signInAgain(client, cluster, user === 'observer' ? user : last);
   const onRole = (role: DemoRole) => {
     tabStorage.set(roleKey, role);
   };
-  return <DemoOffer cluster={cluster} onRole={onRole} />;
+  return <DemoOffer cluster={cluster} offersAdmin={user === 'system'} onRole={onRole} />;
 }
 
 async function signInAgain(client: EngineClient, cluster: DemoCluster, role: DemoRole) {

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { useCluster } from '../../state/use-rows';
 import { Name } from '../../widgets/name';
 import { Banners } from './banners';
@@ -10,13 +11,15 @@ import { useTabStatus } from './tab-status';
 export function PlainShell({
   head,
 }: {
-  /** Wall display: adds a header with the cluster name and scales everything by 1.5. */ readonly head: boolean;
+  /** Wall display: shown below a header with the cluster name. Everything is then scaled by 1.5. */
+  readonly head?: ReactNode;
 }) {
+  const isWall = head !== undefined;
   const name = useCluster()?.name;
   useTabStatus();
   return (
-    <div className={head ? 'wall flex flex-col' : 'flex h-dvh flex-col'}>
-      {head && (
+    <div className={isWall ? 'wall flex flex-col' : 'flex h-dvh flex-col'}>
+      {isWall && (
         <header className="flex h-12 shrink-0 items-center gap-4 border-b border-line px-5">
           <p className="type-title truncate">{name !== undefined && <Name text={name} />}</p>
           <div className="ml-auto flex items-center gap-4">
@@ -25,11 +28,12 @@ export function PlainShell({
           </div>
         </header>
       )}
+      {head}
       <Banners controls={false} />
       <main id="content" tabIndex={0} className="min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset">
         <Content />
       </main>
-      {!head && (
+      {!isWall && (
         <footer className="flex shrink-0 items-center justify-between gap-4 border-t border-line px-3 py-1">
           <Freshness />
           <RespondingServers />

@@ -1,5 +1,5 @@
 import { useState, type SubmitEvent } from 'react';
-import type { InstallationSettings } from '../../engine/protocol';
+import type { ConnectRequest, InstallationSettings } from '../../engine/protocol';
 import { rememberedUrls, rememberUrls } from '../../state/remembered-urls';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
@@ -21,10 +21,12 @@ import { ProblemNotice } from './problem-notice';
 export interface ConnectFormProps {
   readonly servers: readonly KnownServer[];
   readonly installation: InstallationSettings;
+  /** For a document that keeps its sign-in. `note` says so. */
+  readonly keeping?: { readonly note: string; readonly onSignedIn: (request: ConnectRequest) => void } | undefined;
 }
 
 /** The input is kept until sign-in succeeds, then discarded with the form. */
-export function ConnectForm({ servers, installation }: ConnectFormProps) {
+export function ConnectForm({ servers, installation, keeping }: ConnectFormProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
   const status = useStatus();
@@ -48,14 +50,11 @@ export function ConnectForm({ servers, installation }: ConnectFormProps) {
     setTouched(true);
     if (check.fault !== null || credentials === null || busy) return;
     const prefix = inboxPrefix.trim();
-    const outcome = await connect({
-      urls: check.urls,
-      credentials,
-      inboxPrefix: prefix === '' ? null : prefix,
-      ...installation,
-    });
+    const request = { urls: check.urls, credentials, inboxPrefix: prefix === '' ? null : prefix, ...installation };
+    const outcome = await connect(request);
     if (outcome.kind === 'connected') {
       rememberUrls(check.urls);
+      keeping?.onSignedIn(request);
       if (location.hash.startsWith('#/connect')) location.replace('#/');
     }
   };
@@ -145,7 +144,7 @@ export function ConnectForm({ servers, installation }: ConnectFormProps) {
         >
           {busy ? t('connect:connecting') : t('connect:connect')}
         </Button>
-        <p className="type-small min-w-0 flex-1 text-text-3">{t('connect:memory')}</p>
+        <p className="type-small min-w-0 flex-1 text-text-3">{keeping?.note ?? t('connect:memory')}</p>
       </div>
     </form>
   );

@@ -2,6 +2,8 @@
 export default {
   title: 'Connect to a cluster',
   lead: 'Connects directly from your browser to a NATS WebSocket listener. Requires a system account user.',
+  observerLead:
+    'Sign this wall in as an observer: a user of a monitoring account, which cannot change anything. Enter its inbox prefix under Advanced.',
   urls: 'Servers',
   urlsHint: 'One URL per line. The first reachable one is used.',
   urlExample: 'wss://nats.example.com:443',
