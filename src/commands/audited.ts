@@ -15,9 +15,19 @@ const ackDeadline = 3000;
 /** How long the service may take to identify the cluster and write an entry (ms). A browser goes on sooner. */
 const keepDeadline = 5000;
 
-type RunPlan = () => Promise<Result<Outcome, RefusalReason>>;
+/** `sending`: takes the plan whose request goes out, which is made anew just before. */
+type RunPlan = (sending: (sent: Plan) => void) => Promise<Result<Outcome, RefusalReason>>;
 
-/** Runs a plan with an audit entry before and after: locally, and in the audit stream if one is configured. */
+/** The same pipeline, with an audit log that names this person for everything that is sent through it. */
+export function actingFor(deps: PipelineDeps, person: string | undefined): PipelineDeps {
+  const { audit } = deps;
+  return person === undefined ? deps : { ...deps, audit: { ...audit, actor: () => ({ person, ...audit.actor() }) } };
+}
+
+/**
+ * Runs a plan with an audit entry before and after: locally, and in the audit stream if one is configured. The plan
+ * must be the engine's own, never one that a page has returned.
+ */
 export async function runAudited(
   deps: PipelineDeps,
   plan: Plan,
@@ -40,10 +50,11 @@ export async function runAudited(
     await keep(deps, { ...kept, end: { at: clock.now(), outcome, after: plan.basis } });
     return ok(outcome);
   }
-  const ran = await run();
+  let sent = entry;
+  const ran = await run((fresh) => (sent = auditEntry(entry.id, entry.at, entry.actor, fresh)));
   if (!ran.ok) return ran;
   const after = (await planNow(deps, plan.command)).basis;
-  const ended: AuditEntry = { ...kept, end: { at: clock.now(), outcome: ran.value, after } };
+  const ended: AuditEntry = { ...kept, ...sent, end: { at: clock.now(), outcome: ran.value, after } };
   await keep(deps, ended);
   if (isPublished && (await publish(deps, ended))) await keep(deps, { ...ended, published: 'whole' });
   return ran;
@@ -66,7 +77,7 @@ function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolea
 /** Returns whether a stream stored the entry, which only its acknowledgement proves. */
 async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<boolean> {
   const { audit, senders } = deps;
-  const subject = audit.target === null ? [] : auditSubject(audit.target, audit.actor().user);
+  const subject = audit.target === null ? [] : auditSubject(audit.target, entry.actor.person ?? entry.actor.user);
   if (subject.length === 0 || !subject.every(isToken)) return false;
   const answer = await senders.change({ subject, body: auditRecord(entry, audit.cluster()) }, ackDeadline);
   return answer.ok && pubAckReply.read(answer.value.payload).ok;

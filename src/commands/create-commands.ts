@@ -1,12 +1,12 @@
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { CommandPort, Plan } from '../domain/actions/commands/command';
+import type { CommandPort, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { changesPeers } from '../domain/actions/rules/actions';
 import type { ServerId } from '../domain/base/ids';
 import { err, ok, type Result } from '../lib/result';
 import { AccountConnections } from './account-connections';
-import { runAudited } from './audited';
+import { actingFor, runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
 import { runRescue } from './rescue';
@@ -26,7 +26,7 @@ type AccountPort = {
 
 /** Notifies when a plan's request is sent. */
 interface Sending {
-  readonly onSent: (plan: Plan, listener: () => void) => void;
+  readonly onSent: (plan: ConfirmedPlan, listener: () => void) => void;
 }
 
 /** The sequence of actions that evacuates a server. */
@@ -41,7 +41,7 @@ const none: ReadonlyMap<string, EvacuationRun> = new Map();
 export function createCommands(given: CommandDeps): CommandPort & Sending & AccountPort & Evacuations {
   const senders = new AccountConnections(given);
   const deps = { ...given, senders };
-  const listeners = new WeakMap<Plan, () => void>();
+  const listeners = new WeakMap<ConfirmedPlan, () => void>();
   const state: { driver: EvacuationDriver | null; stopped: boolean } = { driver: null, stopped: false };
   return {
     connectAccount: (credentials, signal) => senders.connect(credentials, signal),
@@ -50,7 +50,12 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     isOwn: (server, cid) => senders.isOwn(server, cid),
     // Loaded on the first query, because most sessions only view the model.
     accountQuery: async (request, signal, page) =>
-      (await import('./account/run-query')).runAccountQuery(deps, request, signal, page),
+      (await import('./account/run-query')).runAccountQuery(
+        actingFor(deps, page.service?.person),
+        request,
+        signal,
+        page,
+      ),
     stop: () => {
       state.stopped = true;
       state.driver?.stop();
@@ -59,31 +64,37 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     plan: (command) => planNow(deps, command),
     onSent: (plan, listener) => void listeners.set(plan, listener),
     // Loaded on the first evacuation, because few sessions run one.
-    evacuate: async (request) => {
+    evacuate: async (request, person) => {
       const loaded = await import('./evacuation-driver');
       if (state.stopped) return { kind: 'linkNotLive' };
       state.driver ??= new loaded.EvacuationDriver(deps);
-      const refusal = await state.driver.ask(request);
+      const refusal = await state.driver.ask(request, person);
       // This read rebuilds the model, so the page sees the result immediately.
       void deps.read({ kind: 'meta' });
       return refusal;
     },
     evacuation: () => state.driver?.rows ?? none,
-    run: async (plan, signal) => {
+    run: async (confirmed, signal, person) => {
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
-      const sending = () => listeners.get(plan)?.();
-      const deliver: Deliver = (fresh) => {
-        sending();
-        return send(deps, fresh);
-      };
-      const run = () =>
-        plan.command.kind === 'metaRescue'
-          ? runRescue(deps, plan, sending)
-          : runCommand(deps, plan, undefined, deliver);
-      return runAudited(deps, plan, async () => {
-        if (!changesPeers(plan.command, plan.effect)) return ok(await run());
-        const outcome = await deps.exclusively(run);
+      const { command } = confirmed;
+      const plan = await planNow(deps, command);
+      const isExclusive = changesPeers(command, plan.effect);
+      return runAudited(actingFor(deps, person), plan, async (record) => {
+        const sending = (sent: Plan) => {
+          record(sent);
+          listeners.get(confirmed)?.();
+        };
+        const deliver: Deliver = async (fresh) => {
+          if (!isExclusive && changesPeers(command, fresh.effect)) return { kind: 'aborted', reason: 'planChanged' };
+          sending(fresh);
+          return send(deps, fresh);
+        };
+        const run = () =>
+          command.kind === 'metaRescue'
+            ? runRescue(deps, confirmed, sending)
+            : runCommand(deps, confirmed, undefined, deliver);
+        const outcome = await (isExclusive ? deps.exclusively(run) : run());
         return ok(outcome ?? { kind: 'aborted', reason: 'anotherRunning' });
       });
     },

@@ -1,6 +1,7 @@
 import type { Outcome } from '../domain/actions/commands/command';
 import {
   evacuationClusterOf,
+  personOf,
   type EvacuationAlarm,
   type EvacuationRefusal,
   type EvacuationRequest,
@@ -13,8 +14,9 @@ import { evacuation, isMovingOff } from '../domain/actions/evacuation/plan';
 import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
+import { actingFor } from './audited';
 import type { PipelineDeps } from './deps';
-import { isFailure, nothingToCancel, readAgain, runWithLockHeld } from './evacuation-send';
+import { cancelIfLeaderless, isFailure, nothingToCancel, readAgain, runWithLockHeld } from './evacuation-send';
 
 /** Interval between checks of the model (ms). */
 const tick: DurationMs = 500;
@@ -70,9 +72,10 @@ export class EvacuationDriver {
     this.#wake();
   }
 
-  async ask(request: EvacuationRequest): Promise<EvacuationRefusal | null> {
+  async ask(request: EvacuationRequest, person?: string): Promise<EvacuationRefusal | null> {
+    const by = person === undefined ? {} : { person };
     if (request.kind === 'pause') {
-      if (this.#run?.state.kind === 'running') this.#become({ kind: 'paused' });
+      if (this.#run?.state.kind === 'running') this.#become({ kind: 'paused', ...by });
       return null;
     }
     if (this.#deps.isReadOnly()) return { kind: 'readOnly' };
@@ -84,7 +87,7 @@ export class EvacuationDriver {
       this.#calledOff.clear();
       this.#cancelRequested.clear();
       this.#confirmed = false;
-      return this.#begin({ ...(known ?? this.#newRun(request)), state: { kind: 'cancelling' } });
+      return this.#begin({ ...(known ?? this.#newRun(request)), state: { kind: 'cancelling', ...by } });
     }
     const alarm = this.#alarm(request);
     if (alarm !== null) return alarm;
@@ -93,7 +96,7 @@ export class EvacuationDriver {
     this.#alarmedAt = null;
     // Leaders move around, so step-downs before a pause do not count against those after it.
     const run = { ...(isOver ? this.#newRun(request) : known), pace: request.pace, stepDowns: 0 };
-    return this.#begin({ ...run, state: { kind: 'running' } });
+    return this.#begin({ ...run, state: { kind: 'running', ...by } });
   }
 
   #alarm({ server, domain }: EvacuationTarget): EvacuationAlarm | null {
@@ -200,28 +203,19 @@ export class EvacuationDriver {
     const { server: from, sent } = this.#known;
     this.#change({ sent: [...sent, stream] });
     const isCancelled = () => this.#calledOff.has(stream);
-    const moved = await runWithLockHeld(this.#deps, { kind: 'streamMove', stream, from }, isCancelled);
-    const outcome = isCancelled() ? moved : await this.#cancelIfLeaderless(stream, moved);
+    const deps = this.#acting;
+    const moved = await runWithLockHeld(deps, { kind: 'streamMove', stream, from }, isCancelled);
+    const outcome = isCancelled() ? moved : await cancelIfLeaderless(deps, stream, moved);
     const shouldRetry = !isCancelled() && (await this.#shouldRetry(stream, outcome));
     this.#change({ sent: this.#known.sent.filter((key) => key !== stream) });
     if (!isCancelled() && !shouldRetry && isFailure(outcome)) this.#fail(stream, outcome);
-  }
-
-  /**
-   * On busy servers, moving an R1 stream occasionally leaves it without a leader (2.11, 2.14). Cancelling the move
-   * restores the leader, as if nothing had been sent.
-   */
-  async #cancelIfLeaderless(stream: StreamKey, outcome: Outcome): Promise<Outcome> {
-    if (outcome.kind !== 'notVerified' || outcome.reason !== 'leaderless') return outcome;
-    const { kind } = await runWithLockHeld(this.#deps, { kind: 'streamCancelMove', stream });
-    return kind === 'verified' ? { kind: 'aborted', reason: 'noLeader' } : outcome;
   }
 
   async #moveAll(): Promise<void> {
     const { server, domain } = this.#known;
     this.#single = true;
     this.#change({ askedAll: true });
-    const outcome = await runWithLockHeld(this.#deps, { kind: 'serverEvacuate', server, domain });
+    const outcome = await runWithLockHeld(this.#acting, { kind: 'serverEvacuate', server, domain });
     const shouldRetry = await this.#shouldRetry('evacuate', outcome);
     this.#single = false;
     if (shouldRetry) this.#change({ askedAll: false });
@@ -232,7 +226,7 @@ export class EvacuationDriver {
   async #stepDown(): Promise<void> {
     this.#single = true;
     this.#change({ stepDowns: this.#known.stepDowns + 1 });
-    const outcome = await runWithLockHeld(this.#deps, {
+    const outcome = await runWithLockHeld(this.#acting, {
       kind: 'metaStepDown',
       domain: this.#known.domain,
       preferred: null,
@@ -272,9 +266,10 @@ export class EvacuationDriver {
   async #cancel(stream: StreamKey): Promise<void> {
     this.#cancelRequested.add(stream);
     const command = { kind: 'streamCancelMove', stream } as const;
+    const deps = this.#acting;
     // The model does not show a request that was just sent.
-    await readAgain(this.#deps, command);
-    const outcome = await runWithLockHeld(this.#deps, command);
+    await readAgain(deps, command);
+    const outcome = await runWithLockHeld(deps, command);
     if (nothingToCancel(outcome)) {
       // Without a connection the attempt fails immediately, so wait before the next one.
       await this.#later();
@@ -318,6 +313,11 @@ export class EvacuationDriver {
       this.#readAt.set(account, now);
       await this.#deps.read({ kind: 'account', account });
     }
+  }
+
+  /** Read when a step begins: by its end, someone else may have paused or cancelled. */
+  get #acting(): PipelineDeps {
+    return actingFor(this.#deps, personOf(this.#known.state));
   }
 
   get #known(): EvacuationRun {

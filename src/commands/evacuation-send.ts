@@ -1,6 +1,6 @@
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
-import { streamPlace } from '../domain/base/ids';
+import { streamPlace, type StreamKey } from '../domain/base/ids';
 import { ok } from '../lib/result';
 import { runAudited } from './audited';
 import type { PipelineDeps } from './deps';
@@ -24,6 +24,16 @@ export async function runWithLockHeld(
   if (reason !== null) return { kind: 'aborted', reason };
   const ran = await runAudited(deps, plan, async () => ok(await runCommand(deps, plan, isCancelled)));
   return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
+}
+
+/**
+ * On busy servers, moving an R1 stream occasionally leaves it without a leader (2.11, 2.14). Cancelling the move
+ * restores the leader, as if nothing had been sent.
+ */
+export async function cancelIfLeaderless(deps: PipelineDeps, stream: StreamKey, outcome: Outcome): Promise<Outcome> {
+  if (outcome.kind !== 'notVerified' || outcome.reason !== 'leaderless') return outcome;
+  const { kind } = await runWithLockHeld(deps, { kind: 'streamCancelMove', stream });
+  return kind === 'verified' ? { kind: 'aborted', reason: 'noLeader' } : outcome;
 }
 
 /** Re-reads the rows that a command's plan depends on. */

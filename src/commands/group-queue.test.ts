@@ -12,7 +12,7 @@ const metaStepDown: Command = { kind: 'metaStepDown', domain, preferred: null };
 
 /** Whether the second command starts while the first is still running. */
 async function overlaps(first: Command, second: Command): Promise<boolean> {
-  const deps = {} as PipelineDeps;
+  const deps = { senders: {} } as PipelineDeps;
   let isOver = false;
   const running = inTurn(deps, first, () => new Promise(setImmediate).then(() => (isOver = true)));
   const startedEarly = await inTurn(deps, second, () => Promise.resolve(!isOver));
@@ -32,7 +32,7 @@ describe('the queue of a Raft group', () => {
   });
 
   it('continues after a command has thrown', async () => {
-    const deps = {} as PipelineDeps;
+    const deps = { senders: {} } as PipelineDeps;
     const broken = inTurn(deps, move, () => Promise.reject(new Error('a bug')));
     const next = inTurn(deps, move, () => Promise.resolve('ran'));
     await expect(broken).rejects.toThrow('a bug');

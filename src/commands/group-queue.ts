@@ -3,7 +3,7 @@ import { subjectOf } from '../domain/actions/commands/subject';
 import type { PipelineDeps } from './deps';
 
 /** For each session, the end of the last command in each queue. */
-const sessions = new WeakMap<PipelineDeps, Map<string, Promise<unknown>>>();
+const sessions = new WeakMap<PipelineDeps['senders'], Map<string, Promise<unknown>>>();
 
 /**
  * Runs a command after the earlier ones on the same Raft group have been verified. Otherwise two pages could pass their
@@ -12,8 +12,8 @@ const sessions = new WeakMap<PipelineDeps, Map<string, Promise<unknown>>>();
 export async function inTurn<T>(deps: PipelineDeps, command: Command, run: () => Promise<T>): Promise<T> {
   const name = queueOf(command);
   if (name === null) return run();
-  const queues = sessions.get(deps) ?? new Map<string, Promise<unknown>>();
-  sessions.set(deps, queues);
+  const queues = sessions.get(deps.senders) ?? new Map<string, Promise<unknown>>();
+  sessions.set(deps.senders, queues);
   const turn = queues.get(name)?.then(run, run) ?? run();
   queues.set(name, turn);
   try {

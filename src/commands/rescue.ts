@@ -1,4 +1,4 @@
-import type { Outcome, Plan } from '../domain/actions/commands/command';
+import type { ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { withoutPaths } from '../domain/actions/commands/without-paths';
 import type { ServerName } from '../domain/base/ids';
 import type { Reply } from '../transport/transport';
@@ -12,11 +12,16 @@ import { failed, outcomeIfUnsent, replyDeadline, runCommand } from './run';
  * elected, with five minutes to remove the dead peers. All responses are therefore collected before an outcome is
  * reported. `sending` is called when the request goes out.
  */
-export async function runRescue(deps: PipelineDeps, plan: Plan, sending: () => void): Promise<Outcome> {
+export async function runRescue(
+  deps: PipelineDeps,
+  plan: ConfirmedPlan,
+  sending: (sent: Plan) => void,
+): Promise<Outcome> {
   const responses = new Map<ServerName, Refusal | null>();
-  const outcome = await runCommand(deps, plan, undefined, async ({ request, basis: { members: peers } }) => {
+  const outcome = await runCommand(deps, plan, undefined, async (fresh) => {
+    const { request, basis } = fresh;
     if (request === null) return { kind: 'aborted', reason: 'unsendable' };
-    const allResponded = () => peers.every((name) => responses.has(name));
+    const allResponded = () => basis.members.every((name) => responses.has(name));
     const expect = ({ payload }: Reply) => {
       const reply = rescueReply.read(payload);
       if (reply.ok) responses.set(reply.value.server, null);
@@ -24,7 +29,7 @@ export async function runRescue(deps: PipelineDeps, plan: Plan, sending: () => v
         responses.set(reply.error.refusal.server, reply.error.refusal);
       return allResponded();
     };
-    sending();
+    sending(fresh);
     const answer = await deps.senders.change(request, replyDeadline, { expect });
     if (!answer.ok) return outcomeIfUnsent(answer.error);
     const last = rescueReply.read(answer.value.payload);

@@ -1,6 +1,6 @@
 import { accountOf } from '../domain/actions/commands/account-of';
 import { defaultMaxAge, type Verification } from '../domain/actions/commands/action';
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { noPreflightResult, type PreflightResult } from '../domain/actions/commands/preflight';
 import { isTransientRefusal, type RefusalReason } from '../domain/actions/commands/refusal';
 import { withoutPaths } from '../domain/actions/commands/without-paths';
@@ -62,7 +62,7 @@ function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
  */
 export function runCommand(
   deps: PipelineDeps,
-  plan: Plan,
+  plan: ConfirmedPlan,
   isCancelled: () => boolean = () => false,
   deliver: Deliver | null = null,
 ): Promise<Outcome> {
@@ -71,7 +71,7 @@ export function runCommand(
 
 async function checkSendVerify(
   deps: PipelineDeps,
-  plan: Plan,
+  plan: ConfirmedPlan,
   isCancelled: () => boolean,
   deliver: Deliver | null,
 ): Promise<Outcome> {
@@ -104,7 +104,7 @@ async function checkSendVerify(
 /** Replans from fresh data. Returns the new plan, or why it must not be sent. */
 async function check(
   deps: PipelineDeps,
-  plan: Plan,
+  plan: ConfirmedPlan,
   scope: RereadScope,
 ): Promise<Result<Plan, RefusalReason | 'planChanged'>> {
   const answered = await deps.read(scope);

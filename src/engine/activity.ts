@@ -1,8 +1,8 @@
 import type { ActivityRow, ClusterEventKind } from '../domain/actions/audit/activity';
 import { actionNameOf } from '../domain/actions/commands/action-name';
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import type { Command, ConfirmedPlan, Outcome } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
-import type { EvacuationRun, EvacuationRunState } from '../domain/actions/evacuation/evacuation';
+import { personOf, type EvacuationRun, type EvacuationRunState } from '../domain/actions/evacuation/evacuation';
 import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel, ServerModel } from '../domain/cluster/model/cluster-model';
 import type { Leadership } from '../domain/cluster/raft/leadership';
@@ -35,13 +35,13 @@ export class Activity {
   }
 
   /** Records an action's outcome. A verified step-down also names both leaders. */
-  action({ command, basis }: Pick<Plan, 'command' | 'basis'>, outcome: Outcome, at: LocalMs): void {
+  action({ command, basis }: ConfirmedPlan, outcome: Outcome, at: LocalMs, person?: string): void {
     const { account, names } = subjectOf(command);
     const subject = (account === null ? names : [this.#accounts.get(account)?.name ?? account, ...names]).join('/');
     const leader = outcome.kind === 'verified' && outcome.result.kind === 'leads' ? outcome.result.leader : null;
     const event = { kind: 'action', action: actionNameOf(command), outcome: outcome.kind } as const;
     const leaders = { from: leader === null ? null : basis.leader, to: leader };
-    this.log.add({ ...event, at, subject, ...leaders, ...placeOf(command) });
+    this.log.add({ ...event, at, subject, ...leaders, ...placeOf(command), ...by(person) });
   }
 
   /** Records the start and every state change of the evacuation that this engine drives. */
@@ -52,7 +52,8 @@ export class Activity {
     this.#evacuation = { server, state };
     if (state.kind === last) return;
     const isResumed = state.kind === 'running' && (last === 'paused' || last === 'stopped');
-    this.log.add({ kind: isResumed ? 'evacuationGoesOn' : ofEvacuation[state.kind], at, ...serverSubject(server) });
+    const kind = isResumed ? 'evacuationGoesOn' : ofEvacuation[state.kind];
+    this.log.add({ kind, at, ...serverSubject(server), ...by(personOf(state)) });
   }
 
   /** Takes over an earlier run's evacuation, whose entries exist already. */
@@ -164,6 +165,10 @@ export class Activity {
         return;
     }
   }
+}
+
+function by(person: string | undefined): Pick<ActivityRow, 'person'> {
+  return person === undefined ? {} : { person };
 }
 
 function placeOf(command: Command): Partial<Pick<ActivityRow, 'place' | 'account'>> {

@@ -2,7 +2,7 @@ import { Decoder, Encoder, ExtData, ExtensionCodec } from '@msgpack/msgpack';
 import type { FileRange } from './protocol';
 
 /** The MessagePack extension types, for what the format or its library cannot carry unchanged. */
-const extension = { bigint: 0, floats: 1, text: 2, entries: 3, map: 4, set: 5, nested: 6, file: 7 } as const;
+export const extension = { bigint: 0, floats: 1, text: 2, entries: 3, map: 4, set: 5, nested: 6, file: 7 } as const;
 /** The library's text decoder drops this character from the start of a long string. */
 const byteOrderMark = '\uFEFF';
 

@@ -1,7 +1,7 @@
 import type { CommandDeps } from '../commands/deps';
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { CommandPort, Plan } from '../domain/actions/commands/command';
+import type { CommandPort, ConfirmedPlan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ServerId } from '../domain/base/ids';
@@ -51,7 +51,7 @@ export type CommandFactory = (deps: CommandDeps) => Commands;
 /** What `commands/` provides: the command port, and the account connections that commands may need. */
 export interface Commands extends CommandPort {
   /** Registers a listener for when the plan's request is sent. Call before running the plan. */
-  onSent(plan: Plan, listener: () => void): void;
+  onSent(plan: ConfirmedPlan, listener: () => void): void;
   connectAccount(login: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>>;
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly AccountConnectionInfo[];
@@ -65,7 +65,7 @@ export interface Commands extends CommandPort {
   /** Closes the account connections. */
   stop(): void;
   /** Controls a server's evacuation. Resolves with the reason for a refusal, or `null` on success. */
-  evacuate(request: EvacuationRequest): Promise<EvacuationRefusal | null>;
+  evacuate(request: EvacuationRequest, person?: string): Promise<EvacuationRefusal | null>;
   /** At most one row. */
   evacuation(): ReadonlyMap<string, EvacuationRun>;
 }

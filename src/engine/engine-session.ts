@@ -2,7 +2,7 @@ import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
 import { unreadStreams } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
-import type { Outcome, Plan } from '../domain/actions/commands/command';
+import type { ConfirmedPlan, Outcome } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { AccountId } from '../domain/base/ids';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
@@ -263,12 +263,12 @@ export class EngineSession {
   }
 
   /** Runs a plan, audited before and after. `null`: this engine is read-only. */
-  async run(plan: Plan, signal: AbortSignal): Promise<Result<Outcome, RefusalReason> | null> {
+  async run(plan: ConfirmedPlan, signal: AbortSignal, person?: string): Promise<Result<Outcome, RefusalReason> | null> {
     const commands = await this.commands();
     if (!commands || !this.#audit) return null;
-    const ran = await commands.run(plan, signal);
+    const ran = await commands.run(plan, signal, person);
     if (ran.ok) {
-      this.#history.activity.action(plan, ran.value, this.#deps.engine.clock.now());
+      this.#history.activity.action(plan, ran.value, this.#deps.engine.clock.now(), person);
       this.#host.flush();
     }
     return ran;

@@ -28,7 +28,7 @@ export class OpServer {
       polls === null || every === undefined
         ? run(controller.signal)
         : // Other pages may be waiting for it, so this one cannot abort it.
-          polls.run(plainJson([op, args]), every, () => run(new AbortController().signal));
+          polls.run(plainJson([op, args, every]), every, () => run(new AbortController().signal));
     response
       .then((result) => {
         if (result.ok) this.post({ type: 'res', id, ok: true, value: result.value });
@@ -56,7 +56,7 @@ export class OpServer {
 
   async #handle(op: OpName, args: unknown, signal: AbortSignal, sent: () => void): Promise<Result<unknown, OpError>> {
     if (!Object.hasOwn(this.handlers, op)) return err({ code: 'notAvailable' });
-    // Both ends are from the same build, as `hello` proves, so the arguments have the type given in the table of ops.
+    // A worker's page is of the same build, as `hello` proves, and the service has read the arguments by their type.
     // oxlint-disable-next-line typescript/consistent-type-assertions
     const handler = this.handlers[op] as OpHandler<unknown, unknown>;
     return handler(args, signal, sent);

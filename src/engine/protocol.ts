@@ -3,7 +3,7 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AdvisoryCoverage } from '../domain/actions/audit/advisory-coverage';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { EditRefusal, ListEdit } from '../domain/actions/expected/edit';
 import type { ExpectedAsset, ExpectedStatus } from '../domain/actions/expected/rows';
@@ -34,6 +34,7 @@ import type { AccessReport, AccountConnectionInfo } from '../domain/session/acce
 import type { Credentials } from '../domain/session/access/credentials';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { AccountSignIn, Identity } from '../domain/session/access/identity';
+import type { Person } from '../domain/session/access/roles';
 import type { AuditTarget } from '../domain/session/installation/audit-target';
 import type { Thresholds } from '../domain/session/installation/thresholds';
 import type { Result } from '../lib/result';
@@ -62,15 +63,26 @@ export interface RequestMessage {
 
 /** Messages from the engine. Any message counts as a sign of life. */
 export type FromEngine =
-  | { readonly type: 'hello'; readonly protocol: number; readonly build: string; readonly entry: EngineEntry }
+  | HelloMessage
   | { readonly type: 'res'; readonly id: number; readonly ok: true; readonly value: unknown }
   | { readonly type: 'res'; readonly id: number; readonly ok: false; readonly error: OpError }
   /** The request's action has been sent to the servers. The outcome follows in `res`. */
   | { readonly type: 'sent'; readonly id: number }
   | PatchMessage
+  /** The service has refused a watch. No patch follows, so its rows stay unknown. */
+  | { readonly type: 'unwatched'; readonly watch: number; readonly error: OpError }
   | { readonly type: 'beat'; readonly seq: number; readonly at: LocalMs; readonly link: ConnectionState }
   | { readonly type: 'fault'; readonly what: string }
   | { readonly type: 'status'; readonly status: EngineStatus };
+
+interface HelloMessage {
+  readonly type: 'hello';
+  readonly protocol: number;
+  readonly build: string;
+  readonly entry: EngineEntry;
+  /** Only from the service. */
+  readonly person?: Person;
+}
 
 /** Bytes of one of a page's files. `end` is exclusive. */
 export interface FileRange {
@@ -234,7 +246,7 @@ export interface Ops {
   /** The intake log, as JSON lines without credentials. */
   readonly recording: { readonly args: null; readonly value: string };
   readonly planCommand: { readonly args: Command; readonly value: Plan };
-  readonly runCommand: { readonly args: Plan; readonly value: Outcome };
+  readonly runCommand: { readonly args: ConfirmedPlan; readonly value: Outcome };
   /** How each account's API is reached. */
   readonly accountAccess: { readonly args: null; readonly value: AccessReport };
   /** Opens a connection for an account, in addition to the main one. It is kept in memory until the session ends. */

@@ -8,13 +8,17 @@ import type { SignInOp } from './sign-in-ops';
 const notAvailable = err({ code: 'notAvailable' } as const);
 
 /** Who changes what Conclave itself stores; `null` if this engine or this user is read-only. */
-function editorOf({ engine, status: { identity } }: SessionHolder): { readonly name: string | null } | null {
+function editorOf(
+  { engine, status: { identity } }: SessionHolder,
+  person: string | undefined,
+): { readonly name: string | null } | null {
   if (engine.commands === null || !identity || identity.readOnly === true || isReadOnlyUser(identity)) return null;
-  return { name: identity.userName ?? identity.user };
+  return { name: person ?? identity.userName ?? identity.user };
 }
 
 /** The operations within a session. Call once for each page. */
 export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHandlers, SignInOp> {
+  const person = page.service?.person;
   const commands = () => holder.session?.commands();
   return {
     refresh: async () => {
@@ -24,18 +28,18 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
     recording: () => Promise.resolve(holder.session ? ok(holder.session.recording()) : notAvailable),
     accountAccess: () => Promise.resolve(holder.session ? ok(holder.session.accountAccess()) : notAvailable),
     triage: async (request) => {
-      const editor = editorOf(holder);
+      const editor = editorOf(holder, person);
       if (editor === null) return notAvailable;
       const isStored = await holder.session?.diagnosis?.triage(request, editor.name);
       return isStored === true ? ok(null) : notAvailable;
     },
     editExpected: async (edit) => {
-      const [editor, expected] = [editorOf(holder), holder.session?.diagnosis?.expected];
+      const [editor, expected] = [editorOf(holder, person), holder.session?.diagnosis?.expected];
       return editor && expected ? ok(await expected.edit(edit, editor.name)) : notAvailable;
     },
     evacuate: async (request) => {
       const port = await commands();
-      return port ? ok(await port.evacuate(request)) : notAvailable;
+      return port ? ok(await port.evacuate(request, person)) : notAvailable;
     },
     planCommand: async (command) => {
       const port = await commands();
@@ -43,7 +47,7 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
     },
     runCommand: async (plan, signal, sent) => {
       (await commands())?.onSent(plan, sent);
-      const ran = await holder.session?.run(plan, signal);
+      const ran = await holder.session?.run(plan, signal, person);
       if (!ran) return notAvailable;
       return ran.ok ? ran : err({ code: 'refused', reason: ran.error });
     },

@@ -138,6 +138,9 @@ function describeConnectError(t: Translate, error: OpError): string {
     case 'engineLost':
     case 'aborted':
     case 'notAvailable':
+    case 'forbidden':
+    case 'malformed':
+    case 'tooMany':
     case 'refused':
     case 'bug':
       return t('access:problem.lost');

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
 import type { OpError } from '../domain/session/access/errors';
+import type { Person } from '../domain/session/access/roles';
 import {
   protocolVersion,
   type EngineStatus,
@@ -29,6 +30,8 @@ export interface EngineState {
   readonly wrongBuild: boolean;
   /** How far the engine's clock is ahead of this browser's (ms). */
   readonly clockOffset: DurationMs;
+  /** Who the service has admitted this page as. */
+  readonly person: Person | null;
 }
 
 export interface CallOptions {
@@ -49,6 +52,7 @@ export class EngineClient {
     sessionLost: false,
     wrongBuild: false,
     clockOffset: 0,
+    person: null,
   }));
   readonly home: EngineHome;
   readonly #spawn: SpawnEngine;
@@ -133,7 +137,7 @@ export class EngineClient {
 
   /** Removes all that the page knows of the cluster, because the service no longer admits it. */
   forgetSession(): void {
-    this.state.setState({ status: null, sessionLost: false, wrongBuild: false });
+    this.state.setState({ status: null, sessionLost: false, wrongBuild: false, person: null });
     this.#watches.clear();
     // Whatever is still on its way must not bring the data back.
     this.#watchdog.error();
@@ -180,7 +184,7 @@ export class EngineClient {
           this.state.setState({ wrongBuild: true });
           return;
         }
-        this.state.setState({ wrongBuild: false });
+        this.state.setState({ wrongBuild: false, person: message.person ?? null });
         this.#watchdog.hello();
         if (this.home === 'worker') void this.#logInAgain();
         return;
@@ -200,6 +204,7 @@ export class EngineClient {
         if (this.home === 'service') this.#takeTime(message.at);
         return;
       case 'fault':
+      case 'unwatched':
         return;
     }
   }

@@ -55,6 +55,9 @@ function problemOf(error: OpError, url: string | null): ConnectProblem {
     case 'aborted':
     case 'wrongAccount':
     case 'notAvailable':
+    case 'forbidden':
+    case 'malformed':
+    case 'tooMany':
       return { code: 'unknown', url, detail: null };
   }
 }

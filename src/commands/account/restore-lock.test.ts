@@ -39,7 +39,7 @@ describe('a running restore', () => {
 
   it('is known for certain in the service, until the last of two for one stream has ended', async () => {
     vi.stubGlobal('navigator', {});
-    const served = { ...page, service: { openDownload: () => expect.unreachable() } };
+    const served = { ...page, service: { person: 'ann', openDownload: () => expect.unreachable() } };
     const seen = await whileRestoring(session, big, async () => {
       await whileRestoring(session, big, () => Promise.resolve());
       return [await isRestoring(session, big, served), await isRestoring(session, other, served)];
@@ -49,7 +49,7 @@ describe('a running restore', () => {
 
   it('is not taken for one of the same stream in another cluster of the service', async () => {
     vi.stubGlobal('navigator', {});
-    const served = { ...page, service: { openDownload: () => expect.unreachable() } };
+    const served = { ...page, service: { person: 'ann', openDownload: () => expect.unreachable() } };
     expect(await whileRestoring(session, big, () => isRestoring({}, big, served))).toBe(false);
   });
 

@@ -2,7 +2,7 @@ import type { ArchiveContents } from '../../domain/account/backup/archive-reader
 import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
 import { restoredStream } from '../../domain/account/backup/restore-leftovers';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { FileSource } from '../../domain/base/files';
@@ -17,7 +17,7 @@ import { streamInfoReply } from '../../wire/ops/stream-info';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { serverTime } from '../preflight';
-import { failed, outcomeIfUnsent, runCommand } from '../run';
+import { failed, outcomeIfUnsent, planNow, runCommand } from '../run';
 import { requestApi } from './api-request';
 import { checkData, openBackup, type BackupFile } from './backup-file';
 import { removeRestoreLeftovers } from './restore-leftovers';
@@ -28,7 +28,7 @@ type RestoreRunCommand = Extract<Command, { kind: 'streamRestore' }>;
 export interface RestoreRunRequest {
   readonly transport: Transport;
   /** The plan as confirmed by the user. */
-  readonly plan: Plan;
+  readonly plan: ConfirmedPlan;
   readonly command: RestoreRunCommand;
   readonly files: readonly ChosenFile[];
 }
@@ -90,10 +90,15 @@ export class RestoreRun {
   }
 
   /** Goes through the action pipeline: replanned, audited, sent once, verified. */
-  async #send(plan: Plan, data: FileSource): Promise<Outcome> {
+  async #send(confirmed: ConfirmedPlan, data: FileSource): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
-    const run = async () => ok(await runCommand(this.deps, plan, isCancelled, (fresh) => this.#deliver(fresh, data)));
-    const ran = await runAudited(this.deps, plan, run);
+    const ran = await runAudited(this.deps, await planNow(this.deps, confirmed.command), async (sending) => {
+      const deliver = (fresh: Plan) => {
+        sending(fresh);
+        return this.#deliver(fresh, data);
+      };
+      return ok(await runCommand(this.deps, confirmed, isCancelled, deliver));
+    });
     return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
   }
 

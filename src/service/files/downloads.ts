@@ -15,6 +15,8 @@ export const reservedBytes = 64 * 1024 * 1024;
 
 /** A finished download. Its content is `head`, followed by the file at `path`. */
 export interface KeptDownload {
+  /** The name of the person who started it. Nobody else can save it. */
+  readonly owner: string;
   readonly path: string;
   readonly head: Uint8Array;
   readonly size: number;
@@ -47,18 +49,19 @@ export class Downloads {
     return new Downloads(options);
   }
 
-  readonly openDownload = (): FileSink => {
+  openDownload(owner: string): FileSink {
     const path = join(this.options.folder, randomUUID());
     return new DiskSink({
       path,
       makeRoom: (bytes) => this.#makeRoom(bytes),
-      offer: (head, size) => this.#offer(path, head, size),
+      offer: (head, size) => this.#offer(owner, path, head, size),
       warn: this.options.warn,
     });
-  };
+  }
 
-  at(address: string): KeptDownload | undefined {
-    return this.#kept.get(address);
+  at(address: string, person: string): KeptDownload | undefined {
+    const download = this.#kept.get(address);
+    return download?.owner === person ? download : undefined;
   }
 
   async close(): Promise<void> {
@@ -67,10 +70,10 @@ export class Downloads {
     await removeDownload(this.options.folder, this.options.warn);
   }
 
-  #offer(path: string, head: Uint8Array, size: number): DownloadLink {
+  #offer(owner: string, path: string, head: Uint8Array, size: number): DownloadLink {
     const address = newAddress();
     const cancelExpiry = this.options.clock.after(keptFor, () => void this.#remove(address));
-    this.#kept.set(address, { path, head, size, isSaved: false, cancelExpiry });
+    this.#kept.set(address, { owner, path, head, size, isSaved: false, cancelExpiry });
     return { address, size };
   }
 

@@ -24,7 +24,10 @@ async function world(room = 1000, folder = join(temporaryFolder(), 'downloads'))
   const awaited = new AwaitedRanges(clock);
   const served: Promise<void>[] = [];
   const server = createServer((request, response) => {
-    served.push(serveFileRequest({ awaited, downloads }, new URL(request.url!, 'http://page'), request, response));
+    const person = request.headers['from'] ?? 'ann';
+    served.push(
+      serveFileRequest({ awaited, downloads }, person, new URL(request.url!, 'http://page'), request, response),
+    );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
@@ -35,7 +38,7 @@ async function world(room = 1000, folder = join(temporaryFolder(), 'downloads'))
     return { status: response.status, headers: Object.fromEntries(response.headers), text };
   }
   async function offer(text: string) {
-    const sink = downloads.openDownload();
+    const sink = downloads.openDownload('ann');
     void sink.write(bytes(text));
     const link = await sink.finish();
     return link.ok && 'address' in link.value ? link.value.address : link;
@@ -46,7 +49,7 @@ async function world(room = 1000, folder = join(temporaryFolder(), 'downloads'))
 describe('a download', () => {
   it('is a private file, served as an attachment with its head first', async () => {
     const { downloads, stored, ask } = await world();
-    const sink = downloads.openDownload();
+    const sink = downloads.openDownload('ann');
     await Promise.all([sink.write(bytes('one ')), sink.write(bytes('two'))]);
     const { value } = (await sink.finish(bytes('head '))) as { value: { address: string; size: number } };
     expect([value.size, ...stored().map(({ mode }) => mode & 0o777)]).toEqual([12, 0o600]);
@@ -54,6 +57,13 @@ describe('a download', () => {
       text: 'head one two',
       headers: { 'content-disposition': 'attachment', 'content-type': 'application/octet-stream' },
     });
+  });
+
+  it('does not exist for anyone but the person who started it', async () => {
+    const { ask, offer } = await world();
+    const address = (await offer('text')) as string;
+    expect(await ask(address, { headers: { from: 'bob' } })).toMatchObject({ status: 404 });
+    expect(await ask(address)).toMatchObject({ status: 200, text: 'text' });
   });
 
   it('may be empty', async () => {
@@ -73,7 +83,7 @@ describe('a download', () => {
 
   it('leaves nothing when it is discarded, even if a write comes late', async () => {
     const { downloads, stored } = await world();
-    const sink = downloads.openDownload();
+    const sink = downloads.openDownload('ann');
     await Promise.all([sink.write(bytes('one')), sink.discard(), sink.write(bytes('two'))]);
     expect(stored()).toEqual([]);
   });
@@ -93,7 +103,7 @@ describe('a download', () => {
     const { downloads, ask, offer } = await world(10);
     const first = (await offer('123456')) as string;
     await ask(`${first}?check`);
-    const sink = downloads.openDownload();
+    const sink = downloads.openDownload('ann');
     await sink.write(bytes('12345'));
     expect(await sink.finish()).toEqual(err('diskFull'));
     await ask(first);

@@ -18,13 +18,15 @@ const expired = 'This download is no longer available. Start it again in Conclav
 /** Handles an admitted request for a file's address. With `?check`, a page asks whether a download is still there. */
 export async function serveFileRequest(
   { awaited, downloads }: ServiceFiles,
+  person: string,
   { pathname, searchParams }: URL,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const address = pathname.slice(1);
   if (request.method === 'PUT') await receiveRange(awaited.at(address), request, response);
-  else if (request.method === 'GET') await sendDownload(downloads.at(address), searchParams.has('check'), response);
+  else if (request.method === 'GET')
+    await sendDownload(downloads.at(address, person), searchParams.has('check'), response);
   else end(response.setHeader('Allow', 'GET, PUT'), 405, 'Only GET and PUT are allowed.');
 }
 

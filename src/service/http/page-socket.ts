@@ -1,18 +1,14 @@
-import * as v from 'valibot';
 import type { WebSocket } from 'ws';
-import { trendKinds, trendRanges } from '../../domain/cluster/trends/trend';
-import { may, type Person } from '../../domain/session/access/roles';
+import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
-import {
-  protocolVersion,
-  type FileMessage,
-  type FromEngine,
-  type ToEngine,
-  type UnreadableMessage,
-} from '../../engine/protocol';
-import { servePage } from '../../engine/serve-page';
+import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
+import { servePage, type ServedPage } from '../../engine/serve-page';
 import { sessionOps } from '../../engine/session-ops';
 import { PageFiles } from '../files/page-files';
+import { concealFrom } from '../guard/conceal';
+import { pageLimits } from '../guard/limits';
+import { PageGuard } from '../guard/page-guard';
+import { readPageMessage, type PageMessage } from '../guard/page-message';
 import type { ServedCluster } from '../served-cluster';
 
 /** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
@@ -24,60 +20,92 @@ let encodedRows = new WeakMap<object, unknown>();
 // By then every page has had the row, and the rows of 10,000 streams would hold on to 18 MiB.
 setInterval(() => (encodedRows = new WeakMap()), 10_000).unref();
 
-const id = v.pipe(v.number(), v.safeInteger());
-const filter = v.object({
-  stream: v.optional(v.string()),
-  trend: v.optional(v.object({ kind: v.picklist(trendKinds), id: v.string(), range: v.picklist(trendRanges) })),
-});
-const envelope = v.variant('type', [
-  v.object({ type: v.literal('req'), id, op: v.string(), every: v.optional(id) }),
-  v.object({ type: v.picklist(['abort', 'unwatch']), id }),
-  v.object({ type: v.literal('watch'), id, topic: v.string(), filter }),
-  v.object({ type: v.literal('visible'), on: v.boolean() }),
-  v.object({ type: v.literal('credit'), n: id }),
-  v.object({ type: v.literal('unreadable'), address: v.string() }),
-]);
+/** Closes a page's socket. Its requests and jobs stop at once, whether or not the page ever confirms. */
+export type ClosePage = (code: number, reason: string) => void;
 
-/** Serves an admitted page over its socket. It gets the operations of the session, but cannot sign in or out. */
+/** Serves an admitted page over its socket, as far as its person's role allows. */
 export function servePageSocket(
   socket: WebSocket,
   pageBuild: string | null,
-  { holder, files: { awaited, downloads } }: ServedCluster,
+  cluster: ServedCluster,
   person: Person,
-): void {
-  const { build, entry, clock } = holder.engine;
+): ClosePage {
+  const { build, entry } = cluster.holder.engine;
   // As JSON, so that a page of any build can read it and offer a reload.
-  socket.send(JSON.stringify({ type: 'hello', protocol: protocolVersion, build, entry } satisfies FromEngine));
-  if (pageBuild !== build) return;
-
-  const post = (message: FromEngine | FileMessage) => {
-    const isRepeated = message.type === 'beat' || message.type === 'status';
-    if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
-    socket.send(codec.encode(withEncodedRows(message)));
-  };
-  const files = new PageFiles(awaited, clock, post);
-  const codec: Codec = new Codec(files);
-  // The page needs the service's time before it shows any age.
-  post({ type: 'beat', seq: 0, at: clock.now(), link: holder.status.link });
-  const closed = new AbortController();
-  const page = servePage(holder, sessionOps(holder, { closed: closed.signal, service: downloads }), post);
-  socket.on('close', () => {
-    page.close();
-    closed.abort();
-    files.close();
-  });
-  socket.on('message', (data) => {
-    if (socket.readyState !== socket.OPEN) return;
-    const message = read(codec, data);
-    if (message === null) socket.close(1007, 'not a message of this build');
-    else if (message.type === 'unreadable') files.fail(message.address);
-    else if (message.type === 'req' && !may(person, message.op))
-      post({ type: 'res', id: message.id, ok: false, error: { code: 'notAvailable' } });
-    else page.receive(message);
-  });
+  socket.send(JSON.stringify({ type: 'hello', protocol: protocolVersion, build, entry, person } satisfies FromEngine));
+  return pageBuild === build ? new SocketPage(socket, cluster, person).close : socket.close.bind(socket);
 }
 
-function withEncodedRows(message: FromEngine | FileMessage): FromEngine | FileMessage {
+class SocketPage {
+  readonly #closed = new AbortController();
+  readonly #guard: PageGuard;
+  readonly #files: PageFiles;
+  readonly #codec: Codec;
+  readonly #page: ServedPage;
+
+  constructor(
+    private readonly socket: WebSocket,
+    { holder, files: { awaited, downloads } }: ServedCluster,
+    private readonly person: Person,
+  ) {
+    const { clock } = holder.engine;
+    this.#guard = new PageGuard(person, clock);
+    this.#files = new PageFiles(awaited, clock, (message) => this.#send(message));
+    this.#codec = new Codec(this.#files);
+    // The page needs the service's time before it shows any age.
+    this.#send({ type: 'beat', seq: 0, at: clock.now(), link: holder.status.link });
+    const service = { person: person.name, openDownload: () => downloads.openDownload(person.name) };
+    const ops = sessionOps(holder, { closed: this.#closed.signal, service });
+    this.#page = servePage(holder, ops, (message) => this.#fromEngine(message));
+    socket.on('close', () => this.#stop());
+    socket.on('message', (data) => {
+      if (socket.readyState !== socket.OPEN) return;
+      const message = readPageMessage(this.#codec, data, pageLimits[person.role].messageValues);
+      if (message === null) this.close(1007, 'not a message of this build');
+      else this.#fromPage(message);
+    });
+  }
+
+  readonly close: ClosePage = (code, reason) => {
+    this.socket.close(code, reason);
+    this.#stop();
+  };
+
+  #stop(): void {
+    if (this.#closed.signal.aborted) return;
+    this.#page.close();
+    this.#closed.abort();
+    this.#files.close();
+  }
+
+  #fromPage(message: PageMessage): void {
+    if (message.type === 'unreadable') {
+      this.#files.fail(message.address);
+      return;
+    }
+    const verdict = this.#guard.check(message);
+    if (verdict.kind === 'pass') this.#page.receive(verdict.message);
+    else if (verdict.kind === 'refuse') this.#send(verdict.response);
+    else this.close(1008, verdict.reason);
+  }
+
+  #fromEngine(message: FromEngine): void {
+    if (message.type === 'res') this.#guard.answered(message.id);
+    const shown = concealFrom(this.person, message);
+    if (shown !== null) this.#send(withEncodedRows(shown));
+  }
+
+  #send(message: FromEngine | FileMessage): void {
+    const { socket } = this;
+    const isRepeated = message.type === 'beat' || message.type === 'status';
+    if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
+    // A page that asks and never reads would fill the service's memory.
+    if (socket.bufferedAmount > pageLimits[this.person.role].unreadBytes) socket.terminate();
+    else socket.send(this.#codec.encode(message));
+  }
+}
+
+function withEncodedRows(message: FromEngine): FromEngine {
   if (message.type !== 'patch') return message;
   return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: encodedRow(row) })) };
 }
@@ -87,18 +115,4 @@ function encodedRow(row: unknown): unknown {
   const encoded = encodedRows.get(row) ?? rowCodec.preencode(row);
   encodedRows.set(row, encoded);
   return encoded;
-}
-
-function read(codec: Codec, data: unknown): ToEngine | UnreadableMessage | null {
-  try {
-    const message = data instanceof Uint8Array ? codec.decode(data) : null;
-    return isFromPage(message) ? message : null;
-  } catch {
-    return null;
-  }
-}
-
-/** Checks the envelope. What it contains comes from a signed-in page of this build. */
-function isFromPage(message: unknown): message is ToEngine | UnreadableMessage {
-  return v.is(envelope, message);
 }

@@ -2,23 +2,19 @@ import { STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { DurationMs } from '../../domain/base/time';
-import { may } from '../../domain/session/access/roles';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { pageLimits } from '../guard/limits';
 import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
-import { servePageSocket } from './page-socket';
+import { servePageSocket, type ClosePage } from './page-socket';
 import { placeOf } from './place';
 
 /** A page that is gone without closing its socket would keep its watches, and their polls, alive (ms). */
 const pingEvery: DurationMs = 30_000;
-/** Servers accept messages of up to 64 MiB, and a page may publish one (bytes). */
-const maxMessageBytes = 65 * 1024 * 1024;
-/** For those who only look (bytes). */
-const maxRequestBytes = 1024 * 1024;
 /** How soon a page notices that its session has ended or its role has changed (ms). */
 const readmitEvery: DurationMs = 1000;
-/** A page's jobs run until its socket has closed, so one that does not confirm the close is cut off (ms). */
+/** A page that does not confirm the close is cut off (ms). */
 const closeTimeout: DurationMs = 500;
 const maxPages = 2000;
 /** So that one person cannot take them all. */
@@ -26,15 +22,15 @@ const maxPagesOfPerson = 200;
 
 interface OpenPage {
   readonly admission: Admission;
+  readonly close: ClosePage;
   isResponding: boolean;
 }
 
 /** The sockets of all open pages: admits them, and closes those that are dead or no longer signed in. */
 export class PageSockets {
-  readonly #forWriters = socketServer(maxMessageBytes);
-  readonly #forReaders = socketServer(maxRequestBytes);
   readonly #pages = new Map<WebSocket, OpenPage>();
   readonly #timers = [setInterval(() => this.#ping(), pingEvery), setInterval(() => this.#readmit(), readmitEvery)];
+  #isClosed = false;
 
   constructor(
     private readonly gate: Gate,
@@ -55,31 +51,31 @@ export class PageSockets {
       refuse(connection, admitted.ok ? tooManyPages : admitted.error);
       return;
     }
-    const server = may(admitted.value.person, 'runCommand') ? this.#forWriters : this.#forReaders;
-    server.handleUpgrade(request, connection, head, (socket) => {
-      const page: OpenPage = { admission: admitted.value, isResponding: true };
+    const { person } = admitted.value;
+    socketServer(pageLimits[person.role].messageBytes).handleUpgrade(request, connection, head, (socket) => {
+      const close = servePageSocket(socket, target.searchParams.get('build'), cluster, person);
+      const page: OpenPage = { admission: admitted.value, close, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
       socket.on('error', () => socket.terminate());
       socket.on('close', () => this.#pages.delete(socket));
-      servePageSocket(socket, target.searchParams.get('build'), cluster, page.admission.person);
     });
   }
 
   /** Closes the pages of a session that has ended. */
   closeAllOf(session: string): void {
-    for (const [socket, page] of this.#pages) if (page.admission.session === session) expel(socket);
+    for (const [socket, page] of this.#pages) if (page.admission.session === session) expel(socket, page);
   }
 
   close(): void {
     for (const timer of this.#timers) clearInterval(timer);
-    for (const server of [this.#forWriters, this.#forReaders]) server.close();
-    for (const socket of this.#pages.keys()) socket.close(1012, 'the service is stopping');
+    this.#isClosed = true;
+    for (const page of this.#pages.values()) page.close(1012, 'the service is stopping');
   }
 
   #hasRoomFor({ person }: Admission): boolean {
     const own = [...this.#pages.values()].filter(({ admission }) => admission.person.name === person.name);
-    return this.#pages.size < maxPages && own.length < maxPagesOfPerson;
+    return !this.#isClosed && this.#pages.size < maxPages && own.length < maxPagesOfPerson;
   }
 
   #ping(): void {
@@ -91,10 +87,10 @@ export class PageSockets {
   }
 
   #readmit(): void {
-    for (const [socket, { admission }] of this.#pages) {
-      const check = admission.isStillValid().catch(() => false);
+    for (const [socket, page] of this.#pages) {
+      const check = page.admission.isStillValid().catch(() => false);
       void check.then((isValid) => {
-        if (!isValid) expel(socket);
+        if (!isValid) expel(socket, page);
       });
     }
   }
@@ -105,9 +101,9 @@ function socketServer(maxPayload: number): WebSocketServer {
   return new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, perMessageDeflate });
 }
 
-/** From now on, no message of this socket is read. The page asks why, and comes back if it may. */
-function expel(socket: WebSocket): void {
-  socket.close(1008, 'the session has ended or changed');
+/** From now on, the page runs nothing. The page asks why, and comes back if it may. */
+function expel(socket: WebSocket, page: OpenPage): void {
+  page.close(1008, 'the session has ended or changed');
   setTimeout(() => socket.terminate(), closeTimeout).unref();
 }
 

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { may, type Operation } from '../../domain/session/access/roles';
+import { may, roleNeededFor, type Operation } from '../../domain/session/access/roles';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { listClusters } from '../clusters/cluster-list';
@@ -48,7 +48,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
     const admitted = await deps.gate.admit(request, call);
     if (!admitted.ok) refuse(response, admitted.error);
     else if (may(admitted.value.person, operation)) await handle(admitted.value);
-    else end(response, 403, 'Your role does not allow this.');
+    else end(response, 403, `This needs the role ${String(roleNeededFor(operation))}.`);
   };
 
   if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
@@ -60,7 +60,9 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
       sendJson(response, cluster.webhook?.status ?? null);
     });
   else if (path.startsWith(`/${filesPath}`))
-    await guarded('transferFiles', () => serveFileRequest(cluster.files, target, request, response));
+    await guarded('transferFiles', ({ person }) =>
+      serveFileRequest(cluster.files, person.name, target, request, response),
+    );
   else sendFile(deps.pages, path, request, response);
 }
 

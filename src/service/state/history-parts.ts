@@ -43,6 +43,7 @@ const row = {
   client: v.exactOptional(
     v.object({ account: text, name: text, user: text, isUserWithheld: v.boolean(), address: text, language: text }),
   ),
+  person: v.exactOptional(v.string()),
   changes: v.exactOptional(list(v.object({ field: v.string(), from: text, to: text }))),
   amount: v.exactOptional(v.number()),
   sequence: v.exactOptional(digits),

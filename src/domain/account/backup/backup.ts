@@ -1,4 +1,4 @@
-import type { Command, Outcome, Plan } from '../../actions/commands/command';
+import type { Command, ConfirmedPlan, Outcome } from '../../actions/commands/command';
 import type { StreamTotals } from '../../actions/commands/stream-totals';
 import type { FileSource, FinishedFile, SinkFault } from '../../base/files';
 import type { StreamKey } from '../../base/ids';
@@ -132,7 +132,7 @@ export interface RestoreLeftoverQueries {
 
 export interface RestoreArgs {
   /** The confirmed `streamRestore` plan. */
-  readonly plan: Plan;
+  readonly plan: ConfirmedPlan;
   readonly files: readonly ChosenFile[];
 }
 

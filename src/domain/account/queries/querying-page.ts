@@ -5,5 +5,9 @@ export interface QueryingPage {
   /** Aborted when the page is gone. */
   readonly closed: AbortSignal;
   /** The service that runs the engine for all pages. `null`: the engine runs in this page's own worker. */
-  readonly service: { readonly openDownload: () => FileSink } | null;
+  readonly service: {
+    /** The name under which the service has admitted the page. */
+    readonly person: string;
+    readonly openDownload: () => FileSink;
+  } | null;
 }

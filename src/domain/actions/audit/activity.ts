@@ -26,6 +26,8 @@ export interface ActivityFacts {
   /** Only for an entry about an account that has no `place` in it. */
   readonly account?: AccountId;
   readonly client?: EventClient;
+  /** Who asked the service for it. */
+  readonly person?: string;
   /** Omitted if the earlier configuration is unknown. */
   readonly changes?: readonly ChangedField[];
   /** Messages purged or requests dropped, summed over the repetitions. */

@@ -22,6 +22,9 @@ export interface AuditEntry {
 }
 
 export interface Actor {
+  /** Who asked the service for it. Missing without a service, and in entries from before it knew people. */
+  readonly person?: string;
+  /** The NATS user that sent it. */
   readonly user: string | null;
   /** In operator mode, if the servers report it. */
   readonly userName?: string;

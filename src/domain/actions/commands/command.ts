@@ -215,6 +215,9 @@ export interface Plan {
   readonly madeAt: LocalMs;
 }
 
+/** All that the engine takes from a plan that a page returns: what to do, and the state that was confirmed. */
+export type ConfirmedPlan = Pick<Plan, 'command' | 'basis'>;
+
 export interface ChangeRequest {
   /** Tokens, each validated when the subject is built. */
   readonly subject: readonly string[];
@@ -302,5 +305,6 @@ export type NotVerifiedReason =
 /** The only way to change the cluster. Implemented in `commands/` and absent from read-only builds. */
 export interface CommandPort {
   plan(command: Command): Promise<Plan>;
-  run(plan: Plan, signal: AbortSignal): Promise<Result<Outcome, RefusalReason>>;
+  /** `person`: who asks, if the service has admitted the page. */
+  run(plan: ConfirmedPlan, signal: AbortSignal, person?: string): Promise<Result<Outcome, RefusalReason>>;
 }

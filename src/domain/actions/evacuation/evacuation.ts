@@ -108,13 +108,18 @@ export type EvacuationAlarm =
 /** `allAtOnce`: one request for the whole server (2.15), if every stream has a target. */
 export type EvacuationPace = 'paced' | 'allAtOnce';
 
+/** The person who asked the service for a state. The audit log names them for all that is sent in it. */
+interface AskedBy {
+  readonly person?: string;
+}
+
 export type EvacuationRunState =
-  | { readonly kind: 'running' }
+  | ({ readonly kind: 'running' } & AskedBy)
   /** No new moves start; running ones continue. `interrupted`: its state when the service stopped, if that is why. */
-  | { readonly kind: 'paused'; readonly interrupted?: 'running' | 'cancelling' }
+  | ({ readonly kind: 'paused'; readonly interrupted?: 'running' | 'cancelling' } & AskedBy)
   | { readonly kind: 'stopped'; readonly alarm: EvacuationAlarm }
   /** Running moves are being cancelled. */
-  | { readonly kind: 'cancelling' }
+  | ({ readonly kind: 'cancelling' } & AskedBy)
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'ended' };
 
@@ -152,6 +157,10 @@ export type EvacuationRefusal =
   | { readonly kind: 'readOnly' }
   /** A peer change is running, in this tab or another one of this browser. */
   | { readonly kind: 'anotherRunning' };
+
+export function personOf(state: EvacuationRunState): string | undefined {
+  return 'person' in state ? state.person : undefined;
+}
 
 /** Extracts the rows from a model. */
 export function evacuationClusterOf({ link, servers, metas, streams, accounts }: ClusterModel): EvacuationCluster {

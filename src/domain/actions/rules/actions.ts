@@ -3,7 +3,7 @@ import type { DurationMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { accountAndDomainOf } from '../commands/account-of';
 import type { Action, PermitContext, ReplyKind, Verification } from '../commands/action';
-import type { Command, CommandKind, Effect, Plan } from '../commands/command';
+import type { Command, CommandKind, ConfirmedPlan, Effect, Plan } from '../commands/command';
 import { noPreflight, noPreflightResult, type Preflight, type PreflightResult } from '../commands/preflight';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
@@ -102,7 +102,7 @@ export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
 }
 
 /** Whether a plan's basis is unchanged in a later plan for the same command. */
-export function isPlanStillValid({ command, basis }: Plan, later: Plan): boolean {
+export function isPlanStillValid({ command, basis }: ConfirmedPlan, later: Plan): boolean {
   return actions[command.kind].isForAnyGroup ? basis.asked === later.basis.asked : sameBasis(basis, later.basis);
 }
 

@@ -1,3 +1,5 @@
+import type { Role } from './roles';
+
 export type ConnectProblemCode =
   | 'invalidUrl'
   | 'mixedContent'
@@ -50,6 +52,10 @@ export type OpError =
   | { readonly code: 'aborted' }
   | { readonly code: 'engineLost' }
   | { readonly code: 'notAvailable' }
+  /** The service allows this only to people with at least this role. */
+  | { readonly code: 'forbidden'; readonly role: Role }
+  /** The service ran nothing: the arguments are not of the operation's type, or the page asks too much at once. */
+  | { readonly code: 'malformed' | 'tooMany' }
   | { readonly code: 'refused'; readonly reason: string }
   /** The credentials belong to a different account than requested. `null`: the server does not report which (2.9). */
   | { readonly code: 'wrongAccount'; readonly account: string | null }

@@ -8,7 +8,7 @@ export type AuditPolicy =
 
 /** Where actions are recorded besides this browser: a subject captured by a stream in an audit account. */
 export interface AuditTarget {
-  /** For example `audit.console.{user}`, which server permissions can restrict to that user. */
+  /** For example `audit.console.{user}`: the person whom the service has admitted, or else the NATS user. */
   readonly subject: string;
   readonly policy: AuditPolicy;
 }

@@ -1,0 +1,71 @@
+import { createHmac, randomBytes } from 'node:crypto';
+import { groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
+import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
+import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import { may, type Person } from '../../domain/session/access/roles';
+import type { EngineStatus, FromEngine, PatchMessage } from '../../engine/protocol';
+
+/** The values of findings that name clients. */
+const aboutClients: readonly string[] = ['client', 'user', 'users', 'address', 'addresses'];
+const concealed = '•••';
+const idKey = randomBytes(32);
+
+/** A message from the engine without what this person may not learn. `null`: nothing is left. */
+export function concealFrom(person: Person, message: FromEngine): FromEngine | null {
+  // An internal error may quote anything, also from another page's request. The service prints it.
+  if (message.type === 'fault') return null;
+  if (message.type === 'res' && !message.ok && message.error.code === 'bug' && !may(person, 'recording'))
+    return { ...message, error: { code: 'bug', detail: '' } };
+  // Whoever may not list the clients learns of no user or address in any other way.
+  if (may(person, 'clients')) return message;
+  if (message.type === 'status') return { ...message, status: anonymousStatus(message.status) };
+  if (message.type !== 'patch') return message;
+  return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: anonymousRow(message, row) })) };
+}
+
+function anonymousStatus({ identity, problem, ...rest }: EngineStatus): EngineStatus {
+  return {
+    ...rest,
+    problem: problem && { ...problem, url: null, detail: null },
+    identity: identity && {
+      ...{ user: null, account: null, permissions: null },
+      ...{ role: identity.role, missing: identity.missing, expires: identity.expires },
+    },
+  };
+}
+
+function anonymousRow({ topic }: PatchMessage, row: unknown): unknown {
+  /* oxlint-disable typescript/consistent-type-assertions -- a patch has the rows of its topic */
+  if (topic === 'activity') return anonymousEvent(row as ActivityRow);
+  return topic === 'incidents' ? anonymousIncident(row as Incident) : row;
+  /* oxlint-enable typescript/consistent-type-assertions */
+}
+
+function anonymousEvent({ client: _client, person: _person, ...row }: ActivityRow): ActivityRow {
+  // A client says in its own words why it has terminated a message.
+  return groupOf(row) === 'messages' ? { ...row, from: null } : row;
+}
+
+function anonymousIncident({ id, findings: [cause, ...others], triage, ...rest }: Incident): Incident {
+  const findings = [anonymousFinding(cause), ...others.map(anonymousFinding)] as const;
+  return { ...rest, id: anonymousId(id), findings, triage: triage && { ...triage, by: null } };
+}
+
+function anonymousFinding(finding: Finding): Finding {
+  const values = Object.entries(finding.values).map(
+    ([name, value]) => [name, aboutClients.includes(name) ? anonymousValue(value) : value] as const,
+  );
+  const { id, causedBy } = finding;
+  return { ...finding, id: anonymousId(id), causedBy: causedBy.map(anonymousId), values: Object.fromEntries(values) };
+}
+
+function anonymousValue(value: FindingValue): FindingValue {
+  if (typeof value === 'string') return concealed;
+  return Array.isArray(value) && value.length > 0 ? [concealed] : value;
+}
+
+/** Only this rule builds its ids from a user or an address. */
+function anonymousId(id: string): string {
+  const rule = 'signInsRefused:';
+  return id.startsWith(rule) ? rule + createHmac('sha256', idKey).update(id).digest('hex').slice(0, 16) : id;
+}

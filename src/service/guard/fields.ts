@@ -1,0 +1,52 @@
+import * as v from 'valibot';
+import { accountId, domainName, serverName, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
+import { localMs, serverMs } from '../../domain/base/time';
+import { maxTextLength } from './limits';
+
+/** Turns what a page sent into a `T`. */
+export type Reader<T> = v.GenericSchema<unknown, T>;
+
+/** A reader for every field, the optional ones included, so that a new field cannot be dropped unnoticed. */
+export type FieldReaders<T> = { readonly [Field in keyof T]-?: Reader<T[Field]> };
+
+/** Reads an object. Fields that `T` does not have are dropped. */
+export function shape<T>(fields: FieldReaders<T>): Reader<T> {
+  const entries: Readonly<Record<string, v.GenericSchema>> = fields;
+  // oxlint-disable-next-line typescript/consistent-type-assertions -- each field of T has been read by its reader
+  return v.object(entries) as v.GenericSchema as Reader<T>;
+}
+
+type Variant<T, Kind> = T extends { readonly kind: infer Kinds } ? (Kind extends Kinds ? T : never) : never;
+
+type Variants<T extends { readonly kind: string }> = {
+  readonly [Kind in T['kind']]: FieldReaders<Omit<Variant<T, Kind>, 'kind'>>;
+};
+
+/** Reads a union by its `kind`. */
+export function byKind<T extends { readonly kind: string }>(variants: Variants<T>): Reader<T> {
+  const all: Readonly<Record<string, Readonly<Record<string, v.GenericSchema>>>> = variants;
+  const options = Object.entries(all).map(([kind, fields]) => v.object({ ...fields, kind: v.literal(kind) }));
+  // oxlint-disable-next-line typescript/consistent-type-assertions -- as in `shape`, for each variant
+  return v.variant('kind', options) as v.GenericSchema as Reader<T>;
+}
+
+export const text = v.pipe(v.string(), v.maxLength(maxTextLength));
+export const named = <Name>(brand: (text: string) => Name): Reader<Name> => v.pipe(text, v.transform(brand));
+
+export const server = named(serverName);
+export const account = named(accountId);
+export const domain = named(domainName);
+
+/** A key that names nothing is no more than a name that does not exist. */
+export const stream = v.custom<StreamKey>((key) => v.is(text, key));
+export const consumer = v.custom<ConsumerKey>((key) => v.is(text, key));
+
+export const finite = v.pipe(v.number(), v.finite());
+export const whole = v.pipe(v.number(), v.safeInteger());
+export const upTo = (most: number) => v.pipe(whole, v.minValue(0), v.maxValue(most));
+export const count = v.union([whole, v.bigint()]);
+
+/** A `Date` holds no other times. */
+const time = v.pipe(v.number(), v.minValue(-8.64e15), v.maxValue(8.64e15));
+export const localTime = v.pipe(time, v.transform(localMs));
+export const serverTime = v.pipe(time, v.transform(serverMs));

@@ -1,0 +1,81 @@
+import type { Clock } from '../../domain/base/clock';
+import type { OpError } from '../../domain/session/access/errors';
+import { may, roleNeededFor, type Operation, type Person } from '../../domain/session/access/roles';
+import type { FromEngine, RequestMessage, ToEngine } from '../../engine/protocol';
+import { err, ok, type Result } from '../../lib/result';
+import { Allowance } from './allowance';
+import { pageLimits, repeatEvery, type PageLimits } from './limits';
+import type { PageMessage } from './page-message';
+import { askedIn } from './read-request';
+
+type Asking = Exclude<PageMessage, { readonly type: 'unreadable' }>;
+
+export type Verdict =
+  | { readonly kind: 'pass'; readonly message: ToEngine }
+  | { readonly kind: 'refuse'; readonly response: FromEngine }
+  /** No page of this build behaves like this. */
+  | { readonly kind: 'close'; readonly reason: string };
+
+/** Stands between one page's socket and the engine, which trusts whatever it receives. */
+export class PageGuard {
+  readonly #limits: PageLimits;
+  readonly #requestRate: Allowance;
+  readonly #watchRate: Allowance;
+  readonly #running = new Set<number>();
+  readonly #watches = new Set<number>();
+
+  constructor(
+    private readonly person: Person,
+    clock: Pick<Clock, 'now'>,
+  ) {
+    this.#limits = pageLimits[person.role];
+    this.#requestRate = new Allowance(this.#limits.requestRate, clock);
+    this.#watchRate = new Allowance(this.#limits.watchRate, clock);
+  }
+
+  check(message: Asking): Verdict {
+    if (message.type === 'abort' || message.type === 'credit') return { kind: 'pass', message };
+    if (message.type === 'req') return this.#request(message);
+    if (!this.#watchRate.take()) return { kind: 'close', reason: 'too many messages' };
+    if (message.type === 'unwatch') this.#watches.delete(message.id);
+    if (message.type !== 'watch') return { kind: 'pass', message };
+    const error = this.#refusalOf(`watch:${message.topic}`);
+    if (error !== null) return { kind: 'refuse', response: { type: 'unwatched', watch: message.id, error } };
+    if (this.#watches.add(message.id).size > this.#limits.watches) return { kind: 'close', reason: 'too many watches' };
+    return { kind: 'pass', message };
+  }
+
+  /** Call when a request that has passed gets its response. */
+  answered(id: number): void {
+    this.#running.delete(id);
+  }
+
+  #request(request: Extract<Asking, { readonly type: 'req' }>): Verdict {
+    const { id } = request;
+    if (this.#running.has(id)) return { kind: 'close', reason: 'a request with this id is running' };
+    const read = this.#read(request);
+    if (!read.ok) return { kind: 'refuse', response: { type: 'res', id, ok: false, error: read.error } };
+    this.#running.add(id);
+    return { kind: 'pass', message: read.value };
+  }
+
+  #read({ id, op, args, every }: Extract<Asking, { readonly type: 'req' }>): Result<RequestMessage, OpError> {
+    const asked = askedIn(op, args);
+    if (asked === null) return err({ code: 'notAvailable' });
+    const refusal = this.#refusalOf(asked.operation);
+    if (refusal !== null) return err(refusal);
+    if (this.#running.size >= this.#limits.runningRequests || !this.#requestRate.take())
+      return err({ code: 'tooMany' });
+    const read = asked.readArgs();
+    if (!read.success) return err({ code: 'malformed' });
+    const request = { type: 'req', id, op: asked.op, args: read.output } as const;
+    if (every === undefined || !asked.isShared) return ok(request);
+    return ok({ ...request, every: Math.min(Math.max(every, repeatEvery.least), repeatEvery.most) });
+  }
+
+  #refusalOf(operation: Operation): OpError | null {
+    if (may(this.person, operation)) return null;
+    const role = roleNeededFor(operation);
+    return role === null ? { code: 'notAvailable' } : { code: 'forbidden', role };
+  }
+}

@@ -1,0 +1,39 @@
+import * as v from 'valibot';
+import { trendKinds, trendRanges, type TrendQuery } from '../../domain/cluster/trends/trend';
+import { operations } from '../../domain/session/access/roles';
+import type { Codec } from '../../engine/codec';
+import type { TopicFilter, TopicName } from '../../engine/protocol';
+import { shape, stream, text, whole as id } from './fields';
+import { hasAtMostValues } from './value-count';
+
+const filter = shape<TopicFilter>({
+  stream: v.exactOptional(stream),
+  trend: v.exactOptional(shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.picklist(trendRanges) })),
+});
+
+const topic = v.custom<TopicName>(
+  (name) => typeof name === 'string' && operations.some((one) => one === `watch:${name}`),
+);
+
+const envelope = v.variant('type', [
+  v.object({ type: v.literal('req'), id, op: v.string(), args: v.optional(v.unknown()), every: v.optional(id) }),
+  v.object({ type: v.literal('abort'), id }),
+  v.object({ type: v.literal('watch'), id, topic, filter }),
+  v.object({ type: v.literal('unwatch'), id }),
+  v.object({ type: v.literal('visible'), on: v.boolean() }),
+  v.object({ type: v.literal('credit'), n: id }),
+  v.object({ type: v.literal('unreadable'), address: text }),
+]);
+
+/** Valid apart from a request's operation and arguments, which are the guard's to check. */
+export type PageMessage = v.InferOutput<typeof envelope>;
+
+/** `null`: no page of this build sends this. */
+export function readPageMessage(codec: Codec, data: unknown, maxValues: number): PageMessage | null {
+  try {
+    if (!(data instanceof Uint8Array) || !hasAtMostValues(data, maxValues)) return null;
+    return v.parse(envelope, codec.decode(data), { abortEarly: true });
+  } catch {
+    return null;
+  }
+}

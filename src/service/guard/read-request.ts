@@ -1,0 +1,83 @@
+import * as v from 'valibot';
+import type { EvacuationRequest } from '../../domain/actions/evacuation/evacuation';
+import type { ListEdit } from '../../domain/actions/expected/edit';
+import { consumerName } from '../../domain/base/ids';
+import type { TriageDecision, TriageRequest } from '../../domain/cluster/diagnosis/incident';
+import type { ClientQuery } from '../../domain/cluster/model/client-list';
+import type { Credentials } from '../../domain/session/access/credentials';
+import type { AccountSignIn } from '../../domain/session/access/identity';
+import type { Operation } from '../../domain/session/access/roles';
+import type { OpName, Ops } from '../../engine/protocol';
+import type { SignInOp } from '../../engine/sign-in-ops';
+import { isRecord } from '../../lib/is-record';
+import { command, confirmedPlan } from './command-reader';
+import { account, byKind, domain, localTime, named, server, shape, stream, text, type Reader } from './fields';
+import { queryRules } from './query-readers';
+
+type PlainOp = Exclude<OpName, 'accountQuery'>;
+
+const secret = v.string();
+const entry = { stream, consumer: v.nullable(named(consumerName)) };
+const setAside = { reason: text, until: localTime };
+
+const argsOf: { readonly [Name in PlainOp]: Reader<Name extends SignInOp ? never : Ops[Name]['args']> } = {
+  ...{ connect: v.never(), reconnectSealed: v.never(), seal: v.never(), disconnect: v.never(), settings: v.never() },
+  ...{ refresh: v.null(), recording: v.null(), accountAccess: v.null(), accounts: v.null() },
+  clients: shape<ClientQuery>({
+    ...{ state: v.picklist(['open', 'closed']), server: v.nullable(server) },
+    ...{ account: v.nullable(account), subject: v.nullable(text) },
+  }),
+  planCommand: command,
+  runCommand: confirmedPlan,
+  evacuate: byKind<EvacuationRequest>({
+    start: { server, domain, pace: v.picklist(['paced', 'allAtOnce']) },
+    pause: {},
+    cancel: { server, domain },
+  }),
+  triage: shape<TriageRequest>({
+    incident: text,
+    decision: v.nullable(byKind<TriageDecision>({ acknowledged: {}, muted: setAside, accepted: setAside })),
+  }),
+  editExpected: byKind<ListEdit>({ save: {}, keep: entry, drop: entry }),
+  connectAccount: shape<AccountSignIn>({
+    ...{ account: v.nullable(account), urls: v.array(text), inboxPrefix: v.nullable(text) },
+    credentials: byKind<Credentials>({
+      ...{ anonymous: {}, password: { user: text, password: secret }, token: { token: secret } },
+      ...{ nkey: { seed: secret }, creds: { text: secret }, jwt: { jwt: secret } },
+    }),
+  }),
+  disconnectAccount: account,
+};
+
+const sharedOps: readonly PlainOp[] = ['clients', 'accounts'];
+
+/** What a request asks for. Its arguments are read only once the role has been checked. */
+export interface AskedRequest {
+  readonly op: OpName;
+  readonly operation: Operation;
+  /** Pages that repeat it may share one request. */
+  readonly isShared: boolean;
+  readonly readArgs: () => v.SafeParseResult<v.GenericSchema>;
+}
+
+/** `null`: there is no such operation or account query. */
+export function askedIn(op: string, args: unknown): AskedRequest | null {
+  if (isKeyOf(argsOf, op))
+    return {
+      op,
+      operation: op,
+      isShared: sharedOps.includes(op),
+      readArgs: () => v.safeParse(argsOf[op], args, early),
+    };
+  const name = isRecord(args) ? args['name'] : null;
+  if (op !== 'accountQuery' || !isKeyOf(queryRules, name)) return null;
+  const rule = queryRules[name];
+  const query = v.object({ name: v.literal(name), args: rule.args });
+  return { op, operation: `query:${name}`, isShared: rule.isShared, readArgs: () => v.safeParse(query, args, early) };
+}
+
+const early = { abortEarly: true };
+
+function isKeyOf<Table extends object>(table: Table, key: unknown): key is keyof Table & string {
+  return typeof key === 'string' && Object.hasOwn(table, key);
+}
