@@ -15,6 +15,8 @@ export interface TestServiceOptions {
   readonly pages?: string;
   /** The content of its `config.json`. */
   readonly config?: object | undefined;
+  /** Of a provisioned wall. */
+  readonly wallCode?: string;
   /** Further arguments. */
   readonly args?: readonly string[];
 }

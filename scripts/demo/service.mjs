@@ -4,9 +4,10 @@ import { serveCluster } from '../service/for-cluster.mjs';
 import { demoBuild, ensureBuild, serviceBuild } from '../setup/build.mjs';
 import { accountUsersOf, membersOf } from './users.mjs';
 
-/** The Conclave service on the demo's cluster. It keeps its address when it is started again for a new cluster. */
+/** The Conclave service on the demo's cluster. It keeps its addresses when it is started again for a new cluster. */
 export class DemoService {
   #code = randomBytes(16).toString('hex');
+  #wallCode = randomBytes(16).toString('hex');
   #folder;
   #port;
   /** @type {Promise<unknown> | undefined} */
@@ -26,7 +27,7 @@ export class DemoService {
   /**
    * Never rejects, because the demo's own page works without the service.
    * @param {import('../cluster/cluster.mjs').Cluster} cluster
-   * @returns {Promise<string>} what to print: the address, or why there is none
+   * @returns {Promise<string>} what to print: the addresses, or why there are none
    */
   async start(cluster) {
     try {
@@ -40,8 +41,10 @@ export class DemoService {
         pages: demoBuild.directory,
         port: this.#port,
         code: this.#code,
+        wallCode: this.#wallCode,
       });
-      return `Service: ${this.#running.address}`;
+      const wall = `${this.#running.url}/wall.html?wall=provisioned#code=${this.#wallCode}`;
+      return `Wall: ${wall}\nService: ${this.#running.address}`;
     } catch (error) {
       return `The demo runs without the service. ${error instanceof Error ? error.message : String(error)}`;
     }

@@ -15,6 +15,7 @@ import { launchService } from './process.mjs';
  * @property {string} pages folder of the built pages
  * @property {number} [port] defaults to a free port
  * @property {string} [code] of the address; random by default
+ * @property {string} [wallCode] of a provisioned wall; none by default
  * @property {readonly string[]} [args] further arguments
  * @property {string} [program] defaults to the checkout's build
  */
@@ -27,7 +28,7 @@ import { launchService } from './process.mjs';
  * @returns {Promise<ClusterService>}
  */
 export async function serveCluster(options) {
-  const { folder, urls, login, accounts = [], pages, port = 0, args = [], program } = options;
+  const { folder, urls, login, accounts = [], pages, port = 0, args = [], program, wallCode } = options;
   const { code = randomBytes(16).toString('hex') } = options;
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   /** @param {string} name @param {string} content */
@@ -43,6 +44,7 @@ export async function serveCluster(options) {
       ...['--context', context(login)],
       ...accounts.flatMap((account) => ['--account-context', context(account)]),
       ...['--code-file', file('code', code), '--state', join(folder, 'state')],
+      ...(wallCode === undefined ? [] : ['--wall-code-file', file('wall-code', wallCode)]),
       ...['--pages', pages, '--port', String(port)],
       ...args,
     ],

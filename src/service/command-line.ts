@@ -36,6 +36,7 @@ Service:
   --state FOLDER          audit log and history; default ~/.local/state/conclave/<context>
   --config FILE           a config.json with accountPrefix and audit
   --code-file FILE        a secret CODE; the address /#code=CODE then opens any number of times
+  --wall-code-file FILE   a secret CODE for the wall /wall.html?wall=provisioned#code=CODE
   --no-address            print no one-time address, for output that goes to a log
   --pages FOLDER          the built pages; default: those of the package
   -h, --help, --version
@@ -69,6 +70,7 @@ const options = {
   state: text,
   config: { ...text, multiple: true },
   'code-file': text,
+  'wall-code-file': text,
   'no-address': { type: 'boolean' },
   pages: text,
   'webhook-file': text,

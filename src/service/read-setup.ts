@@ -15,6 +15,8 @@ export interface ServiceSetup {
   readonly clusters: ClusterSetups;
   readonly standingCode: string | null;
   readonly metricsToken: string | null;
+  /** Of the provisioned wall. */
+  readonly wallCode: string | null;
   readonly webhook: WebhookSetup | null;
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly state: StateLocation;
@@ -45,6 +47,13 @@ export function readSetup(
       problem: 'The token for metrics is also the code that signs in to the console.',
       next: 'Create another with "openssl rand -hex 24".',
     });
+  const wallCode = readStandingCode(flags['wall-code-file'], '--wall-code-file');
+  if (!wallCode.ok) return wallCode;
+  if (wallCode.value !== null && [standingCode.value, metricsToken.value].includes(wallCode.value))
+    return err({
+      problem: 'The code for the wall also opens the console or the metrics.',
+      next: 'Create another with "openssl rand -hex 24".',
+    });
   const webhook = readWebhookSetup(flags, env);
   if (!webhook.ok) return webhook;
   const pages = readPages(flags.pages ?? pagesFolder, build);
@@ -54,6 +63,7 @@ export function readSetup(
     clusters: clusters.value,
     standingCode: standingCode.value,
     metricsToken: metricsToken.value,
+    wallCode: wallCode.value,
     webhook: webhook.value,
     pages: pages.value,
     state: stateLocation(flags, env),

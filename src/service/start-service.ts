@@ -9,6 +9,8 @@ import { PageSockets } from './http/page-sockets';
 import { route } from './http/routes';
 import type { ServiceSetup } from './read-setup';
 import type { Terminal } from './terminal';
+import { wallWay } from './walls/wall-way';
+import { Walls } from './walls/walls';
 
 export interface RunningService {
   /** Without a trailing slash. */
@@ -28,6 +30,7 @@ export async function startService(
   const opened = await openClusters(setup, terminal);
   if (!opened.ok) return opened;
   const { stateFolder, served: clusters, metrics, fault } = opened.value;
+  const walls = await Walls.open({ stateFolder, now: Date.now, warn: terminal.warn });
   const listening = await listen(setup.port);
   if (!listening.ok) {
     await opened.value.close();
@@ -36,20 +39,24 @@ export async function startService(
   const { server, port } = listening.value;
   const site = localSite(port);
   const { url } = site;
-  const gate = new Gate(site, waysForPeople(site, stateFolder, setup), setup.metricsToken);
+  walls.provision(setup.wallCode, clusters[0].id);
+  const gate = new Gate(site, [wallWay(site, walls), ...waysForPeople(site, stateFolder, setup)], setup.metricsToken);
   const sockets = new PageSockets(gate, clusters);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
-    route({ pages: setup.pages, gate, sockets, clusters, metrics }, request, response).catch((error: unknown) => {
-      if (!request.readableAborted) fault(error);
-      response.destroy();
-    });
+    route({ pages: setup.pages, gate, sockets, clusters, walls, metrics }, request, response).catch(
+      (error: unknown) => {
+        if (!request.readableAborted) fault(error);
+        response.destroy();
+      },
+    );
   });
 
   const stop = async () => {
     sockets.close();
     server.close();
     server.closeAllConnections();
+    await walls.close();
     await opened.value.close();
   };
   const started = await opened.value.start(url);

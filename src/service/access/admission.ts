@@ -19,6 +19,10 @@ export interface Admission {
   readonly isStillValid: () => Promise<boolean>;
   /** Ends the session, and returns the `Set-Cookie` header that removes it. Absent if the service cannot end it. */
   readonly signOut?: () => Promise<string>;
+  /** A `Set-Cookie` header that extends a session which must not expire while it is in use. */
+  readonly renewal?: string;
+  /** Call whenever one of the session's pages shows that it is alive. */
+  readonly noteContact?: () => void;
 }
 
 /** What a browser signs in with. */

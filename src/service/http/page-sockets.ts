@@ -57,9 +57,15 @@ export class PageSockets {
       const page: OpenPage = { admission: admitted.value, close, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
+      for (const sign of ['pong', 'message']) socket.on(sign, () => page.admission.noteContact?.());
       socket.on('error', () => socket.terminate());
       socket.on('close', () => this.#pages.delete(socket));
     });
+  }
+
+  /** How many pages a session has open. */
+  countOf(session: string): number {
+    return [...this.#pages.values()].filter(({ admission }) => admission.session === session).length;
   }
 
   /** Closes the pages of a session that has ended. */

@@ -8,6 +8,8 @@ import { serveFileRequest } from '../files/file-requests';
 import { metricsType } from '../metrics';
 import type { ServedClusters } from '../served-cluster';
 import { serveOutsideClusters } from './cluster-paths';
+import type { Walls } from '../walls/walls';
+import { serveWalls } from '../walls/walls-route';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
 import { placeOf, type HttpCall } from './place';
@@ -22,6 +24,7 @@ export interface RouteDeps {
   readonly gate: Gate;
   readonly sockets: PageSockets;
   readonly clusters: ServedClusters;
+  readonly walls: Walls;
   readonly metrics: () => string;
 }
 
@@ -59,6 +62,8 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
       if (isPost) await cluster.webhook?.test();
       sendJson(response, cluster.webhook?.status ?? null);
     });
+  else if (path === '/walls' || path.startsWith('/walls/'))
+    await guarded('manageWalls', ({ person }) => serveWalls(deps, call, person));
   else if (path.startsWith(`/${filesPath}`))
     await guarded('transferFiles', ({ person }) =>
       serveFileRequest(cluster.files, person.name, target, request, response),

@@ -23,6 +23,7 @@ export async function serveSession(gate: Gate, sockets: PageSockets, call: HttpC
   const { request, response } = call;
   if (request.method === 'POST') return signIn(gate, call);
   const admitted = await gate.admit(request, call);
+  if (admitted.ok && admitted.value.renewal !== undefined) response.setHeader('Set-Cookie', admitted.value.renewal);
   if (!admitted.ok) refuse(response, admitted.error);
   else if (request.method !== 'DELETE') end(response, 200, 'Signed in.');
   else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');

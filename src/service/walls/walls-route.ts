@@ -1,0 +1,102 @@
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import type { Person } from '../../domain/session/access/roles';
+import {
+  provisionedWall,
+  wallDraftSchema,
+  wallLimits,
+  type ChangedWall,
+  type ListedWall,
+  type WallDraft,
+} from '../../domain/session/access/walls';
+import { err, ok, type Result } from '../../lib/result';
+import type { HttpRefusal } from '../access/admission';
+import type { Gate } from '../access/gate';
+import type { PageSockets } from '../http/page-sockets';
+import type { HttpCall } from '../http/place';
+import { refuse, sendJson } from '../http/reply';
+import type { ServedClusters } from '../served-cluster';
+import { parseJson } from '../state/json-file';
+import type { StoredWall } from './wall-file';
+import { sessionOfWall } from './wall-way';
+import type { Walls } from './walls';
+
+interface WallsRouteDeps {
+  readonly walls: Walls;
+  readonly gate: Gate;
+  readonly sockets: PageSockets;
+  readonly clusters: ServedClusters;
+}
+
+type Change = Result<{ readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
+
+const maxDraftBytes = 2048;
+
+const noSuchRequest: HttpRefusal = { status: 405, text: 'There is no such request about walls.' };
+const noSuchWall: HttpRefusal = { status: 404, text: 'There is no such wall.' };
+const tooMany: HttpRefusal = { status: 409, text: `A service has at most ${String(wallLimits.walls)} walls.` };
+const notSaved: HttpRefusal = { status: 507, text: 'The change applies, but it could not be saved.' };
+const invalidDraft: HttpRefusal = {
+  status: 400,
+  text: `A wall needs a "name" of up to ${String(wallLimits.nameLength)} characters, and its settings as a "query".`,
+};
+
+/** Lists and changes the walls, for a person who may. A new wall shows the cluster under whose path it is created. */
+export async function serveWalls(deps: WallsRouteDeps, call: HttpCall, person: Person): Promise<void> {
+  const { request, response, target } = call;
+  if (request.method === 'GET' && target.pathname === '/walls') {
+    const list = deps.walls.list().map((wall) => listed(deps, wall));
+    sendJson(response, list);
+    return;
+  }
+  const changed = await change(deps, call, person);
+  if (!changed.ok) refuse(response, changed.error);
+  else if (await deps.walls.save())
+    sendJson(response, { wall: listed(deps, changed.value.wall), code: changed.value.code } satisfies ChangedWall);
+  else refuse(response, notSaved);
+}
+
+async function change({ walls, sockets }: WallsRouteDeps, call: HttpCall, person: Person): Promise<Change> {
+  const { request, target, cluster } = call;
+  const [, id, part = ''] = /^\/walls\/([^/]*)(.*)$/.exec(target.pathname) ?? [];
+  const draft = await readDraft(request);
+  if (id === undefined) {
+    if (request.method !== 'POST') return err(noSuchRequest);
+    if (draft === null) return err(invalidDraft);
+    const wall = walls.create(draft, cluster.id, person.name);
+    return wall === null ? err(tooMany) : ok({ wall, code: walls.issueCode(wall) });
+  }
+  const wall = walls.find(id);
+  if (wall === undefined) return err(noSuchWall);
+  const asked = `${request.method ?? ''}${part}`;
+  // Also a second time, because the first may not have been saved, or its response was lost.
+  if (asked === 'DELETE') {
+    walls.revoke(wall);
+    sockets.closeAllOf(sessionOfWall(id));
+    return ok({ wall, code: null });
+  }
+  if (wall.isRevoked) return err(noSuchWall);
+  // Its only secret is the one in its file.
+  if (id === provisionedWall) return err(noSuchRequest);
+  if (asked === 'POST/address') return ok({ wall, code: walls.issueCode(wall) });
+  if (asked === 'POST/token') return ok({ wall, code: walls.issueToken(wall) });
+  if (asked !== 'PUT') return err(noSuchRequest);
+  if (draft === null) return err(invalidDraft);
+  walls.edit(wall, draft);
+  return ok({ wall, code: null });
+}
+
+async function readDraft(request: IncomingMessage): Promise<WallDraft | null> {
+  const fits = Number(request.headers['content-length']) <= maxDraftBytes;
+  return fits ? parseJson(await text(request), wallDraftSchema) : null;
+}
+
+function listed({ gate, sockets, clusters }: WallsRouteDeps, wall: StoredWall): ListedWall {
+  const { id, name, query, cluster, createdBy, createdAt, lastContact } = wall;
+  const isServed = clusters.some((served) => served.id === cluster);
+  return {
+    ...{ id, name, query, cluster, createdBy, createdAt, lastContact },
+    document: isServed ? `${gate.site.url}/clusters/${cluster}/wall.html` : null,
+    connections: sockets.countOf(sessionOfWall(id)),
+  };
+}
