@@ -36,6 +36,7 @@ import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { AccountSignIn, Identity } from '../domain/session/access/identity';
 import type { Person } from '../domain/session/access/roles';
 import type { AuditTarget } from '../domain/session/installation/audit-target';
+import type { ClusterTag } from '../domain/session/installation/served-clusters';
 import type { Thresholds } from '../domain/session/installation/thresholds';
 import type { Result } from '../lib/result';
 
@@ -80,6 +81,8 @@ interface HelloMessage {
   readonly protocol: number;
   readonly build: string;
   readonly entry: EngineEntry;
+  /** Sent by the service only. */
+  readonly cluster?: ClusterTag;
   /** Only from the service. */
   readonly person?: Person;
 }

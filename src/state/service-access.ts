@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
+import { goneHeader } from '../domain/session/installation/served-clusters';
 
 /**
  * Why the service does not let this browser in. `ended`: its sign-in expired, or it signed out in another tab.
@@ -13,6 +14,8 @@ const responseTimeout: DurationMs = 10_000;
 
 /** `null`: admitted, or unknown. The cookie is hidden from scripts, so only the service can tell. */
 export const accessDenial = createStore<AccessDenial | null>(() => null);
+/** The service has said that it has no cluster under this page's path. */
+export const clusterGone = createStore(() => false);
 /** The code of a one-time address, until the service has accepted or rejected it. */
 let pendingCode: string | null = null;
 let redeeming = Promise.resolve();
@@ -26,6 +29,10 @@ export function ownWall(): string | null {
 
 export function useAccessDenial(): AccessDenial | null {
   return useStore(accessDenial);
+}
+
+export function useIsClusterGone(): boolean {
+  return useStore(clusterGone);
 }
 
 /** Signs in with the code of a one-time address. If the service does not respond, {@link redeemCode} tries again. */
@@ -82,5 +89,6 @@ async function requestSession(init: RequestInit): Promise<number | null> {
   const wall = ownWall();
   const path = wall === null ? 'session' : `session?wall=${encodeURIComponent(wall)}`;
   const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(responseTimeout) }).catch(() => null);
+  clusterGone.setState(reply?.headers.has(goneHeader) ?? false, true);
   return reply === null || reply.status >= 500 ? null : reply.status;
 }

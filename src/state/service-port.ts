@@ -3,6 +3,7 @@ import { Codec } from '../engine/codec';
 import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../engine/protocol';
 import type { SpawnEngine } from './engine-port';
 import { OfferedFiles } from './offered-files';
+import { acceptCluster } from './served-cluster';
 import { checkAccess, noteAdmitted, ownWall, redeemCode } from './service-access';
 import { trust } from './trust';
 
@@ -23,7 +24,7 @@ export function serviceSpawner(build: string): SpawnEngine {
     const closed = new AbortController();
     const { signal } = closed;
     let socket: WebSocket | null = null;
-    /** `null` once the socket is open. */
+    /** `null` once the socket is known to lead to this page's cluster. */
     let unsent: Uint8Array<ArrayBuffer>[] | null = [];
 
     const post = (message: ToEngine | UnreadableMessage) => {
@@ -37,13 +38,20 @@ export function serviceSpawner(build: string): SpawnEngine {
     const onOpen = () => {
       noteAdmitted();
       if (wall !== null) void checkAccess();
-      for (const bytes of unsent ?? []) socket?.send(bytes);
-      unsent = null;
+    };
+    const close = () => {
+      closed.abort();
+      socket?.close();
     };
     const onMessage = ({ data }: MessageEvent<string | ArrayBuffer>) => {
       const message = trust<FromEngine | FileMessage>(
         typeof data === 'string' ? JSON.parse(data) : codec.decode(new Uint8Array(data)),
       );
+      if (message.type === 'hello') {
+        if (message.cluster !== undefined && !acceptCluster(message.cluster)) return close();
+        for (const bytes of unsent ?? []) socket?.send(bytes);
+        unsent = null;
+      }
       if (message.type === 'read' || message.type === 'release') files.receive(message);
       else listener.message(message);
     };
@@ -64,12 +72,6 @@ export function serviceSpawner(build: string): SpawnEngine {
       socket.addEventListener('close', onClose, { signal });
     });
 
-    return {
-      post,
-      close() {
-        closed.abort();
-        socket?.close();
-      },
-    };
+    return { post, close };
   };
 }

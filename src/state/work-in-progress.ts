@@ -48,3 +48,11 @@ export function confirmInterrupt(ends: (work: WorkInProgress) => boolean = () =>
     workInProgress.setState({ question: { works: ending, answer } });
   });
 }
+
+/** Loads another document, once the user has agreed to interrupt this page's work. */
+export async function leaveFor(address: string): Promise<void> {
+  if (!(await confirmInterrupt())) return;
+  // Otherwise the browser would ask again.
+  workInProgress.setState({ works: [] });
+  location.assign(address);
+}

@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import { IconButton } from './button';
 import { TableHostContext, useTableHost } from './data-table/table-context';
+import { pageSubject } from './page-subject';
 
 export interface DialogProps {
   readonly title: ReactNode;
@@ -36,6 +37,7 @@ export function Dialog(props: DialogProps) {
   // Dragging a text selection out of the dialog ends in a click outside it, which must not close it.
   const pressed = useRef<EventTarget | null>(null);
   const heading = useId();
+  const subject = bare ? null : pageSubject();
   const [host, slotRef] = useTableHost(true);
   useEffect(() => {
     const element = dialog.current;
@@ -50,6 +52,7 @@ export function Dialog(props: DialogProps) {
     <dialog
       ref={dialog}
       aria-labelledby={heading}
+      aria-description={subject ?? undefined}
       onCancel={(event) => {
         event.preventDefault();
         onClose();
@@ -75,6 +78,14 @@ export function Dialog(props: DialogProps) {
           <h2 id={heading} className="type-section truncate">
             {title}
           </h2>
+          {subject !== null && (
+            <span
+              data-testid="dialog-subject"
+              className="type-strong mx-2 max-w-[45%] shrink-0 truncate rounded-control bg-accent-tint px-2 py-0.5"
+            >
+              {subject}
+            </span>
+          )}
           <div ref={slotRef} className="ml-auto flex" />
           {!bare && (
             <IconButton label={closeLabel} onClick={onClose}>

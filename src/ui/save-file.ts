@@ -1,3 +1,5 @@
+import { pageSubject } from './page-subject';
+
 /** How long a browser may take to start the download, in ms. */
 const revokeDelayMs = 30_000;
 
@@ -25,6 +27,7 @@ export async function saveLinkedFile({ address }: LinkedFile, name: string): Pro
 function followLink(address: string, name: string): void {
   const link = document.createElement('a');
   link.href = address;
-  link.download = name.replace(/[^\w.-]+/g, '-');
+  const subject = pageSubject();
+  link.download = (subject === null ? name : `${subject}-${name}`).replace(/[^\w.-]+/g, '-');
   link.click();
 }

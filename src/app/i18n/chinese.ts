@@ -10,6 +10,7 @@ import buckets from './zh-CN/buckets';
 import checks from './zh-CN/checks';
 import client from './zh-CN/client';
 import clients from './zh-CN/clients';
+import clusters from './zh-CN/clusters';
 import config from './zh-CN/config';
 import connect from './zh-CN/connect';
 import consumer from './zh-CN/consumer';
@@ -63,6 +64,7 @@ export const chinese = {
   checks,
   client,
   clients,
+  clusters,
   config,
   connect,
   consumer,

@@ -4,21 +4,26 @@ import { ConnectFrame } from '../../pages/connect/connect-frame';
 import { ProblemNotice } from '../../pages/connect/problem-notice';
 import type { EngineState } from '../../state/engine-client';
 import { reloadWithInput } from '../../state/kept-input';
-import { useAccessDenial, type AccessDenial } from '../../state/service-access';
+import { useContextLabel } from '../../state/served-cluster';
+import { useAccessDenial, useIsClusterGone, type AccessDenial } from '../../state/service-access';
 import { useEngineState, useStatus } from '../../state/use-engine-state';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { UpgradeNotice } from '../../widgets/upgrade-notice';
+import { ClusterGone } from '../clusters/cluster-gone';
+import { LazyClusterLinks } from '../clusters/lazy-parts';
 import { LanguageSwitch } from '../shell/language-switch';
 import { Brand } from '../shell/logo';
 
-type Obstacle = AccessDenial | 'wrongBuild' | 'lost' | 'notConnected';
+type Obstacle = AccessDenial | 'clusterGone' | 'wrongBuild' | 'lost' | 'notConnected';
 
 /** Says why the service shows no cluster. The page keeps reconnecting meanwhile, so this screen ends with its cause. */
 export function ServiceScreen() {
   const { t } = useTranslation();
   const state = useEngineState();
-  const obstacle = useAccessDenial() ?? obstacleOf(state);
+  const denial = useAccessDenial();
+  const obstacle = useIsClusterGone() ? 'clusterGone' : (denial ?? obstacleOf(state));
+  const hasOthers = useContextLabel() !== null;
   const isAsked = useLocation({ select: ({ pathname }) => pathname === '/connect' });
   useEffect(() => {
     // The service chooses the cluster, so there is nothing to connect to.
@@ -29,6 +34,7 @@ export function ServiceScreen() {
     <div className="appear-late" data-testid="service-screen" data-state={obstacle}>
       <ConnectFrame mark={<Brand />} settings={<LanguageSwitch />} title={t('service:title')} lead={t('service:lead')}>
         <ObstacleNotice obstacle={obstacle} />
+        {obstacle === 'notConnected' && hasOthers && <LazyClusterLinks />}
       </ConnectFrame>
     </div>
   );
@@ -45,6 +51,8 @@ function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
   const { t } = useTranslation();
   const problem = useStatus()?.problem ?? null;
   switch (obstacle) {
+    case 'clusterGone':
+      return <ClusterGone />;
     case 'wrongBuild':
       return <UpgradeNotice onReload={reloadWithInput} />;
     case 'lost':

@@ -1,9 +1,12 @@
 import type { ReactNode } from 'react';
 import { EngineClient } from '../../state/engine-client';
-import { accessDenial, signInWithCode } from '../../state/service-access';
+import { servedCluster } from '../../state/served-cluster';
+import { accessDenial, clusterGone, signInWithCode } from '../../state/service-access';
 import { serviceSpawner } from '../../state/service-port';
+import { setPageSubject } from '../../ui/page-subject';
 import { setMessageContext } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
+import { literal } from '../../widgets/literal';
 import { serviceMessages } from '../i18n/service-messages';
 import { addMessages } from '../i18n/start';
 import { setServiceParts } from '../shell/service-parts';
@@ -31,5 +34,9 @@ export function joinService(build: string): EngineClient {
   accessDenial.subscribe((denial) => {
     if (denial !== null) client.forgetSession();
   });
+  clusterGone.subscribe((isGone) => {
+    if (isGone) client.forgetSession();
+  });
+  servedCluster.subscribe((tag) => setPageSubject(tag?.label ? literal(tag.label) : null));
   return client;
 }

@@ -2,7 +2,7 @@ import { lazy, Suspense, useEffect } from 'react';
 import { useEngine } from '../../state/engine-context';
 import { useEngineState } from '../../state/use-engine-state';
 import { useEvacuationRun } from '../../state/use-rows';
-import { beginWork, useWorkInProgress } from '../../state/work-in-progress';
+import { beginWork, useWorkInProgress, workInProgress } from '../../state/work-in-progress';
 import { loadPageMessages } from '../i18n/start';
 import { ErrorBoundary } from './error-boundary';
 
@@ -12,7 +12,9 @@ const loadDialog = async () => {
 };
 const LeavingDialog = lazy(loadDialog);
 
-const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+function ask(event: BeforeUnloadEvent): void {
+  if (workInProgress.getState().works.length > 0) event.preventDefault();
+}
 
 /** Asks for confirmation before closing the page or signing out interrupts a running task. */
 export function LeaveGuard() {

@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { Menu } from 'lucide-react';
 import { paths } from '../../state/paths';
+import { useContextLabel } from '../../state/served-cluster';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
 import { Mark } from '../../ui/mark';
@@ -8,6 +9,7 @@ import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
+import { LazyClusterSwitch } from '../clusters/lazy-parts';
 import { Brand } from './logo';
 import { hasPhoneTab, navGroups, navItems, phoneTabs, type NavItem } from './nav';
 import { useRouteInfo } from './route-info';
@@ -78,7 +80,12 @@ function ClusterName({ cluster }: { readonly cluster: string }) {
   const { t } = useTranslation();
   const name = useCluster()?.name ?? cluster;
   const { mark } = useWorstState();
-  return (
+  const hasOthers = useContextLabel() !== null;
+  return hasOthers ? (
+    <div className="px-2 pt-3">
+      <LazyClusterSwitch isCompact={false} />
+    </div>
+  ) : (
     <div className="px-4 pt-3">
       <p className="type-label text-text-3">{t('shell:cluster')}</p>
       <p className="type-strong flex items-center gap-3">

@@ -10,6 +10,7 @@ export interface PaletteEntry {
   readonly what:
     | { readonly kind: 'screen' }
     | { readonly kind: 'server' }
+    | { readonly kind: 'cluster'; readonly state: string }
     | { readonly kind: 'stream'; readonly account: string };
 }
 

@@ -1,8 +1,12 @@
 import { clsx } from 'clsx';
 import { useId, useMemo, useState, type KeyboardEvent } from 'react';
 import { useServers, useStreams } from '../../state/use-rows';
+import { leaveFor } from '../../state/work-in-progress';
 import { Dialog } from '../../ui/dialog';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
+import { useClusterEntries } from '../clusters/use-cluster-entries';
+import { destinations } from './nav';
 import { matchEntries, paletteEntries, type PaletteEntry } from './palette-entries';
 
 const maxResults = 12;
@@ -27,13 +31,19 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
     () => paletteEntries(cluster, (screen) => t(`shell:nav.${screen}`), servers, streams),
     [cluster, t, servers, streams],
   );
-  const { shown, more } = useMemo(() => matchEntries(entries, query, maxResults), [entries, query]);
+  const clusters = useClusterEntries();
+  // After the pages, so that Enter in an empty palette never changes the cluster.
+  const { shown, more } = useMemo(
+    () => matchEntries(entries.toSpliced(destinations.length, 0, ...clusters), query, maxResults),
+    [entries, clusters, query],
+  );
   const active = Math.min(at, shown.length - 1);
 
   const go = (entry: PaletteEntry | undefined) => {
     if (entry === undefined) return;
     onClose();
-    location.assign(entry.href);
+    if (entry.what.kind === 'cluster') void leaveFor(entry.href);
+    else location.assign(entry.href);
   };
   const onKeys = (event: KeyboardEvent) => {
     if (event.key === 'Enter') go(shown[active]);
@@ -97,6 +107,8 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
         return t('shell:palette.screen');
       case 'server':
         return t('shell:palette.server');
+      case 'cluster':
+        return joinFacts([t('clusters:inPalette'), what.state]);
       case 'stream':
         return t('shell:palette.stream', { account: what.account });
     }

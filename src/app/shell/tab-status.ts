@@ -1,8 +1,10 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
+import { useContextLabel } from '../../state/served-cluster';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
 import { crumbsOf, useRouteInfo } from './route-info';
 import { useWorstState } from './use-worst-state';
 
@@ -18,9 +20,15 @@ const titlePrefixes: Readonly<Record<HealthMark, string>> = {
 export function useTabStatus(): void {
   const { t } = useTranslation();
   const shown = useWorstState().mark;
+  const label = useContextLabel();
   const crumbs = crumbsOf(useRouteInfo(), (screen) => t(`shell:nav.${screen}`));
   const product = t('shell:product');
-  const title = joinFacts([...crumbs.map((crumb) => crumb.text).toReversed(), product]);
+  // The label comes first, because a narrow tab shows little else.
+  const title = joinFacts([
+    ...(label === null ? [] : [literal(label)]),
+    ...crumbs.map((crumb) => crumb.text).toReversed(),
+    product,
+  ]);
   // After signing out, the tab must show nothing of the cluster.
   useEffect(() => () => showInTab(product, 'unknown'), [product]);
   useEffect(() => showInTab(`${titlePrefixes[shown]}${title}`, shown), [shown, title]);

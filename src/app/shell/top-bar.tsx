@@ -1,8 +1,10 @@
 import { useSearch } from '@tanstack/react-router';
 import { Fragment } from 'react';
+import { useClusterLabel, useContextLabel } from '../../state/served-cluster';
 import { useCluster } from '../../state/use-rows';
 import { Kbd } from '../../ui/kbd';
 import { useTranslation } from '../../ui/translate';
+import { LazyClusterSwitch } from '../clusters/lazy-parts';
 import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
 import { crumbsOf, useRouteInfo } from './route-info';
@@ -10,9 +12,15 @@ import { crumbsOf, useRouteInfo } from './route-info';
 /** Breadcrumbs, the number of responding servers and the palette button. */
 export function TopBar({ onJump }: { readonly onJump: () => void }) {
   const { t } = useTranslation();
+  const hasOthers = useContextLabel() !== null;
   const apple = navigator.userAgent.includes('Mac');
   return (
     <header className="flex h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5">
+      {hasOthers && (
+        <div className="max-w-32 shrink-0 md:hidden">
+          <LazyClusterSwitch isCompact />
+        </div>
+      )}
       <Crumbs />
       <div className="ml-auto flex shrink-0 items-center gap-2">
         <div className="md:hidden">
@@ -38,7 +46,8 @@ function Crumbs() {
   const place = useRouteInfo();
   const row = useCluster();
   // Use the cluster's display name, not its URL key.
-  const name = row !== null && row.key === place.cluster ? row.name : null;
+  const label = useClusterLabel();
+  const name = row?.key === place.cluster ? label : null;
   const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
   const domain = typeof search['domain'] === 'string' ? search['domain'] : '';
   const crumbs = crumbsOf(place, (screen) => t(`shell:nav.${screen}`), { clusterName: name, domain });

@@ -30,9 +30,11 @@ export function servePageSocket(
   cluster: ServedCluster,
   person: Person,
 ): ClosePage {
+  const { id, label } = cluster;
   const { build, entry } = cluster.holder.engine;
   // As JSON, so that a page of any build can read it and offer a reload.
-  socket.send(JSON.stringify({ type: 'hello', protocol: protocolVersion, build, entry, person } satisfies FromEngine));
+  const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: { id, label } };
+  socket.send(JSON.stringify(hello));
   return pageBuild === build ? new SocketPage(socket, cluster, person).close : socket.close.bind(socket);
 }
 

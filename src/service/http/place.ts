@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { goneHeader } from '../../domain/session/installation/served-clusters';
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal } from '../access/admission';
 import type { ServedCluster, ServedClusters } from '../served-cluster';
@@ -24,7 +25,8 @@ export function placeOf(request: IncomingMessage, clusters: ServedClusters): Res
   const { id, rest } = splitPath(target.pathname);
   if (id === null) return ok({ cluster: clusters[0], target });
   const cluster = clusters.find((one) => one.id === id);
-  if (cluster === undefined) return err({ status: 404, text: 'This service has no such cluster.' });
+  if (cluster === undefined)
+    return err({ status: 404, text: 'This service has no such cluster.', headers: { [goneHeader]: '1' } });
   target.pathname = rest;
   return ok({ cluster, target });
 }

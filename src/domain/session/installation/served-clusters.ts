@@ -8,6 +8,9 @@ export interface ClusterTag {
   readonly label: string | null;
 }
 
+/** Marks the 404 for a cluster that the service does not have. Some proxies send a 404 while the service is down. */
+export const goneHeader = 'Conclave-No-Such-Cluster';
+
 /** What the service says about each of its clusters. */
 export const listedClusterSchema = v.object({
   id: v.string(),

@@ -1,0 +1,31 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { labelledName } from '../../domain/session/installation/served-clusters';
+import { servedCluster } from '../../state/served-cluster';
+import { useClusterList } from '../../state/use-cluster-list';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import type { PaletteEntry } from '../shell/palette-entries';
+import { useRouteInfo } from '../shell/route-info';
+import { stateWord } from './cluster-state';
+import { switchTarget } from './switch-target';
+
+/** The service's other clusters, for the palette. */
+export function useClusterEntries(): readonly PaletteEntry[] {
+  const { t } = useTranslation();
+  const own = useStore(servedCluster);
+  const { clusters, isStale } = useClusterList(own !== null && own.label !== null);
+  const { screen, part } = useRouteInfo();
+  return useMemo(
+    () =>
+      clusters
+        .filter(({ id }) => id !== own?.id)
+        .map((cluster) => ({
+          id: `cluster ${cluster.id}`,
+          text: literal(labelledName(cluster.label, cluster.name) ?? ''),
+          href: switchTarget(cluster, { screen, part }),
+          what: { kind: 'cluster', state: stateWord(t, cluster, isStale) },
+        })),
+    [clusters, isStale, own, screen, part, t],
+  );
+}
