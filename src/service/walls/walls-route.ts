@@ -93,10 +93,11 @@ async function readDraft(request: IncomingMessage): Promise<WallDraft | null> {
 
 function listed({ gate, sockets, clusters }: WallsRouteDeps, wall: StoredWall): ListedWall {
   const { id, name, query, cluster, createdBy, createdAt, lastContact } = wall;
-  const isServed = clusters.some((served) => served.id === cluster);
+  const served = clusters.find((one) => one.id === cluster);
   return {
-    ...{ id, name, query, cluster, createdBy, createdAt, lastContact },
-    document: isServed ? `${gate.site.url}/clusters/${cluster}/wall.html` : null,
+    ...{ id, name, query, createdBy, createdAt, lastContact },
+    cluster: served === undefined ? cluster : served.label,
+    document: served === undefined ? null : `${gate.site.url}/clusters/${cluster}/wall.html`,
     connections: sockets.countOf(sessionOfWall(id)),
   };
 }

@@ -20,8 +20,8 @@ export const listedWallSchema = v.object({
   id: v.string(),
   name: v.string(),
   query: v.string(),
-  /** The name of its cluster. */
-  cluster: v.string(),
+  /** Tells its cluster from the service's others. `null`: there are none. */
+  cluster: v.nullable(v.string()),
   /** The URL of its `wall.html`. `null`: the service no longer has its cluster. */
   document: v.nullable(v.string()),
   /** `null` for the provisioned wall. */
