@@ -28,6 +28,7 @@ import type { Summary } from '../domain/cluster/model/summary';
 import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ConsumerRow } from '../domain/cluster/trends/consumer-row';
+import type { ConsumersBehind } from '../domain/cluster/trends/consumers-behind';
 import type { RowTrend, Trend, TrendQuery } from '../domain/cluster/trends/trend';
 import type { ConnectionState } from '../domain/replies/observation';
 import type { AccessReport, AccountConnectionInfo } from '../domain/session/access/account-route';
@@ -141,6 +142,8 @@ export interface Topics {
   readonly consumers: ConsumerModel;
   /** The same consumers as small rows with their trends. Watching all of them only shortens the usual poll's period. */
   readonly consumerList: ConsumerRow;
+  /** One row. Watching it adds no poll. */
+  readonly consumersBehind: ConsumersBehind;
   /** At most one row: the history that the filter's `trend` selects. */
   readonly trend: Trend;
   /** One row for each subject of the kind in the filter's `trend`. */

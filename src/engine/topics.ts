@@ -78,6 +78,8 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
       return filter.stream === undefined ? view.model.consumers : consumersOf(view.model, filter.stream);
     case 'consumerList':
       return view.trends?.consumers(view.model, filter.stream) ?? null;
+    case 'consumersBehind':
+      return view.trends && atMostOne(view.trends.behind(view.model));
     case 'trend':
       return view.trends && atMostOne(filter.trend ? view.trends.trend(view.model, filter.trend) : null);
     case 'rowTrends':

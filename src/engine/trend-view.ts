@@ -4,6 +4,7 @@ import type { ConsumerKey, StreamKey } from '../domain/base/ids';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { consumerList, type ConsumerList } from '../domain/cluster/trends/consumer-list';
 import type { ConsumerRow } from '../domain/cluster/trends/consumer-row';
+import { consumersBehind, type ConsumersBehind } from '../domain/cluster/trends/consumers-behind';
 import { TrendHistory } from '../domain/cluster/trends/history';
 import { rowTrendOf, trendOf } from '../domain/cluster/trends/read';
 import type { RowTrend, Trend, TrendKind, TrendQuery } from '../domain/cluster/trends/trend';
@@ -36,11 +37,12 @@ export class TrendView {
   readonly #trends = new Reads<Trend | null>();
   readonly #rows = new Reads<ReadonlyMap<string, RowTrend>>();
   readonly #consumers = new Reads<ConsumerList>();
+  readonly #behind = new Reads<ConsumersBehind>();
 
   observe(model: ClusterModel): void {
     const replicas = [...model.servers.values()].reduce((sum, { totals }) => sum + (totals?.streams ?? 0), 0);
     this.history.observe(model, { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) });
-    for (const reads of [this.#trends, this.#rows, this.#consumers]) reads.dropUnwanted();
+    for (const reads of [this.#trends, this.#rows, this.#consumers, this.#behind]) reads.dropUnwanted();
   }
 
   trend(model: ClusterModel, query: TrendQuery): Trend | null {
@@ -60,6 +62,11 @@ export class TrendView {
     return this.#consumers.get(stream ?? '', [this.history.version, model.consumers], (known) =>
       consumerList(this.history, model, stream, known),
     ).rows;
+  }
+
+  behind(model: ClusterModel): ConsumersBehind {
+    const all = this.consumers(model, undefined);
+    return this.#behind.get('', [all], () => consumersBehind(all.values()));
   }
 }
 

@@ -26,6 +26,7 @@ const order: readonly TopicName[] = [
   'lagHistory',
   'streams',
   'consumerList',
+  'consumersBehind',
   'expectedAssets',
   'rowTrends',
 ];

@@ -1,6 +1,7 @@
 import { useCallback, useMemo } from 'react';
 import type { StreamKey } from '../domain/base/ids';
 import { toStaleConsumerRow, type ConsumerRow } from '../domain/cluster/trends/consumer-row';
+import type { ConsumersBehind } from '../domain/cluster/trends/consumers-behind';
 import {
   toStaleRowTrend,
   toStaleTrend,
@@ -38,4 +39,9 @@ export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number
 export function useConsumerList(stream?: StreamKey): TopicListing<ConsumerRow> {
   const listing = useSelected('consumerList', stream === undefined ? {} : { stream }, whole);
   return useStaleIfEngineLost(listing, toStaleConsumerRows);
+}
+
+/** `null` until known. Only current while the cluster's `link` is live. */
+export function useConsumersBehind(): ConsumersBehind | null {
+  return useSelected('consumersBehind', {}, (listing) => listing.rows[0] ?? null);
 }

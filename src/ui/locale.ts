@@ -43,26 +43,37 @@ const conventions: Readonly<Record<Language, Conventions>> = {
   },
 };
 
-/** Formatters are expensive to create, so each language change creates them once. */
-function localeOf(language: Language) {
+const clockFields = { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' } as const;
+
+/** Formatters are expensive to create, so each change of language or time zone creates them once. */
+function localeOf(language: Language, timeZone: string | undefined) {
   const { tag } = conventions[language];
   const decimals = (digits: number) =>
     new Intl.NumberFormat(tag, { minimumFractionDigits: digits, maximumFractionDigits: digits });
   return {
     language,
+    timeZone,
     ...conventions[language],
     number: new Intl.NumberFormat(tag),
     decimals: [decimals(0), decimals(1), decimals(2)] as const,
     lists: { and: new Intl.ListFormat(tag), or: new Intl.ListFormat(tag, { type: 'disjunction' }) },
-    clock: new Intl.DateTimeFormat(tag, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }),
+    clock: new Intl.DateTimeFormat(tag, { ...clockFields, timeZone }),
+    // Dates are ISO 8601 in every language, so that they sort and match server logs.
+    day: new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit', timeZone }),
+    zone: new Intl.DateTimeFormat('en', { timeZoneName: 'short', timeZone }),
   };
 }
 
-let locale = localeOf('en');
+let locale = localeOf('en', undefined);
 
 /** Switches the conventions. `app/i18n` calls this together with the switch of the messages. */
 export function setLocale(language: Language): void {
-  locale = localeOf(language);
+  locale = localeOf(language, locale.timeZone);
+}
+
+/** Sets the time zone of all dates and times, by its IANA name. `null`: the browser's. */
+export function setTimeZone(timeZone: string | null): void {
+  locale = localeOf(locale.language, timeZone ?? undefined);
 }
 
 export function currentLanguage(): Language {
@@ -115,22 +126,23 @@ export function withLabel(label: string, value: string): string {
   return `${label}${locale.afterLabel}${value}`;
 }
 
-/** Time of day in the browser's time zone: `01:03:46`. Takes milliseconds since 1970. */
+/** Time of day: `01:03:46`. Takes milliseconds since 1970. */
 export function formatClock(ms: number): string {
   return locale.clock.format(ms);
 }
 
-// Dates are ISO 8601 in every language, so that they sort and match server logs.
-const isoDay = new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit' });
-const timeZone = new Intl.DateTimeFormat('en', { timeZoneName: 'short' });
+/** `2026-11-21`. */
+export function formatDay(ms: number): string {
+  return locale.day.format(ms);
+}
 
 /** Date and time of day: `2026-11-21 01:03:46`. */
 export function formatMoment(ms: number): string {
-  return `${isoDay.format(ms)} ${formatClock(ms)}`;
+  return `${formatDay(ms)} ${formatClock(ms)}`;
 }
 
 /** With milliseconds and time zone, for tooltips and the clipboard: `2026-11-21 01:03:46.912 UTC`. */
 export function formatExact(ms: number): string {
-  const zone = timeZone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
+  const zone = locale.zone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
   return `${formatMoment(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
 }

@@ -1,8 +1,7 @@
-import { formatClock, formatMoment } from '../ui/locale';
+import { formatClock, formatDay, formatMoment } from '../ui/locale';
 import { useNow } from '../ui/use-now';
 
-const dayOf = (ms: number) => formatMoment(ms).slice(0, 10);
-export const isSameDay = (a: number, b: number) => new Date(a).toDateString() === new Date(b).toDateString();
+export const isSameDay = (a: number, b: number) => formatDay(a) === formatDay(b);
 
 /** The time of day, with the date unless it is that of `reference`, which is usually now. */
 export function formatWhen(ms: number, reference: number): string {
@@ -20,7 +19,7 @@ interface DayRowProps {
 export function DayRow({ at, above, className = '' }: DayRowProps) {
   if (above === undefined) return <FirstDayRow at={at} className={className} />;
   if (isSameDay(at, above)) return null;
-  return <li className={`type-label border-b border-line py-1 text-text-3 ${className}`}>{dayOf(at)}</li>;
+  return <li className={`type-label border-b border-line py-1 text-text-3 ${className}`}>{formatDay(at)}</li>;
 }
 
 /** Only the first row follows the clock. */

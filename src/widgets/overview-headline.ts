@@ -167,7 +167,7 @@ function beingRead(t: Translate, { reading, readingConsumers }: Summary): readon
 }
 
 /** What the next failure would cost the streams. The page of failure impact has the details. */
-function streamRisks(t: Translate, summary: Summary): readonly string[] {
+export function streamRisks(t: Translate, summary: Summary): readonly string[] {
   const { streams, unseenAccounts, single, replicated, surviveOne } = summary;
   if (streams === 0) return [t(unseenAccounts.length > 0 ? 'overview:sentence.noneKnown' : 'overview:sentence.none')];
   const r1Streams = single.reduce((sum, entry) => sum + entry.streams, 0);

@@ -46,6 +46,7 @@ import streams from './zh-CN/streams';
 import topology from './zh-CN/topology';
 import trends from './zh-CN/trends';
 import ui from './zh-CN/ui';
+import wall from './zh-CN/wall';
 import webhook from './zh-CN/webhook';
 import whatIf from './zh-CN/what-if';
 import wizard from './zh-CN/wizard';
@@ -100,6 +101,7 @@ export const chinese = {
   topology,
   trends,
   ui,
+  wall,
   webhook,
   'what-if': whatIf,
   wizard,

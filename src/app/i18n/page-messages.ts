@@ -32,6 +32,7 @@ import servers from './en/servers';
 import streams from './en/streams';
 import topology from './en/topology';
 import trends from './en/trends';
+import wall from './en/wall';
 import webhook from './en/webhook';
 import whatIf from './en/what-if';
 
@@ -71,6 +72,7 @@ export const pageMessages = {
   streams,
   topology,
   trends,
+  wall,
   webhook,
   'what-if': whatIf,
 };

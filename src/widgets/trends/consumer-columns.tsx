@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { approximate, compare, type Count } from '../../domain/base/count';
 import { consumerStates, type ConsumerRow, type Drain } from '../../domain/cluster/trends/consumer-row';
+import { isStuck } from '../../domain/cluster/trends/consumers-behind';
 import { compareNames } from '../../lib/compare-names';
 import { Bar } from '../../ui/bar';
 import type { Column, RowData, RowTone } from '../../ui/data-table/column';
@@ -17,9 +18,6 @@ import { formatEstimate } from './forecast-text';
 import { rateColumn, sparkColumn } from './trend-columns';
 
 type ConsumerColumn = Column<ConsumerRow>;
-
-/** Nothing is delivered, and that is a problem. */
-const isStuck = ({ state }: ConsumerRow) => state === 'stalled' || state === 'unbound';
 
 export function consumerTone(row: ConsumerRow): RowTone {
   return isStuck(row) ? 'warn' : row.unprocessed === null ? 'silent' : 'normal';

@@ -9,12 +9,13 @@ export interface Person {
 }
 
 const wall = [
-  ...(['watch:cluster', 'watch:servers', 'watch:streams', 'watch:firstStreams', 'watch:consumerList'] as const),
+  ...(['watch:cluster', 'watch:servers', 'watch:consumersBehind'] as const),
   ...(['watch:incidents', 'watch:activity', 'watch:trend', 'watch:rowTrends', 'watch:lag'] as const),
 ] as const;
 
 const viewer = [
   ...wall,
+  ...(['watch:streams', 'watch:firstStreams', 'watch:consumerList'] as const),
   ...(['watch:consumers', 'watch:failedMessages', 'watch:lagHistory', 'watch:raftLog', 'watch:leaderships'] as const),
   ...(['watch:topology', 'watch:advisoryCoverage', 'watch:expectedStatus', 'watch:expectedAssets'] as const),
   ...(['watch:incidentRecords', 'watch:audit', 'watch:evacuation'] as const),

@@ -1,0 +1,61 @@
+import { approximate } from '../../../domain/base/count';
+import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
+import type { ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
+import { useConsumersBehind } from '../../../state/use-trends';
+import { joinFacts } from '../../../ui/locale';
+import { useTranslation, type Translate } from '../../../ui/translate';
+import { formatCountParts, joinValueAndUnit } from '../../../widgets/format';
+import { literal } from '../../../widgets/literal';
+import { Name } from '../../../widgets/name';
+import { formatEstimate } from '../../../widgets/trends/forecast-text';
+import { PagedList } from '../paged-list';
+import { WallRow } from '../wall-row';
+import { PageLayout, type WallPageProps } from './page-layout';
+
+export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps) {
+  const { t } = useTranslation();
+  const found = useConsumersBehind();
+  if (found === null) return <PageLayout page="consumers" sentence={null} />;
+  const isCounted = summary.reading === null && summary.readingConsumers === null;
+  const backlog = ({ unprocessed }: ConsumerRow) => approximate(unprocessed ?? 0);
+  const largest = Math.max(1, ...found.rows.map(backlog));
+  return (
+    <PageLayout
+      page="consumers"
+      sentence={isCounted ? sentenceOf(t, found) : headline.reason}
+      detail={found.unknown > 0 ? t('wall:consumers.unknown', { count: found.unknown }) : ''}
+    >
+      <PagedList
+        className="flex-1"
+        total={found.behind}
+        rows={found.rows.map((row) => (
+          <WallRow
+            key={row.key}
+            testId="wall-consumer"
+            // A consumer that is behind is not fine, even if nothing is wrong with it.
+            tone={row.mark === 'ok' ? null : row.mark}
+            name={<Name text={row.name} />}
+            note={`${literal(row.accountName)} / ${literal(row.streamName)}`}
+            value={joinFacts([
+              t('wall:consumers.unprocessed', { amount: joinValueAndUnit(formatCountParts(row.unprocessed)) }),
+              headingOf(t, row),
+            ])}
+            share={backlog(row) / largest}
+          />
+        ))}
+      />
+    </PageLayout>
+  );
+}
+
+function sentenceOf(t: Translate, { behind, unknown, total }: ConsumersBehind): string {
+  if (behind > 0) return t('wall:consumers.behind', { count: behind, of: total });
+  if (unknown > 0) return t('wall:consumers.noneKnown');
+  return total === 0 ? t('wall:consumers.none') : t('wall:consumers.keepingUp', { count: total });
+}
+
+function headingOf(t: Translate, { state, drain }: ConsumerRow): string {
+  if (state !== 'healthy') return t(`trends:consumers.state.${state}`);
+  if (drain.kind === 'draining') return t('wall:consumers.drained', { time: formatEstimate(t, drain.in) });
+  return drain.kind === 'unknown' ? '' : t(`trends:drain.${drain.kind}`);
+}

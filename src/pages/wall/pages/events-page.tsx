@@ -1,0 +1,54 @@
+import { useMemo } from 'react';
+import { isRoutine } from '../../../domain/actions/audit/activity';
+import type { DurationMs } from '../../../domain/base/time';
+import { useActivity } from '../../../state/use-rows';
+import { useTranslation } from '../../../ui/translate';
+import { useNow } from '../../../ui/use-now';
+import { eventText, eventTone } from '../../../widgets/activity/activity-text';
+import { formatWhen } from '../../../widgets/days';
+import { formatAge } from '../../../widgets/format';
+import { Name } from '../../../widgets/name';
+import { PagedList } from '../paged-list';
+import { WallRow } from '../wall-row';
+import { PageLayout } from './page-layout';
+
+/** The wall shows the latest; the console has them all. */
+const maxEvents = 12;
+const minute: DurationMs = 60_000;
+
+export function EventsPage() {
+  const { t } = useTranslation();
+  const now = useNow();
+  const { rows, loaded } = useActivity();
+  const events = useMemo(
+    () =>
+      rows
+        .filter((row) => !isRoutine(row))
+        .toSorted((a, b) => b.at - a.at)
+        .slice(0, maxEvents),
+    [rows],
+  );
+  const [latest] = events;
+  if (latest === undefined) return <PageLayout page="events" sentence={loaded ? t('wall:events.none') : null} />;
+  const age = now - latest.at;
+  return (
+    <PageLayout
+      page="events"
+      sentence={age < minute ? t('wall:events.justNow') : t('wall:events.latest', { age: formatAge(age) })}
+    >
+      <PagedList
+        className="flex-1"
+        rows={events.map((row) => (
+          <WallRow
+            key={row.id}
+            testId="wall-event"
+            tone={eventTone(row)}
+            name={eventText(t, row)}
+            note={row.kind === 'link' ? t(`shell:link.${row.state}`) : <Name text={row.subject} />}
+            value={formatWhen(row.at, now)}
+          />
+        ))}
+      />
+    </PageLayout>
+  );
+}

@@ -1,0 +1,46 @@
+import { isProblem, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { useIncidents } from '../../../state/use-incidents';
+import { useTranslation, type Translate } from '../../../ui/translate';
+import { Age } from '../../../widgets/age';
+import { incidentTone, summariseIncident } from '../../../widgets/findings/incident-text';
+import { compareIncidents } from '../attention';
+import { PagedList } from '../paged-list';
+import { WallRow } from '../wall-row';
+import { PageLayout, type WallPageProps } from './page-layout';
+
+/** Problems first, then what is muted, accepted, recovering or just resolved, then advice. */
+export function FindingsPage({ cluster: { problems } }: WallPageProps) {
+  const { t } = useTranslation();
+  const incidents = useIncidents().rows.toSorted(
+    (a, b) => Number(isProblem(b)) - Number(isProblem(a)) || compareIncidents(a, b),
+  );
+  if (problems === null) return <PageLayout page="findings" sentence={t('wall:findings.checking')} />;
+  const { count, setAside } = problems;
+  return (
+    <PageLayout
+      page="findings"
+      sentence={count === 0 ? t('wall:findings.none') : t('overview:sentence.problems', { count })}
+      detail={setAside > 0 ? t('overview:sentence.setAside', { count: setAside }) : ''}
+    >
+      <PagedList
+        className="flex-1"
+        rows={incidents.map((incident) => (
+          <WallRow
+            key={incident.id}
+            testId="wall-finding"
+            tone={incident.severity === 'advice' ? null : incidentTone(incident, true)}
+            name={summariseIncident(t, incident).title}
+            value={standingOf(t, incident) ?? <Age at={incident.since} />}
+          />
+        ))}
+      />
+    </PageLayout>
+  );
+}
+
+/** `null` for a problem that nobody has dealt with. */
+function standingOf(t: Translate, { severity, phase, triage }: Incident): string | null {
+  if (severity === 'advice') return t('wall:findings.advice');
+  if (phase !== 'open') return '';
+  return triage && t(`wall:${triage.kind}`);
+}

@@ -1,0 +1,54 @@
+import { approximate } from '../../../domain/base/count';
+import type { LagBoard, LagRow } from '../../../domain/cluster/lag/lag-model';
+import { useLagBoard } from '../../../state/use-rows';
+import { joinFacts } from '../../../ui/locale';
+import { useTranslation, type Translate } from '../../../ui/translate';
+import { literal } from '../../../widgets/literal';
+import { Name } from '../../../widgets/name';
+import { PagedList } from '../paged-list';
+import { WallRow } from '../wall-row';
+import { PageLayout, type WallPageProps } from './page-layout';
+
+export function LagPage({ cluster: { summary }, headline }: WallPageProps) {
+  const { t } = useTranslation();
+  const board = useLagBoard();
+  if (board === null) return <PageLayout page="lag" sentence={null} />;
+  const missing = ({ store }: LagRow) => ('messages' in store ? approximate(store.messages) : 0);
+  const furthest = Math.max(...board.rows.map(missing));
+  return (
+    <PageLayout
+      page="lag"
+      sentence={summary.reading === null ? sentenceOf(t, board) : headline.reason}
+      detail={board.unknown > 0 ? t('lag:board.unknown', { count: board.unknown }) : ''}
+    >
+      <PagedList
+        className="flex-1"
+        total={board.rows.length + board.more}
+        rows={board.rows.map((row) => (
+          <WallRow
+            key={`${row.stream} ${row.server}`}
+            testId="wall-replica"
+            tone={row.mark}
+            name={<Name text={row.name} />}
+            note={joinFacts([literal(row.accountName), literal(row.server)])}
+            value={lagText(t, row)}
+            share={missing(row) > 0 ? missing(row) / furthest : undefined}
+          />
+        ))}
+      />
+    </PageLayout>
+  );
+}
+
+function sentenceOf(t: Translate, { behind, unknown, replicaCount }: LagBoard): string {
+  if (behind > 0) return t('wall:lag.behind', { count: behind, of: replicaCount });
+  if (unknown > 0) return t('lag:board.noneKnown');
+  return replicaCount === 0 ? t('lag:board.noReplicated') : t('lag:board.inSync', { count: replicaCount });
+}
+
+function lagText(t: Translate, { store, log, mark }: LagRow): string {
+  if (store.kind === 'behind') return t('lag:messages.exact', { count: store.messages });
+  if (store.kind === 'atMost') return t('wall:lag.atMost', { count: store.messages });
+  if (log.kind === 'behind' && log.lasting) return t('lag:entries.exact', { count: log.entries });
+  return store.kind === 'unknown' || mark === 'unknown' ? t('lag:history.unknown') : t('wall:lag.caughtUp');
+}

@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react';
+import type { ClusterRow } from '../../../engine/protocol';
+import { useTranslation } from '../../../ui/translate';
+import type { OverviewHeadline } from '../../../widgets/overview-headline';
+import type { WallPage } from '../../../widgets/wall/wall-settings';
+
+export interface WallPageProps {
+  readonly cluster: ClusterRow;
+  readonly headline: OverviewHeadline;
+}
+
+interface PageLayoutProps {
+  readonly page: WallPage;
+  /** `null` until the page's data has arrived. */
+  readonly sentence: string | null;
+  readonly detail?: string;
+  readonly children?: ReactNode;
+}
+
+/** A page: its name, one sentence, and the rows or the chart behind that sentence. */
+export function PageLayout({ page, sentence, detail = '', children }: PageLayoutProps) {
+  const { t } = useTranslation();
+  return (
+    <div className="flex min-h-0 flex-1 flex-col px-8 pt-5 pb-7">
+      <p className="text-text-2">{t(`wall:page.${page}`)}</p>
+      <h1
+        data-testid="wall-sentence"
+        className="wall-sentence line-clamp-2 shrink-0 wrap-anywhere portrait:line-clamp-5"
+      >
+        {sentence}
+      </h1>
+      <p
+        data-testid="wall-detail"
+        className="wall-name mb-4 line-clamp-2 shrink-0 font-normal text-text-2 wrap-anywhere portrait:line-clamp-4"
+      >
+        {detail}
+      </p>
+      {children}
+    </div>
+  );
+}

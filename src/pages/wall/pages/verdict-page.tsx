@@ -1,0 +1,36 @@
+import { Sparkline } from '../../../ui/time-chart/sparkline';
+import { useTranslation } from '../../../ui/translate';
+import { formatRateParts, joinValueAndUnit } from '../../../widgets/format';
+import { ServerRates } from '../server-list';
+import { Verdict } from '../verdict';
+import type { WallPageProps } from './page-layout';
+import { useClusterTrend } from './use-cluster-trend';
+
+export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
+  const { t } = useTranslation();
+  const { trend, range } = useClusterTrend();
+  const rate = trend?.lines.rate;
+  const isAllAvailable = headline.mark === 'ok' && summary.streams > 0;
+  return (
+    <>
+      <div className="flex min-h-0 flex-1 gap-8 px-8 pt-7 pb-5 portrait:flex-col">
+        <div className="min-w-0 landscape:flex-1">
+          <Verdict tone={headline.mark} word={headline.verdict} />
+          <p
+            data-testid="wall-detail"
+            className="wall-lead line-clamp-3 text-text-2 wrap-anywhere portrait:line-clamp-5"
+          >
+            {isAllAvailable ? t('wall:available', { streams: summary.streams }) : headline.reason}
+          </p>
+        </div>
+        <ServerRates />
+      </div>
+      <p className="flex flex-wrap items-baseline gap-x-3 px-8 text-text-2">
+        <span className="wall-figure text-text">{joinValueAndUnit(formatRateParts(rate?.latest ?? null, ''))}</span>
+        <span className="wall-name font-normal">{t('wall:perSecond')}</span>
+        <span className="ml-auto">{t(`trends:last.${range}`)}</span>
+      </p>
+      <Sparkline values={rate?.values ?? []} className="wall-chart mt-2 h-[24%] shrink-0" />
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+import type { ReactNode } from 'react';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { isInService } from '../../domain/cluster/model/presence';
+import { compareNames } from '../../lib/compare-names';
+import { useCluster, useServers } from '../../state/use-rows';
+import { useRowTrends } from '../../state/use-trends';
+import { useTranslation } from '../../ui/translate';
+import { formatRateParts } from '../../widgets/format';
+import { Name } from '../../widgets/name';
+import { presenceKey } from '../../widgets/presence';
+import { PagedList } from './paged-list';
+import { WallRow } from './wall-row';
+
+interface ServerListProps {
+  /** What to show of a server that is in service. The others say what is wrong instead. */
+  readonly describe: (server: ServerModel) => {
+    readonly note?: ReactNode;
+    readonly value: ReactNode;
+    readonly share?: number | undefined;
+  };
+  readonly className: string;
+}
+
+/** All servers, those in trouble first. A peer that is known only by its id is listed too. */
+export function ServerList({ describe, className }: ServerListProps) {
+  const { t } = useTranslation();
+  const unnamed = useCluster()?.summary.unnamedPeers ?? [];
+  const rank = (server: ServerModel) => (isInService(server.presence) ? 1 + Number(server.mark === 'ok') : 0);
+  const servers = useServers().rows.toSorted((a, b) => rank(a) - rank(b) || compareNames(a.name, b.name));
+  const missing = (name: string, state: ReturnType<typeof presenceKey>) => (
+    <WallRow
+      key={name}
+      testId="wall-server"
+      tone={state === 'leaving' || state === 'offline' ? 'busy' : 'unknown'}
+      name={<Name text={name} />}
+      value={t(`model:presence.${state}`)}
+      valueTone={state === 'unknown' ? undefined : 'warn'}
+      isHatched={state !== 'unknown'}
+    />
+  );
+  const rows = servers.map((server) =>
+    isInService(server.presence) ? (
+      <WallRow
+        key={server.name}
+        testId="wall-server"
+        tone={server.mark}
+        name={<Name text={server.name} />}
+        {...describe(server)}
+      />
+    ) : (
+      missing(server.name, presenceKey(server.presence))
+    ),
+  );
+  return <PagedList className={className} rows={[...unnamed.map((peer) => missing(peer, 'neverHeard')), ...rows]} />;
+}
+
+/** The narrow list beside a verdict: each server with the messages that it stores as leader. */
+export function ServerRates({ isLive = true }: { readonly isLive?: boolean }) {
+  const trends = useRowTrends('server');
+  return (
+    <ServerList
+      className="portrait:flex-1 landscape:w-[min(13em,36%)] landscape:shrink-0"
+      describe={({ name }) => {
+        const { value, unit } = formatRateParts(isLive ? (trends.get(name)?.rate ?? null) : null);
+        return { value: unit === '/s' ? value + unit : `${value} ${unit}` };
+      }}
+    />
+  );
+}

@@ -1,0 +1,42 @@
+import { clsx } from 'clsx';
+import type { ReactNode } from 'react';
+import { toneText, type Tone } from '../../ui/tone';
+import { WallMark } from './wall-mark';
+
+interface WallRowProps {
+  /** `null`: the row has no state. */
+  readonly tone: Tone | null;
+  readonly name: ReactNode;
+  /** Follows the name, more quietly. */
+  readonly note?: ReactNode;
+  /** At the right. */
+  readonly value: ReactNode;
+  readonly valueTone?: Tone | undefined;
+  /** From 0 to 1: a bar below the text. */
+  readonly share?: number | undefined;
+  /** Of something that is not responding. */
+  readonly isHatched?: boolean;
+  readonly testId: string;
+}
+
+/** One line of a list. What does not fit beside the name goes below it. */
+export function WallRow({ tone, name, note, value, valueTone, share, isHatched = false, testId }: WallRowProps) {
+  return (
+    <div data-testid={testId} className={clsx('flex gap-3 border-t border-line py-2.5', isHatched && 'wall-hatched')}>
+      <span className="wall-name flex h-lh w-[0.75em] shrink-0 items-center">{tone && <WallMark tone={tone} />}</span>
+      <div className="relative flex min-w-0 flex-1 flex-wrap items-baseline gap-x-4">
+        <span className="wall-name line-clamp-2 wrap-anywhere">{name}</span>
+        {note && <span className="line-clamp-2 text-text-2 wrap-anywhere">{note}</span>}
+        <span className={clsx('ml-auto text-right', valueTone === undefined ? 'text-text-2' : toneText[valueTone])}>
+          {value}
+        </span>
+        {share !== undefined && (
+          <span
+            className="absolute top-full left-0 h-1.5 bg-ramp-4"
+            style={{ width: `${(share * 100).toFixed(1)}%` }}
+          />
+        )}
+      </div>
+    </div>
+  );
+}

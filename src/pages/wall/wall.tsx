@@ -1,0 +1,106 @@
+import { useState, type ComponentType } from 'react';
+import { localMs } from '../../domain/base/time';
+import type { ClusterRow } from '../../engine/protocol';
+import { useIncidents } from '../../state/use-incidents';
+import { useCluster, useServers } from '../../state/use-rows';
+import { useTranslation } from '../../ui/translate';
+import { useNow } from '../../ui/use-now';
+import { overviewHeadline } from '../../widgets/overview-headline';
+import type { Liveness } from '../../widgets/wall/liveness';
+import type { WallPage, WallSettings } from '../../widgets/wall/wall-settings';
+import { attentionOf } from './attention';
+import { IncidentPicture, titleOf } from './incident-picture';
+import { ConsumersPage } from './pages/consumers-page';
+import { EventsPage } from './pages/events-page';
+import { FindingsPage } from './pages/findings-page';
+import { LagPage } from './pages/lag-page';
+import type { WallPageProps } from './pages/page-layout';
+import { PlacementPage } from './pages/placement-page';
+import { ServersPage } from './pages/servers-page';
+import { ThroughputPage } from './pages/throughput-page';
+import { VerdictPage } from './pages/verdict-page';
+import { ProblemStrip } from './problem-strip';
+import { PacingContext, useRotation } from './rotation';
+import { StalePicture, type LastState } from './stale-picture';
+import { WallHead } from './wall-head';
+import { IsLiveContext, WallMark } from './wall-mark';
+import { WallMessage } from './wall-message';
+import { WallScreen } from './wall-screen';
+
+const pages: Readonly<Record<WallPage, ComponentType<WallPageProps>>> = {
+  verdict: VerdictPage,
+  servers: ServersPage,
+  placement: PlacementPage,
+  lag: LagPage,
+  consumers: ConsumersPage,
+  throughput: ThroughputPage,
+  findings: FindingsPage,
+  events: EventsPage,
+};
+
+export interface WallProps {
+  readonly settings: WallSettings;
+  readonly liveness: Liveness;
+  /** What is wrong with the wall itself, one short line each. */
+  readonly notices: readonly string[];
+}
+
+/** The wall monitor's screen: the rotating pages, unless there is an incident or the data is stale. */
+export function Wall(props: WallProps) {
+  const { t } = useTranslation();
+  const cluster = useCluster();
+  // Watched on all pages, so that the servers are still listed when the connection is lost.
+  useServers();
+  if (cluster === null) return <WallMessage tone="unknown" title={t('shell:waiting')} lines={props.notices} />;
+  return <WallOfCluster {...props} cluster={cluster} />;
+}
+
+function WallOfCluster({ settings, liveness, notices, cluster }: WallProps & { readonly cluster: ClusterRow }) {
+  const { t } = useTranslation();
+  const isKnown = liveness.state !== 'stale' && cluster.link === 'live';
+  const headline = overviewHeadline(t, { ...cluster, stale: isKnown ? null : 'link', now: localMs(useNow()) });
+  const { problems, isAlarm } = attentionOf(useIncidents().rows, headline.mark);
+  const [worst] = problems;
+  const last = useLastState(isKnown ? { verdict: headline.verdict, problem: worst ? titleOf(t, worst) : '' } : null);
+  const { page, pacing } = useRotation(settings, isAlarm || liveness.state === 'stale');
+  const Page = pages[page];
+  return (
+    <WallScreen
+      scale={settings.scale}
+      data-testid="wall"
+      data-liveness={liveness.state}
+      data-page={liveness.state === 'stale' ? 'stale' : isAlarm ? 'incident' : page}
+    >
+      <IsLiveContext value={liveness.state === 'live' && isKnown}>
+        <PacingContext value={pacing}>
+          {liveness.state === 'stale' ? (
+            <StalePicture liveness={liveness} last={last} />
+          ) : isAlarm ? (
+            <IncidentPicture headline={headline} problems={problems} liveness={liveness} />
+          ) : (
+            <>
+              <WallHead liveness={liveness}>
+                {page !== 'verdict' && <WallMark tone={headline.mark} />}
+                {page !== 'verdict' && headline.verdict}
+              </WallHead>
+              <ProblemStrip problems={problems} />
+              <Page cluster={cluster} headline={headline} />
+            </>
+          )}
+        </PacingContext>
+      </IsLiveContext>
+      {notices.map((notice) => (
+        <p key={notice} data-testid="wall-notice" className="shrink-0 bg-warn-tint px-8 py-1.5 text-warn-ink">
+          <span className="line-clamp-2 wrap-anywhere portrait:line-clamp-3">{notice}</span>
+        </p>
+      ))}
+    </WallScreen>
+  );
+}
+
+/** The latest state that was not `null`. */
+function useLastState(current: LastState | null): LastState | null {
+  const [last, setLast] = useState(current);
+  if (current !== null && (current.verdict !== last?.verdict || current.problem !== last.problem)) setLast(current);
+  return current ?? last;
+}
