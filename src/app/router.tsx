@@ -22,6 +22,7 @@ import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
 import { useFlows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
+import { useMissingRole } from '../state/use-person';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
 import {
@@ -137,7 +138,7 @@ function Decommission() {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { DecommissionScreen: TakeOutScreen } = useFlows();
   return TakeOutScreen === undefined ? (
-    <NotFound />
+    <NoFlow />
   ) : (
     <WithTranslations>
       <TakeOutScreen key={params['server']} server={serverName(params['server'] ?? '')} />
@@ -148,7 +149,7 @@ function Decommission() {
 function RollingRestart() {
   const { RestartScreen } = useFlows();
   return RestartScreen === undefined ? (
-    <NotFound />
+    <NoFlow />
   ) : (
     <WithTranslations>
       <RestartScreen />
@@ -172,23 +173,19 @@ function Consumer() {
 function Publish() {
   const stream = useStreamKey();
   const { StreamPublish } = useFlows();
-  return StreamPublish === undefined ? <NotFound /> : withTranslations(<StreamPublish stream={stream} />);
+  return StreamPublish === undefined ? <NoFlow /> : withTranslations(<StreamPublish stream={stream} />);
 }
 
 function KeyValue() {
   const stream = useBucketKey('keyValue');
   const { KeyValueBucket } = useFlows();
-  return KeyValueBucket === undefined ? (
-    <NotFound />
-  ) : (
-    withTranslations(<KeyValueBucket key={stream} stream={stream} />)
-  );
+  return KeyValueBucket === undefined ? <NoFlow /> : withTranslations(<KeyValueBucket key={stream} stream={stream} />);
 }
 
 function Objects() {
   const stream = useBucketKey('objects');
   const { ObjectStore } = useFlows();
-  return ObjectStore === undefined ? <NotFound /> : withTranslations(<ObjectStore key={stream} stream={stream} />);
+  return ObjectStore === undefined ? <NoFlow /> : withTranslations(<ObjectStore key={stream} stream={stream} />);
 }
 
 /** Returns the backing stream of the bucket in the URL. */
@@ -202,7 +199,7 @@ function Fetch() {
   const stream = useStreamKey();
   const { consumer = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { ConsumerFetchScreen } = useFlows();
-  if (ConsumerFetchScreen === undefined) return <NotFound />;
+  if (ConsumerFetchScreen === undefined) return <NoFlow />;
   return withTranslations(<ConsumerFetchScreen consumer={consumerKey(stream, consumerName(consumer))} />);
 }
 
@@ -261,12 +258,13 @@ function EditConsumer() {
   return Flow === undefined ? <NoFlow /> : <Flow consumer={consumer} />;
 }
 
-/** Shown for a route that changes the cluster when the document or the user is read-only. */
+/** Shown for a route that changes the cluster when the document, the user or the person is read-only. */
 function NoFlow() {
   const { t } = useTranslation();
+  const role = useMissingRole('runCommand');
   return (
     <EmptyState title={t('shell:noFlow.title')} action={<a href="#/">{t('shell:notFound.action')}</a>}>
-      {t('shell:noFlow.body')}
+      {role === null ? t('shell:noFlow.body') : t(`shell:needsRole.${role}`)}
     </EmptyState>
   );
 }

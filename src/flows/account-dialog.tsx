@@ -16,6 +16,7 @@ import {
 } from '../widgets/credentials/credential-fields';
 import { CredentialInputs } from '../widgets/credentials/credential-inputs';
 import { literal, shorten } from '../widgets/literal';
+import { describeServiceRefusal } from '../widgets/service-refusal';
 
 export interface AccountDialogProps {
   readonly account: AccountId;
@@ -143,6 +144,6 @@ function describeConnectError(t: Translate, error: OpError): string {
     case 'tooMany':
     case 'refused':
     case 'bug':
-      return t('access:problem.lost');
+      return describeServiceRefusal(t, error) ?? t('access:problem.lost');
   }
 }

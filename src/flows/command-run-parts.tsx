@@ -9,6 +9,7 @@ import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
 import { literal, shorten } from '../widgets/literal';
+import { describeServiceRefusal } from '../widgets/service-refusal';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
 import { PlanView } from './plan-view';
 import type { TypedConfirmation } from './typed-confirmation';
@@ -17,7 +18,11 @@ import type { TypedConfirmation } from './typed-confirmation';
 export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, OpError> | null }) {
   const { t } = useTranslation();
   if (answer === null) return <Skeleton label={t('actions:planning')} />;
-  return answer.ok ? <PlanView plan={answer.value} /> : <Notice tone="unknown" title={t('actions:noPlan')} />;
+  return answer.ok ? (
+    <PlanView plan={answer.value} />
+  ) : (
+    <Notice tone="unknown" title={describeServiceRefusal(t, answer.error) ?? t('actions:noPlan')} />
+  );
 }
 
 export interface ConfirmCommandButtonProps {

@@ -10,6 +10,7 @@ import type { Translate } from '../ui/translate';
 import { describeOutcome, targetText } from '../widgets/command-text';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
 import { literal } from '../widgets/literal';
+import { describeServiceRefusal } from '../widgets/service-refusal';
 import { describeAssetEffect, losesMessages } from './asset-effect-text';
 import { nameList } from './name-list';
 
@@ -213,7 +214,12 @@ export function describeCommandResult(
   t: Translate,
   answer: Result<Outcome, OpError>,
 ): { readonly tone: Tone; readonly text: string; readonly state: string } {
-  if (!answer.ok) return { tone: 'unknown', text: t('actions:workerLost'), state: answer.error.code };
+  if (!answer.ok)
+    return {
+      tone: 'unknown',
+      text: describeServiceRefusal(t, answer.error) ?? t('actions:workerLost'),
+      state: answer.error.code,
+    };
   return { ...describeOutcome(t, answer.value), state: answer.value.kind };
 }
 

@@ -113,7 +113,7 @@ export const noLeader = 10008;
 
 /** Whether retrying may help: the target is not reachable yet, right after sign-in, or not at the moment. */
 export function isRetryableFailure(failure: AccountQueryFailure | OpError): boolean {
-  if (!('kind' in failure)) return true;
+  if (!('kind' in failure)) return failure.code !== 'forbidden' && failure.code !== 'malformed';
   if (failure.kind === 'refused') return failure.code === noLeader;
   return failure.kind === 'noAccess' || failure.kind === 'notLive' || failure.kind === 'silent';
 }

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { may, type Operation, type Person } from '../domain/session/access/roles';
+import { may, roleNeededFor, type Operation, type Person, type Role } from '../domain/session/access/roles';
 import { useEngine } from './engine-context';
 
 /** Who the service has admitted this page as. `null` until it has said so, and always without a service. */
@@ -15,4 +15,10 @@ export function useMay(operation: Operation): boolean {
   const { home } = useEngine();
   const person = usePerson();
   return person === null ? home === 'worker' : may(person, operation);
+}
+
+/** The role that this page's person lacks for an operation. `null`: if it is not offered, the role is not why. */
+export function useMissingRole(operation: Operation): Role | null {
+  const person = usePerson();
+  return person === null || may(person, operation) ? null : roleNeededFor(operation);
 }

@@ -2,10 +2,12 @@ import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
+import { usePerson } from '../../state/use-person';
 import { IconButton } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { Name } from '../../widgets/name';
 import { Freshness } from './freshness';
 import { LanguageSwitch } from './language-switch';
 import { serviceParts } from './service-parts';
@@ -18,6 +20,7 @@ export function SessionPanel({ className }: { readonly className?: string }) {
   return (
     <div className={clsx('flex flex-col gap-1', className)}>
       <Freshness />
+      <SignedInPerson />
       <SignedInUser />
       {service !== null && <p className="type-small text-text-3">{t('service:inUse')}</p>}
       <div className="mt-1 flex flex-wrap items-center gap-1">
@@ -26,6 +29,18 @@ export function SessionPanel({ className }: { readonly className?: string }) {
         {service === null ? <DisconnectButton /> : <service.SignOut />}
       </div>
     </div>
+  );
+}
+
+function SignedInPerson() {
+  const { t } = useTranslation();
+  const person = usePerson();
+  if (person === null) return null;
+  return (
+    <p data-testid="person" data-role={person.role} className="type-small flex gap-1">
+      <Name text={person.name} className="truncate" />
+      <span className="shrink-0 text-text-2"> · {t(`shell:role.${person.role}`)}</span>
+    </p>
   );
 }
 

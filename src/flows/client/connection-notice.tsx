@@ -2,6 +2,7 @@ import type { AccountId } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import type { OwnConnectionState } from '../../state/use-access';
 import { useClusterKey } from '../../state/use-page-search';
+import { useMay } from '../../state/use-person';
 import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
@@ -19,15 +20,16 @@ export interface ConnectionNoticeProps {
 export function ConnectionNotice({ account, name, own }: ConnectionNoticeProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const mayConnect = useMay('connectAccount');
   if (own === 'live' || own === 'unknown') return null;
   const values = { account: literal(name) };
   return (
     <Notice
       tone="warn"
-      title={t(`client:connection.${own}`, values)}
+      title={t(own === 'none' && !mayConnect ? 'client:connection.ask' : `client:connection.${own}`, values)}
       actions={
         <ButtonLink href={paths.access(cluster, { account })} data-testid="needs-connection">
-          {own === 'none' ? t('client:connection.open', values) : t('client:connection.view')}
+          {own === 'none' && mayConnect ? t('client:connection.open', values) : t('client:connection.view')}
         </ButtonLink>
       }
     >

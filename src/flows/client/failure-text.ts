@@ -5,6 +5,7 @@ import { joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
+import { describeServiceRefusal } from '../../widgets/service-refusal';
 
 /** Error codes that get a plain explanation in addition to the server's message. */
 const explainedErrorCodes = [
@@ -25,7 +26,7 @@ const explainedErrorCodes = [
 
 /** Describes why a request failed. The server's message is shown literally. */
 export function describeQueryFailure(t: Translate, failure: AccountQueryFailure | OpError): string {
-  if (!('kind' in failure)) return t('client:failure.lost');
+  if (!('kind' in failure)) return describeServiceRefusal(t, failure) ?? t('client:failure.lost');
   switch (failure.kind) {
     case 'tooLarge':
       return t('client:failure.tooLarge', { limit: formatBytes(failure.limitBytes) });

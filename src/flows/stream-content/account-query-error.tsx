@@ -9,6 +9,7 @@ import { Notice } from '../../ui/notice';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
+import { describeServiceRefusal } from '../../widgets/service-refusal';
 
 interface AccountQueryErrorNoticeProps {
   readonly problem: AccountQueryFailure | OpError;
@@ -51,7 +52,8 @@ const streamNotFound = 10059;
 
 /** Returns one sentence, without the server's own message. */
 function describeQueryError(t: Translate, problem: AccountQueryFailure | OpError): string {
-  if ('code' in problem && !('kind' in problem)) return t('messages:problem.disconnected');
+  if ('code' in problem && !('kind' in problem))
+    return describeServiceRefusal(t, problem) ?? t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });
   if (problem.kind !== 'refused') return t(`messages:problem.${problem.kind}`);
   if (problem.code === streamNotFound) return t('messages:problem.gone');

@@ -2,10 +2,11 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Translate } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
+import { describeServiceRefusal } from '../../widgets/service-refusal';
 
 /** Why a request failed, as a complete sentence. */
 export function failureReasonText(t: Translate, failure: AccountQueryFailure | OpError): string {
-  if (!('kind' in failure)) return t('wizard:failure.engine');
+  if (!('kind' in failure)) return describeServiceRefusal(t, failure) ?? t('wizard:failure.engine');
   const description = failure.kind === 'refused' ? shorten(literal(failure.description), 200) : '';
   return t(`wizard:failure.${failure.kind}`, { description });
 }

@@ -10,6 +10,7 @@ import { accessSnippet, disableAnonymousSnippet, type AccessPart } from '../../d
 import { useFlows } from '../../state/flows';
 import { useAdvisoryCoverage } from '../../state/use-activity';
 import { useStatus } from '../../state/use-engine-state';
+import { useMissingRole } from '../../state/use-person';
 import { CodeBlock } from '../../ui/code-block';
 import { KeyValues } from '../../ui/key-values';
 import { formatMoment } from '../../ui/locale';
@@ -32,6 +33,7 @@ export interface AccountPanelProps {
 export function AccountPanel({ reach, pattern }: AccountPanelProps) {
   const { t } = useTranslation();
   const { AccountActions } = useFlows();
+  const role = useMissingRole('connectAccount');
   const route = routeOf(reach);
   const { id, name, own, probes, domain } = reach;
   const coverage = useAdvisoryCoverage().find(({ account }) => account === id) ?? { account: id, state: 'unknown' };
@@ -58,7 +60,8 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
         {own?.anonymous === true && <AnonymousAccessWarning own={own} />}
         {own !== null && <OwnConnectionDetails own={own} />}
         {route.kind === 'none' && <p className="text-text-2">{t('access:without')}</p>}
-        {AccountActions !== undefined && <AccountActions reach={reach} />}
+        {AccountActions !== undefined && role === null && <AccountActions reach={reach} />}
+        {role !== null && own === null && <p className="text-text-2">{t('access:askAdministrator')}</p>}
         {parts.length > 0 && <GrantAccess reach={reach} pattern={pattern} parts={parts} />}
       </div>
     </Panel>

@@ -27,9 +27,10 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const isPublished = entries.some(({ published }) => published !== undefined);
+  const hasPeople = entries.some(({ actor }) => actor.person !== undefined);
   const columns = useMemo(
-    () => [...changeColumns(t, nameOf), ...(isPublished ? [publishedColumn(t)] : [])],
-    [t, nameOf, isPublished],
+    () => withPersonExported([...changeColumns(t, nameOf, hasPeople), ...(isPublished ? [publishedColumn(t)] : [])]),
+    [t, nameOf, hasPeople, isPublished],
   );
   const newest = useMemo(() => entries.toSorted((a, b) => (a.id < b.id ? 1 : -1)), [entries]);
   return (
@@ -61,7 +62,20 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
   );
 }
 
-function changeColumns(t: Translate, nameOf: (account: string) => string): readonly Column<AuditEntry>[] {
+/** The person is the last field of an export, so that the others keep their places. */
+function withPersonExported(columns: readonly Column<AuditEntry>[]): readonly Column<AuditEntry>[] {
+  return columns.map((column) => {
+    if (column !== columns.at(-1)) return column;
+    const fields = typeof column.value === 'function' ? { [column.id]: column.value } : column.value;
+    return { ...column, value: { ...fields, person: ({ actor }) => actor.person ?? null } };
+  });
+}
+
+function changeColumns(
+  t: Translate,
+  nameOf: (account: string) => string,
+  hasPeople: boolean,
+): readonly Column<AuditEntry>[] {
   return [
     {
       id: 'time',
@@ -73,11 +87,19 @@ function changeColumns(t: Translate, nameOf: (account: string) => string): reado
     {
       id: 'who',
       header: t('audit:who'),
-      width: 'minmax(6rem, 1fr)',
-      priority: 3,
+      width: hasPeople ? 'minmax(9rem, 1.5fr)' : 'minmax(6rem, 1fr)',
+      priority: hasPeople ? 2 : 3,
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
-      cell: ({ actor: { user, userName } }) => (
-        <Name text={userName ?? user ?? unknownText} full={user ?? unknownText} className="text-text-2" />
+      cell: ({ actor: { person, user, userName } }) => (
+        <>
+          {person !== undefined && (
+            <>
+              <Name text={person} />
+              {' · '}
+            </>
+          )}
+          <Name text={userName ?? user ?? unknownText} full={user ?? unknownText} className="text-text-2" />
+        </>
       ),
     },
     {

@@ -83,7 +83,8 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       width: 'minmax(10rem, 2.2fr)',
       priority: 3,
       cell: (row) => <Clipped text={joinFacts(detailTexts(t, row))} className="text-text-2" />,
-      value: (row) => joinFacts(detailTexts(t, row)),
+      // The person comes last, so that the other fields of an export keep their places.
+      value: { details: (row) => joinFacts(detailTexts(t, row)), person: ({ person }) => person ?? null },
     },
   ];
 }
@@ -123,9 +124,9 @@ export function Target({ row: { subject, place } }: { readonly row: ActivityRow 
   );
 }
 
-function User({ row: { client } }: { readonly row: ActivityRow }) {
+function User({ row: { client, person } }: { readonly row: ActivityRow }) {
   const { t } = useTranslation();
-  if (client?.isUserWithheld !== true) return <Name text={client?.user ?? ''} />;
+  if (client?.isUserWithheld !== true) return <Name text={person ?? client?.user ?? ''} />;
   return (
     <span title={t('activity:withheldWhy')} className="text-text-3">
       {t('activity:withheld')}

@@ -10,7 +10,7 @@ import { Target } from './event-columns';
 /** All of one entry, which a row may cut off or have no room for. */
 export function EventDialog({ row, onClose }: { readonly row: ActivityRow; readonly onClose: () => void }) {
   const { t } = useTranslation();
-  const { at, since, times, subject, client } = row;
+  const { at, since, times, subject, client, person } = row;
   const details = detailTexts(t, row);
   const fact = (label: string, text: string | null | undefined): readonly KeyValue[] =>
     text == null ? [] : [{ label, value: <bdi className="wrap-anywhere">{literal(text)}</bdi> }];
@@ -26,6 +26,7 @@ export function EventDialog({ row, onClose }: { readonly row: ActivityRow; reado
               ]
             : []),
           ...(subject === '' ? [] : [{ label: t('activity:column.target'), value: <Target row={row} /> }]),
+          ...fact(t('activity:column.person'), person),
           ...fact(t('activity:column.client'), client && clientName(t, client)),
           ...fact(
             t('activity:column.user'),

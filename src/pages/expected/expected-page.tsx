@@ -6,6 +6,7 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useExpectedAssets, useExpectedStatus } from '../../state/use-expected';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useMissingRole } from '../../state/use-person';
 import { Button } from '../../ui/button';
 import { sortOf, sortText, type RowTone } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -41,6 +42,8 @@ export function ExpectedPage() {
   const status = useExpectedStatus();
   const { rows: all, loaded, isStale } = useExpectedAssets();
   const { SaveExpected } = useFlows();
+  const role = useMissingRole('editExpected');
+  const readOnly = role === null ? t('expected:readOnly') : t(`shell:needsRole.${role}`);
   const [{ filter, sort, state, asset }, set] = usePageSearch(search);
   const hrefOf = useCallback(
     ({ key }: ExpectedAsset) => paths.expected(cluster, { filter, sort, state, asset: key }),
@@ -58,7 +61,7 @@ export function ExpectedPage() {
         <div data-testid="expected-none" className="rounded-panel border border-line bg-panel">
           <EmptyState
             title={t(`expected:${status.kind}.title`)}
-            action={SaveExpected === undefined ? t('expected:readOnly') : <SaveExpected replaces={null} />}
+            action={SaveExpected === undefined ? readOnly : <SaveExpected replaces={null} />}
           >
             <p className="max-w-prose">{t(`expected:${status.kind}.body`)}</p>
           </EmptyState>

@@ -1,5 +1,6 @@
 import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
 import { useDocumentFlows } from '../../state/flows';
+import { useMay } from '../../state/use-person';
 import { useWebhook } from '../../state/use-webhook';
 import { joinFacts, withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
@@ -26,6 +27,7 @@ export function WebhookLine() {
   const { t } = useTranslation();
   const state = useWebhook();
   const { WebhookTest } = useDocumentFlows();
+  const mayTest = useMay('testWebhook');
   if (state === null) return null;
   return (
     <div data-testid="webhook" className="type-small flex flex-wrap items-center gap-x-3 gap-y-2 text-text-2">
@@ -34,7 +36,7 @@ export function WebhookLine() {
       ) : (
         <>
           <Deliveries status={state} />
-          {WebhookTest !== undefined && <WebhookTest />}
+          {WebhookTest !== undefined && mayTest && <WebhookTest />}
         </>
       )}
     </div>

@@ -3,6 +3,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { useMissingRole } from '../../state/use-person';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
@@ -19,6 +20,7 @@ export function StreamContentPage({ stream, part }: StreamContentPageProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { [part]: Part } = useFlows();
+  const role = useMissingRole('query:message');
   const place = streamPlace(stream);
   if (Part === undefined) {
     return (
@@ -27,7 +29,7 @@ export function StreamContentPage({ stream, part }: StreamContentPageProps) {
           title={t('messages:notOffered')}
           action={<a href={paths.stream(cluster, place)}>{t('messages:tabs.overview')}</a>}
         >
-          {t('messages:notOfferedBody')}
+          {role === null ? t('messages:notOfferedBody') : t(`shell:needsRole.${role}`)}
         </EmptyState>
       </Page>
     );

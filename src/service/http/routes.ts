@@ -58,8 +58,8 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   else if (path === '/metrics') await scrape(deps, call);
   else if (path === '/clusters') await guarded('listClusters', () => sendJson(response, listClusters(deps.clusters)));
   else if (path === '/webhook')
-    await guarded(isPost ? 'testWebhook' : 'webhookStatus', async () => {
-      if (isPost) await cluster.webhook?.test();
+    await guarded(isPost ? 'testWebhook' : 'webhookStatus', async ({ person }) => {
+      if (isPost) await cluster.webhook?.test(person.name);
       sendJson(response, cluster.webhook?.status ?? null);
     });
   else if (path === '/walls' || path.startsWith('/walls/'))

@@ -30,9 +30,11 @@ export class Reports {
   constructor(private readonly origin: ReportOrigin) {}
 
   incident(incident: Incident, cluster: ClusterNames): Report {
-    const { id, severity, findings, since } = incident;
+    const { id, severity, findings, since, triage } = incident;
     const cause = leadFinding(incident);
-    const { title, evidence, risk, steps, avoid } = describeFinding(this.#t, cause);
+    const { title, evidence: found, risk, steps, avoid } = describeFinding(this.#t, cause);
+    const person = triage?.kind === 'acknowledged' ? triage.by : null;
+    const evidence = person === null ? found : `${found} ${this.#t('webhook:acknowledged', { person })}`;
     const open = findings.filter((finding) => finding.phase === 'open');
     return {
       ...{ name: cause.code, severity, title, evidence, risk, steps: [...steps], avoid, start: isoTime(since) },
@@ -64,14 +66,14 @@ export class Reports {
     };
   }
 
-  test(now: LocalMs, cluster: ClusterNames | null): Report {
+  test(now: LocalMs, cluster: ClusterNames | null, person: string): Report {
     const t = this.#t;
     return {
       ...this.#withoutFindings(now, cluster),
       name: 'webhookTest',
       severity: 'none',
       title: t('webhook:testMessage.title'),
-      evidence: t('webhook:testMessage.evidence'),
+      evidence: t('webhook:testMessage.evidence', { person }),
       risk: '',
       steps: [],
     };

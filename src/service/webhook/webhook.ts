@@ -89,8 +89,8 @@ export class Webhook {
   }
 
   /** Resolves when the outcome is in {@link status}. Simultaneous calls share one message. */
-  test(): Promise<void> {
-    const report = this.#reports.test(this.#deps.clock.now(), this.#deps.situation().view?.cluster ?? null);
+  test(person: string): Promise<void> {
+    const report = this.#reports.test(this.#deps.clock.now(), this.#deps.situation().view?.cluster ?? null, person);
     return (this.#testing ??= this.#outbox
       .sendOnce(messageOf(randomBytes(8).toString('hex'), 'test', report))
       .finally(() => (this.#testing = null)));

@@ -93,6 +93,7 @@ export function searchableText(t: Translate): (row: ActivityRow) => string {
     return [
       event,
       row.subject,
+      row.person,
       name,
       user,
       address,

@@ -60,6 +60,7 @@ export default {
   giveConfiguration: 'Add this to every server’s configuration, then reload it (nats-server 2.10.10 or later):',
   giveNsc:
     'In operator mode, re-sign both accounts and push them to the servers. Servers with resolver: MEMORY read accounts from their configuration instead: run nsc generate config --mem-resolver.',
+  askAdministrator: 'Only an administrator of the Conclave service can add a connection to this account.',
   giveConnection: 'To get access without changing the servers, sign in as a user of this account.',
   giveAdvisories:
     'This account’s advisories do not reach Conclave, so Activity cannot show who did what here. It takes an export, or a user of the account that may subscribe to $JS.EVENT.ADVISORY.>.',

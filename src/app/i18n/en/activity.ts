@@ -82,6 +82,7 @@ export default {
     target: 'Target',
     client: 'Client',
     user: 'User',
+    person: 'Requested by',
     address: 'Address',
     language: 'Library',
     details: 'Details',

@@ -2,6 +2,7 @@
 export default {
   connection: {
     none: 'Sign in to account {{account}} to use this feature.',
+    ask: 'Ask an administrator to sign the Conclave service in to account {{account}}.',
     noneBody:
       'Publishing, acknowledgements, keys, objects and backups use a separate connection to the account, with the permissions of its user. Nothing else uses that connection.',
     down: 'The connection to account {{account}} is down.',

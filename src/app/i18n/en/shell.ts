@@ -162,6 +162,16 @@ export default {
     title: 'Read-only view',
     body: 'Changes can be made only in the full console, by users who have permission.',
   },
+  role: { wall: 'wall', viewer: 'viewer', operator: 'operator', administrator: 'administrator' },
+  needsRole: {
+    viewer: 'This needs the viewer role in the Conclave service.',
+    operator: 'This needs the operator role in the Conclave service.',
+    administrator: 'This needs the administrator role in the Conclave service.',
+  },
+  notRun: {
+    malformed: 'A value is too long or out of range. Nothing was sent.',
+    tooMany: 'This page has sent too many requests at once. Nothing was sent. Try again.',
+  },
   otherCluster: {
     title: 'This link is for cluster {{wanted}}',
     body: 'You are connected to {{actual}}.',

@@ -30,9 +30,10 @@ export default {
     failed: 'The test message was not delivered.',
     unknown: 'The service did not respond, so the outcome is unknown.',
   },
+  acknowledged: '{{person}} has acknowledged it.',
   testMessage: {
     title: 'Test message from Conclave',
-    evidence: 'Someone sent it from the overview. It is not about an incident.',
+    evidence: '{{person}} sent it from the overview. It is not about an incident.',
   },
   noSession: {
     title: 'Conclave cannot connect to the cluster',

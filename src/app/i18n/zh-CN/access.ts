@@ -57,6 +57,7 @@ export default {
   giveConfiguration: '将以下内容添加到每台服务器的配置中，然后重新加载（nats-server 2.10.10 或更高版本）：',
   giveNsc:
     '在 Operator 模式下，请重新签名两个账户并推送到服务器。使用 resolver: MEMORY 的服务器从配置中读取账户，请改为运行 nsc generate config --mem-resolver。',
+  askAdministrator: '只有 Conclave 服务的管理员才能添加到此账户的连接。',
   giveConnection: '如果不想修改服务器，可以用此账户的用户登录。',
   giveAdvisories:
     '此账户的通告无法到达 Conclave，因此“活动”无法显示这里谁做了什么。需要导出通告，或该账户中可以订阅 $JS.EVENT.ADVISORY.> 的用户。',

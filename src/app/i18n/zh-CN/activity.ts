@@ -80,6 +80,7 @@ export default {
     target: '对象',
     client: '客户端',
     user: '用户',
+    person: '请求人',
     address: '地址',
     language: '客户端库',
     details: '详情',

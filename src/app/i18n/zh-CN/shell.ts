@@ -153,6 +153,16 @@ export default {
     title: '只读视图',
     body: '只有具备权限的用户才能在完整控制台中进行变更。',
   },
+  role: { wall: '监控大屏', viewer: '查看者', operator: '操作员', administrator: '管理员' },
+  needsRole: {
+    viewer: '此功能需要 Conclave 服务的查看者角色。',
+    operator: '此功能需要 Conclave 服务的操作员角色。',
+    administrator: '此功能需要 Conclave 服务的管理员角色。',
+  },
+  notRun: {
+    malformed: '某个值过长或超出范围。未发送任何内容。',
+    tooMany: '此页面同时发出的请求过多。未发送任何内容，请重试。',
+  },
   otherCluster: {
     title: '此链接属于集群 {{wanted}}',
     body: '当前连接的是 {{actual}}。',

@@ -26,9 +26,10 @@ export default {
     failed: '测试消息未送达。',
     unknown: '服务未响应，结果未知。',
   },
+  acknowledged: '{{person}} 已认领此故障。',
   testMessage: {
     title: '来自 Conclave 的测试消息',
-    evidence: '此消息由用户从概览页发送，与任何故障无关。',
+    evidence: '此消息由 {{person}} 从概览页发送，与任何故障无关。',
   },
   noSession: {
     title: 'Conclave 无法连接到集群',

@@ -1,0 +1,8 @@
+import type { OpError } from '../domain/session/access/errors';
+import type { Translate } from '../ui/translate';
+
+/** Why the service has not run a request, as a sentence. `null`: the error is of another kind. */
+export function describeServiceRefusal(t: Translate, error: OpError): string | null {
+  if (error.code === 'forbidden') return t(`shell:needsRole.${error.role}`);
+  return error.code === 'malformed' || error.code === 'tooMany' ? t(`shell:notRun.${error.code}`) : null;
+}
