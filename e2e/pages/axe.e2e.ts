@@ -48,7 +48,8 @@ const wizards = {
     ['create/stream?account=APP&step=review&from=ORDERS&fromAccount=ORDERS', '[data-testid="wizard-export"]'],
     ['streams/ORDERS/ORDERS/edit?step=more', '[data-testid="wizard-step"]'],
   ],
-  'the bucket and consumer wizards': [
+  'the wall, bucket and consumer wizards': [
+    ['walls', '[data-testid="wall-preview"] iframe'],
     ['create/kv?account=APP', '[data-testid="wizard-step"]'],
     ['create/objects?account=APP', '[data-testid="wizard-step"]'],
     ['streams/ORDERS/ORDERS/create/consumer?step=start', '[data-step="start"]'],

@@ -17,5 +17,6 @@ export const mainPages = {
   account: ['accounts/ORDERS', '[data-testid="account-title"]'],
   topology: ['topology', '[data-testid="topology-server"]'],
   'what-if': ['what-if?servers=n1,n4', '[data-testid="what-if-streams"]'],
+  walls: ['walls', '[data-testid="wall-preview"] iframe'],
   wizard: ['create/stream?account=APP&step=essentials', '[data-testid="wizard-check"]'],
 } as const;

@@ -19,7 +19,7 @@ import {
   type StreamKey,
 } from '../domain/base/ids';
 import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
-import { useFlows } from '../state/flows';
+import { useDocumentFlows, useFlows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
 import { useMissingRole } from '../state/use-person';
@@ -73,6 +73,7 @@ export function makeRouter(root: () => ReactNode) {
     at('/c/$cluster/accounts/$account', Account),
     at('/c/$cluster/access', () => <AccessPage />),
     at('/c/$cluster/activity', () => <ActivityPage />),
+    at('/c/$cluster/walls', Walls),
     at('/c/$cluster/topology', () => <TopologyPage />),
     at('/c/$cluster/what-if', () => <FailureImpactPage />),
     at('/c/$cluster/lag', () => <LagPage />),
@@ -155,6 +156,11 @@ function RollingRestart() {
       <RestartScreen />
     </WithTranslations>
   );
+}
+
+function Walls() {
+  const { WallsScreen } = useDocumentFlows();
+  return WallsScreen === undefined ? <NotFound /> : <WallsScreen />;
 }
 
 function Stream() {

@@ -62,6 +62,8 @@ export interface Flows {
   readonly EditStream?: ComponentType<{ readonly stream: StreamKey }>;
   readonly CreateConsumer?: ComponentType<{ readonly stream: StreamKey }>;
   readonly EditConsumer?: ComponentType<{ readonly consumer: ConsumerKey }>;
+  /** Sets up wall monitors. */
+  readonly WallsScreen?: ComponentType;
   /** Sends a test message to the service's webhook. */
   readonly WebhookTest?: ComponentType;
 }

@@ -28,6 +28,7 @@ export const paths = {
   account: (cluster: string, account: AccountId, search?: Search) => place(cluster, ['accounts', account], search),
   access: (cluster: string, search?: Search) => place(cluster, ['access'], search),
   activity: (cluster: string, search?: Search) => place(cluster, ['activity'], search),
+  walls: (cluster: string) => place(cluster, ['walls']),
   /** The activity of one stream, consumer or server. */
   activityOf: (cluster: string, thing: ClusterPart): string => {
     if (thing.kind === 'server') return paths.activity(cluster, { server: thing.server });

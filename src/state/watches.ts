@@ -75,7 +75,9 @@ export class Watches {
     const key = `${topic} ${JSON.stringify(filter)}`;
     const known = this.#watches.get(key);
     if (known !== undefined) return known;
-    const watch: SharedWatch = { topic, filter, store: new RowStore(), readers: 0, id: null, leaving: null };
+    // The wall's preview runs in a frame, whose objects the codec does not take for plain ones.
+    const own = structuredClone(filter);
+    const watch: SharedWatch = { topic, filter: own, store: new RowStore(), readers: 0, id: null, leaving: null };
     this.#watches.set(key, watch);
     return watch;
   }

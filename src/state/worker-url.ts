@@ -4,7 +4,7 @@ interface ScriptPolicy {
 
 declare global {
   // Missing from TypeScript's DOM types, and from older browsers.
-  var trustedTypes: { createPolicy(name: string, rules: ScriptPolicy): ScriptPolicy } | undefined;
+  var trustedTypes: { createPolicy<Rules extends ScriptPolicy>(name: string, rules: Rules): Rules } | undefined;
 }
 
 let policy: ScriptPolicy | undefined;

@@ -47,6 +47,13 @@ const CreateBucket = wizard(async () => (await import('../../flows/wizard/bucket
 const EditStream = wizard(async () => (await import('../../flows/wizard/stream/edit-stream')).EditStream);
 const CreateConsumer = wizard(async () => (await import('../../flows/wizard/consumer/create-consumer')).CreateConsumer);
 const EditConsumer = wizard(async () => (await import('../../flows/wizard/consumer/edit-consumer')).EditConsumer);
+const WallsScreen = wizard(async () => {
+  const [{ WallsScreen: Screen }, { WallFrame }] = await Promise.all([
+    import('../../flows/walls/walls-screen'),
+    import('../wall-preview/wall-frame'),
+  ]);
+  return () => <Screen Frame={WallFrame} />;
+});
 
 await start(
   engineUrl,
@@ -84,6 +91,7 @@ await start(
       UnfinishedRestores,
       TriageActions,
       UnpinAction,
+      WallsScreen,
       WebhookTest,
     }}
   >

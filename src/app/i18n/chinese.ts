@@ -47,6 +47,7 @@ import topology from './zh-CN/topology';
 import trends from './zh-CN/trends';
 import ui from './zh-CN/ui';
 import wall from './zh-CN/wall';
+import walls from './zh-CN/walls';
 import webhook from './zh-CN/webhook';
 import whatIf from './zh-CN/what-if';
 import wizard from './zh-CN/wizard';
@@ -102,6 +103,7 @@ export const chinese = {
   trends,
   ui,
   wall,
+  walls,
   webhook,
   'what-if': whatIf,
   wizard,

@@ -4,6 +4,7 @@ import consumerRules from './en/consumer-rules';
 import restore from './en/restore';
 import streamFields from './en/stream-fields';
 import streamRules from './en/stream-rules';
+import walls from './en/walls';
 import wizard from './en/wizard';
 
 /** Words of every field and rule: loaded with the first wizard. */
@@ -14,5 +15,6 @@ export const wizardMessages = {
   restore,
   'stream-fields': streamFields,
   'stream-rules': streamRules,
+  walls,
   wizard,
 };

@@ -9,6 +9,7 @@ import {
   LayoutDashboard,
   Inbox,
   Layers,
+  Monitor,
   Plug,
   Server,
   Users,
@@ -33,7 +34,8 @@ export type Screen =
   | 'activity'
   | 'clients'
   | 'accounts'
-  | 'what-if';
+  | 'what-if'
+  | 'walls';
 
 export interface NavItem {
   readonly screen: Screen;
@@ -45,7 +47,7 @@ export interface NavItem {
   readonly count?: (cluster: ClusterRow) => string | null;
 }
 
-/** The navigation, in groups: the overview, the lists, the analyses, the past. */
+/** The navigation, in groups: the overview, the lists, the analyses, the rest. */
 export const navGroups: readonly (readonly NavItem[])[] = [
   [{ screen: 'overview', key: 'o', icon: LayoutDashboard, href: paths.overview }],
   [
@@ -82,7 +84,10 @@ export const navGroups: readonly (readonly NavItem[])[] = [
     { screen: 'topology', key: 'l', icon: Waypoints, href: paths.topology },
     { screen: 'what-if', key: 'w', icon: FlaskConical, href: paths.whatIf },
   ],
-  [{ screen: 'activity', key: 'a', icon: History, href: paths.activity }],
+  [
+    { screen: 'activity', key: 'a', icon: History, href: paths.activity },
+    { screen: 'walls', key: 'd', icon: Monitor, href: paths.walls },
+  ],
 ];
 
 export const navItems: readonly NavItem[] = navGroups.flat();

@@ -37,6 +37,7 @@ export default {
     lag: 'Replica lag',
     topology: 'Topology',
     activity: 'Activity',
+    walls: 'Walls',
     clients: 'Clients',
     accounts: 'Accounts',
     access: 'Account access',

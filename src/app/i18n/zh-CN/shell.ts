@@ -35,6 +35,7 @@ export default {
     lag: '副本滞后',
     topology: '拓扑',
     activity: '活动',
+    walls: '监控大屏',
     clients: '客户端',
     accounts: '账户',
     access: '账户访问',

@@ -1,0 +1,77 @@
+import { createRoot } from 'react-dom/client';
+import { Wall } from '../../pages/wall/wall';
+import type { EngineClient } from '../../state/engine-client';
+import { EngineProvider } from '../../state/engine-context';
+import { useStaleness } from '../../state/use-engine-state';
+import { useLastResponseAt } from '../../state/use-last-response';
+import { setTimeZone } from '../../ui/locale';
+import { setMessageContext, useTranslation } from '../../ui/translate';
+import { setClockOffset } from '../../ui/use-now';
+import type { Liveness } from '../../widgets/wall/liveness';
+import type { WallSettings } from '../../widgets/wall/wall-settings';
+import { preferredLanguage } from '../i18n/language';
+import { loadPageMessages, showLanguage, startI18n } from '../i18n/start';
+
+/**
+ * The script of the preview's frame. Language, time zone and theme are global, so the frame runs its own instance of
+ * every module, and shares only the console's engine client.
+ */
+
+export interface Preview {
+  readonly show: (settings: WallSettings) => void;
+  /** Call while the frame is still in its page. */
+  readonly close: () => void;
+}
+
+declare global {
+  interface WindowEventMap {
+    'conclave-preview': CustomEvent<(client: EngineClient) => Preview>;
+  }
+}
+
+/** The console imports this module only to learn its address. */
+export const scriptUrl = import.meta.url;
+
+window.dispatchEvent(new CustomEvent('conclave-preview', { detail: startPreview }));
+
+function startPreview(client: EngineClient): Preview {
+  const container = document.body.appendChild(document.createElement('div'));
+  container.id = 'root';
+  const root = createRoot(container);
+  if (client.home === 'service') setMessageContext('service');
+  setClockOffset(client.state.getState().clockOffset);
+  const stopClock = client.state.subscribe(({ clockOffset }) => setClockOffset(clockOffset));
+  let shown = startI18n().then(loadPageMessages);
+  let isClosed = false;
+  return {
+    show(settings) {
+      shown = shown.then(async () => {
+        await showLanguage(settings.language ?? preferredLanguage());
+        if (isClosed) return;
+        setTimeZone(settings.timeZone);
+        document.documentElement.dataset['theme'] = settings.theme;
+        root.render(
+          <EngineProvider client={client}>
+            <LiveWall key={JSON.stringify(settings)} settings={settings} />
+          </EngineProvider>,
+        );
+      });
+    },
+    close() {
+      isClosed = true;
+      stopClock();
+      root.unmount();
+    },
+  };
+}
+
+function LiveWall({ settings }: { readonly settings: WallSettings }) {
+  const { t } = useTranslation();
+  const staleness = useStaleness();
+  const asOf = useLastResponseAt();
+  const liveness: Liveness =
+    staleness === null || asOf === null
+      ? { state: 'live' }
+      : { state: 'stale', asOf, reason: t('shell:banner.linkDown') };
+  return <Wall settings={settings} liveness={liveness} notices={[]} />;
+}
