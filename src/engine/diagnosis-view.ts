@@ -6,6 +6,7 @@ import { createRules } from '../domain/cluster/diagnosis/rules';
 import { extentOf, withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { ExpectedView } from './expected-view';
+import { KnownServers } from './known-servers';
 import { RuleSourcesReader, type RuleSourcesDeps } from './rule-sources';
 import { TriageBook, type TriageBookDeps } from './triage-book';
 
@@ -18,6 +19,7 @@ export class DiagnosisView {
   readonly expected: ExpectedView;
   readonly #deps: DiagnosisViewDeps;
   readonly #triage: TriageBook;
+  readonly #knownServers: KnownServers;
   readonly #sources: RuleSourcesReader;
   readonly #diagnosis: Diagnosis;
 
@@ -35,6 +37,7 @@ export class DiagnosisView {
       onChange: () => host.flush(),
     });
     this.#triage = new TriageBook(deps);
+    this.#knownServers = new KnownServers(deps, this.#triage);
     this.#sources = new RuleSourcesReader(deps);
     this.#diagnosis = new Diagnosis(createRules(), deps.onError);
   }
@@ -44,7 +47,9 @@ export class DiagnosisView {
     this.#diagnosis.observe({ ...this.#sources.read(model), deviations: this.expected.deviations });
     const { findings, unlisted } = this.#diagnosis;
     const incidents = advanceIncidents(this.incidents, findings, model);
-    this.incidents = withTriage(incidents, this.#triage.current(incidents, model.now));
+    const decisions = this.#triage.current(incidents, model.now);
+    this.#knownServers.observe(model, decisions);
+    this.incidents = withTriage(incidents, decisions);
     this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], unlisted));
   }
 

@@ -1,8 +1,8 @@
 import type { Cancel, Clock } from '../domain/base/clock';
-import type { StreamKey } from '../domain/base/ids';
+import type { ServerName, StreamKey } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
-import { emptyFacts, type ClusterFacts } from '../domain/cluster/facts/facts';
+import { emptyFacts, emptyServer, type ClusterFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -83,6 +83,17 @@ export class ModelHost {
     this.#state = { ...this.#state, inventory };
     this.#deps.onInventory(inventory);
     this.#schedule(batch);
+  }
+
+  /** Adds servers of an earlier visit. They count as not responding until they do. */
+  expectServers(names: readonly ServerName[]): void {
+    const expected = names.map((name) => [name, emptyServer(name)] as const);
+    this.#facts = { ...this.#facts, servers: new Map([...expected, ...this.#facts.servers]) };
+  }
+
+  /** Drops a server that is gone for good. */
+  forgetServer(name: ServerName): void {
+    this.#facts = { ...this.#facts, servers: new Map([...this.#facts.servers].filter(([other]) => other !== name)) };
   }
 
   /** Assembles the model immediately. */

@@ -50,7 +50,7 @@ ruleTable([
   {
     code: 'serverAbsent',
     severity: 'P2',
-    says: 'n4 is not responding | It is a peer of the meta group, and has not responded since Conclave connected.',
+    says: 'n4 is not responding | It is a peer of the meta group or was seen earlier, and has not responded since Conclave connected.',
     good,
     bad: three.withServer('n4', { up: false }),
     repaired: three.withServer('n4'),

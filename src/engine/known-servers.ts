@@ -1,0 +1,85 @@
+import * as v from 'valibot';
+import { serverName, type ServerName } from '../domain/base/ids';
+import { serverDownId } from '../domain/cluster/diagnosis/subjects';
+import type { TriageList } from '../domain/cluster/diagnosis/triage';
+import type { ClusterModel, ServerModel } from '../domain/cluster/model/cluster-model';
+import { isInService, isNotResponding } from '../domain/cluster/model/presence';
+import type { ClusterDocuments } from './document-store';
+import type { ModelHost } from './model-host';
+import type { TriageBook } from './triage-book';
+
+export interface KnownServersDeps {
+  readonly host: Pick<ModelHost, 'expectServers' | 'forgetServer'>;
+  readonly documents: () => ClusterDocuments | null;
+  readonly onError: (error: unknown) => void;
+}
+
+const kind = { name: 'servers', version: 1 };
+const namesSchema = v.fallback(v.array(v.pipe(v.string(), v.transform(serverName))), []);
+
+/**
+ * Remembers the servers without JetStream. No meta group lists them, so one that has vanished would be forgotten at the
+ * next start. It stays until somebody accepts its incident.
+ */
+export class KnownServers {
+  readonly #deps: KnownServersDeps;
+  readonly #triage: Pick<TriageBook, 'decide'>;
+  /** `null` until the document is read. */
+  #names: Set<ServerName> | null = null;
+  /** Changes are made one after another, each to what is stored, because other tabs write the same document. */
+  #last: Promise<void> | null = null;
+
+  constructor(deps: KnownServersDeps, triage: Pick<TriageBook, 'decide'>) {
+    this.#deps = deps;
+    this.#triage = triage;
+  }
+
+  /** Call with every model. */
+  observe({ servers }: ClusterModel, decisions: TriageList): void {
+    const { documents, host, onError } = this.#deps;
+    const own = documents();
+    if (own === null) return;
+    this.#last ??= this.#recall(own).catch(onError);
+    const names = this.#names;
+    if (names === null) return;
+    for (const server of servers.values()) {
+      const { name, presence, jetstream } = server;
+      const isAccepted = decisions.get(serverDownId(name))?.kind === 'accepted';
+      if (!names.has(name)) {
+        if (!isInService(presence) || !isWorthKeeping(server)) continue;
+        this.#change(own, name, 'add');
+        // It is back, so its next absence is news again.
+        if (isAccepted) void this.#triage.decide(serverDownId(name), null);
+      } else if (jetstream === true) this.#change(own, name, 'delete');
+      else if (isAccepted && isNotResponding(presence)) {
+        this.#change(own, name, 'delete');
+        host.forgetServer(name);
+      }
+    }
+  }
+
+  async #recall(own: ClusterDocuments): Promise<void> {
+    this.#names = await readNames(own);
+    this.#deps.host.expectServers([...this.#names]);
+  }
+
+  #change(own: ClusterDocuments, name: ServerName, change: 'add' | 'delete'): void {
+    this.#names?.[change](name);
+    const store = async () => {
+      const stored = await readNames(own);
+      stored[change](name);
+      await own.write(kind, [...stored]);
+    };
+    this.#last = Promise.resolve(this.#last).then(store).catch(this.#deps.onError);
+  }
+}
+
+async function readNames(own: ClusterDocuments): Promise<Set<ServerName>> {
+  return new Set(v.parse(namesSchema, await own.read(kind)));
+}
+
+/** A server without a `server_name` has another name after each start. A lone leaf node reports its name as its cluster. */
+function isWorthKeeping({ jetstream, name, id, cluster }: ServerModel): boolean {
+  const others: readonly (string | null)[] = [id, cluster];
+  return jetstream === false && cluster !== null && !others.includes(name);
+}
