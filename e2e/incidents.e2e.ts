@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expectCleanInBothThemes } from './support/axe';
 import { openDemo, openHealthy } from './support/console';
+import { isServiceMode } from './support/mode';
 import { expect, test } from './support/test';
 import { heal, startWorld, type World } from './support/world';
 
@@ -48,7 +49,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await expect(page.getByTestId('overview-sentence')).toHaveText('Outage');
 
   const wall = await context.newPage();
-  await openDemo(wall, world, 'admin', 'wall.html');
+  await openDemo(wall, world, isServiceMode() ? 'admin' : 'observer', 'wall.html');
   await wall.getByText('Muted or accepted (1)').click(settled);
   await wall.getByTestId('set-aside-incident').getByRole('link').click();
   await expect(wall.getByTestId('incident-guide')).toContainText('by admin · <b>disk</b> swap');

@@ -33,6 +33,8 @@ test('the package holds the program, the pages and their licenses, and depends o
     'dist/index.html',
     'dist/licenses.txt',
     'dist/theme-init.js',
+    'dist/wall-init.js',
+    'dist/wall-offline.js',
     'dist/wall.html',
     'package.json',
   ]);

@@ -57,7 +57,7 @@ test('a browser signs in with a one-time address, and signing out empties all it
 }) => {
   const place = `${service.url}/#/c/C1/servers?view=report`;
   const wall = await context.newPage();
-  await wall.goto(`${service.url}/wall.html`);
+  await wall.goto(`${service.url}/wall.html#/c/C1/servers`);
   await expectScreen(wall, 'notSignedIn');
   await page.goto(place);
   await expectScreen(page, 'notSignedIn');

@@ -37,7 +37,7 @@ test('the overview tests the webhook and shows its failure, and a wall has no bu
     expect(service.output()).toContain(failing);
     expect(`${service.output()} ${await page.content()}`).not.toContain(receiver.secret);
 
-    await page.goto(`${service.url}/wall.html`);
+    await page.goto(`${service.url}/wall.html#/c/C1/overview`);
     await expect(line).toContainText('Last delivery');
     await expect(button).toHaveCount(0);
     await service.stop();

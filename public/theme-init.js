@@ -1,6 +1,8 @@
 // Runs before the first paint, to avoid a flash of the wrong theme. The user's choice overrides the system setting, which
 // may change while the page is open.
 (() => {
+  // A wall's theme is in its address.
+  if ('wall' in document.documentElement.dataset) return;
   const system = matchMedia('(prefers-color-scheme: light)');
   const apply = () => {
     let chosen = null;

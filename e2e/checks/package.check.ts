@@ -71,7 +71,7 @@ for (const { title, source, flags, bin } of installations) {
       console.log(`from the command: ${ready} to the address, ${secondsSince(starting)} to the complete overview`);
       console.log(`${String(await visitEveryScreen(page))} screens shown`);
       await page.goto(`${service.url}/wall.html`);
-      await expect(page.getByTestId('overview-sentence')).toBeVisible();
+      await expect(page.getByTestId('wall')).toHaveAttribute('data-liveness', 'live');
       expect(errors).toEqual([]);
     } finally {
       await service.stop();

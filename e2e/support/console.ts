@@ -19,7 +19,13 @@ export async function demoAddress(world: Demo, role: DemoRole = 'admin'): Promis
 /** Opens the demo and signs in with a role, as a new user would. `file`: another document, such as `wall.html`. */
 export async function openDemo(page: Page, world: Demo, role: DemoRole = 'admin', file = '') {
   await page.goto((await demoAddress(world, role)).replace('/#', `/${file}#`));
-  await (isServiceMode() ? waitForOverview(page) : chooseRole(page, role));
+  if (!isServiceMode()) await page.getByRole('button', { name: new RegExp(role, 'i') }).click();
+  if (file === 'wall.html') {
+    // Without a route, this document is the wall monitor.
+    await expect(page.getByTestId('wall')).toBeVisible();
+    await goTo(page, 'overview');
+  }
+  await waitForOverview(page);
 }
 
 /** Selects a role on the demo's connect page. */

@@ -30,6 +30,8 @@ export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: En
     audit: typeof indexedDB === 'undefined' ? memoryAuditStore() : indexedDbAuditStore(),
     documents: typeof indexedDB === 'undefined' ? memoryDocumentStore() : indexedDbDocumentStore(),
     history: null,
+    // A wall runs for months, and nobody exports its recording.
+    ...(entry === 'read' ? { maxRecordingBytes: 0 } : {}),
     keys: indexedDbKeyStore(),
     // Missing in an insecure context, despite what the types say.
     locks: 'locks' in navigator ? navigator.locks : null,

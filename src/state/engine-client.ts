@@ -113,6 +113,13 @@ export class EngineClient {
     return result;
   }
 
+  /** Signs in with credentials that an earlier page has sealed. */
+  async resume(sealed: SealedCredentials): Promise<Result<unknown, OpError>> {
+    const result = await this.request('reconnectSealed', sealed);
+    if (result.ok) this.#afterSuccess('connect');
+    return result;
+  }
+
   /** A topic's rows, shared by all callers with the same filter. The engine sends them while there is a subscriber. */
   rows<Topic extends TopicName>(topic: Topic, filter: TopicFilter = {}): RowStore<Topic> {
     return this.#watches.store(topic, filter);

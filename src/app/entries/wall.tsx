@@ -1,5 +1,4 @@
 import engineUrl from '../../engine/read.ts?worker&url';
-import { PlainShell } from '../shell/plain-shell';
-import { start } from '../start';
 
-await start(engineUrl, <PlainShell head={null} />);
+// A static import would put the wall into the chunk that all documents start with.
+void import('../wall/start').then(({ startWall }) => startWall(engineUrl));

@@ -48,6 +48,7 @@ import trends from './zh-CN/trends';
 import ui from './zh-CN/ui';
 import wall from './zh-CN/wall';
 import walls from './zh-CN/walls';
+import wallStatus from './zh-CN/wall-status';
 import webhook from './zh-CN/webhook';
 import whatIf from './zh-CN/what-if';
 import wizard from './zh-CN/wizard';
@@ -104,6 +105,7 @@ export const chinese = {
   ui,
   wall,
   walls,
+  'wall-status': wallStatus,
   webhook,
   'what-if': whatIf,
   wizard,

@@ -33,6 +33,7 @@ import streams from './en/streams';
 import topology from './en/topology';
 import trends from './en/trends';
 import wall from './en/wall';
+import wallStatus from './en/wall-status';
 import webhook from './en/webhook';
 import whatIf from './en/what-if';
 
@@ -73,6 +74,7 @@ export const pageMessages = {
   topology,
   trends,
   wall,
+  'wall-status': wallStatus,
   webhook,
   'what-if': whatIf,
 };

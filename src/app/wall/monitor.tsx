@@ -1,0 +1,68 @@
+import type { DurationMs } from '../../domain/base/time';
+import type { ConnectProblem } from '../../domain/session/access/errors';
+import { Wall } from '../../pages/wall/wall';
+import { useAccessDenial } from '../../state/service-access';
+import { useCluster } from '../../state/use-rows';
+import { useTranslation, type Translate } from '../../ui/translate';
+import type { Liveness } from '../../widgets/wall/liveness';
+import type { ParameterFault, WallSettings } from '../../widgets/wall/wall-settings';
+import { useWorstState } from '../shell/use-worst-state';
+import { lateAfter } from './condition';
+import { Denied, NoData, reasonText } from './obstacles';
+import { Recovering } from './recovering';
+import { reloadSafely } from './reload';
+import { Stage } from './stage';
+import { useCondition, type Condition } from './use-condition';
+import { useNotices } from './use-notices';
+import { useRepeated } from './use-repeated';
+
+/** How long all must be calm before the wall looks for a new version, and how often it looks while it has no data (ms). */
+const versionPause: Readonly<Record<'calm' | 'idle', DurationMs>> = { calm: 60_000, idle: 3000 };
+
+export interface MonitorProps {
+  readonly settings: WallSettings;
+  readonly faults: readonly ParameterFault[];
+  /** Without the service: the wall's own sign-in. */
+  readonly signIn?: { readonly isStored: boolean | null; readonly problem: ConnectProblem | null };
+}
+
+const takeNewVersion = (signal: AbortSignal) => reloadSafely('newer', signal);
+
+/** The wall, or what keeps it from showing a cluster. */
+export function Monitor({ settings, faults, signIn = { isStored: true, problem: null } }: MonitorProps) {
+  const { t } = useTranslation();
+  const denial = useAccessDenial();
+  const hasModel = useCluster() !== null;
+  const condition = useCondition(signIn.problem);
+  const notices = [...useNotices(faults), ...(signIn.isStored === false ? [t('wall-status:notice.notStored')] : [])];
+  const liveness = hasModel ? livenessOf(t, condition) : null;
+
+  const isCalm = useWorstState().mark === 'ok' && liveness?.state === 'live';
+  const isIdle = liveness === null || condition.interruption === 'otherVersion' || condition.interruption === 'worker';
+  const pause = isIdle ? versionPause.idle : isCalm ? versionPause.calm : null;
+  // A reload would end a sign-in that is not stored.
+  const mayReload = signIn.isStored === true;
+  useRepeated(mayReload ? pause : null, takeNewVersion);
+
+  return (
+    <Stage>
+      <Recovering mayReload={mayReload}>
+        {denial !== null ? (
+          <Denied denial={denial} />
+        ) : liveness === null ? (
+          <NoData condition={condition} problem={signIn.problem} notices={notices} />
+        ) : (
+          <Wall settings={settings} liveness={liveness} notices={notices} />
+        )}
+      </Recovering>
+    </Stage>
+  );
+}
+
+const live: Liveness = { state: 'live' };
+
+function livenessOf(t: Translate, { data, interruption }: Condition): Liveness | null {
+  if (data === null) return null;
+  if (interruption !== null) return { state: 'stale', asOf: data.asOf, reason: reasonText(t, interruption) };
+  return data.age > lateAfter ? { state: 'late', age: data.age } : live;
+}

@@ -1,0 +1,62 @@
+import type { ConnectProblem } from '../../domain/session/access/errors';
+import { WallMessage } from '../../pages/wall/wall-message';
+import { useEngine } from '../../state/engine-context';
+import { ownWall, type AccessDenial } from '../../state/service-access';
+import { useStatus } from '../../state/use-engine-state';
+import { formatMoment, joinSentences } from '../../ui/locale';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import type { Interruption } from './condition';
+import type { Condition } from './use-condition';
+
+/** What is wrong and what the wall does about it. */
+export function reasonText(t: Translate, interruption: Interruption): string {
+  return joinSentences([t(`wall-status:reason.${interruption}`), nextStep(t, interruption)]);
+}
+
+function nextStep(t: Translate, interruption: Interruption): string {
+  if (interruption === 'otherVersion') return t('wall-status:next.reload');
+  return interruption === 'unknownCluster' ? t('wall-status:next.address') : t('wall-status:next.retry');
+}
+
+interface NoDataProps {
+  readonly condition: Condition;
+  readonly problem: ConnectProblem | null;
+  readonly notices: readonly string[];
+}
+
+/** Shown while the wall has nothing to draw. */
+export function NoData({ condition: { interruption, data }, problem: own, notices }: NoDataProps) {
+  const { t } = useTranslation();
+  const { home } = useEngine();
+  const reported = useStatus()?.problem ?? null;
+  if (interruption === null) return <WallMessage tone="unknown" title={t('wall-status:connecting')} lines={notices} />;
+  const problem = interruption === 'cluster' ? (own ?? reported) : null;
+  const lines = [
+    reasonText(t, interruption),
+    problem && t(`problems:connect.${problem.cause ?? problem.code}.title`, { url: literal(problem.url ?? '') }),
+    data && t('wall-status:lastData', { time: formatMoment(data.asOf) }),
+    home === 'worker' && interruption === 'rejected' ? t('wall-status:otherUser') : null,
+  ];
+  return <WallMessage tone="warn" title={t('wall-status:notLive')} lines={lines.filter((line) => line !== null)} />;
+}
+
+/** The service does not let this screen in. */
+export function Denied({ denial }: { readonly denial: AccessDenial }) {
+  const { t } = useTranslation();
+  const kind = denialKind(denial);
+  return (
+    <WallMessage
+      tone="warn"
+      title={t(`wall-status:denial.${kind}.title`)}
+      lines={[t(`wall-status:denial.${kind}.next`)]}
+    />
+  );
+}
+
+/** Without `wall=` in its address, a wall uses the sign-in of a person. */
+function denialKind(denial: AccessDenial) {
+  if (denial === 'codeRejected') return 'usedAddress';
+  if (denial === 'revoked') return denial;
+  return ownWall() === null ? 'person' : 'notSignedIn';
+}
