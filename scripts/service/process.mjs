@@ -6,7 +6,7 @@ import { serviceProgram } from '../setup/build.mjs';
  * @typedef {object} ServiceProcess
  * @property {number} pid
  * @property {string} url without a trailing slash
- * @property {string} oneTimeAddress as printed
+ * @property {string} oneTimeAddress as printed; empty if none is
  * @property {() => string} output everything printed so far
  * @property {(signal?: NodeJS.Signals) => Promise<number | null>} stop SIGTERM by default; resolves with the exit code
  */
@@ -14,10 +14,11 @@ import { serviceProgram } from '../setup/build.mjs';
 /**
  * @typedef {object} LaunchOptions
  * @property {string} [program] defaults to the checkout's build
+ * @property {string} [input] its standard input
  * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` and webhook variables
  */
 
-const readyLine = /^Conclave is ready: ((http:\S+)\/#\S+)\n/m;
+const readyLine = /^Conclave is ready(?:: ((\S+)\/#\S+)\n| at (\S+)\. )/m;
 
 /**
  * Starts the built `conclave` program and waits until it is ready. Rejects with its output if it exits instead.
@@ -34,8 +35,8 @@ export function launchService(args, options) {
     /** @param {Buffer} chunk */
     const take = (chunk) => {
       output += chunk;
-      const [, oneTimeAddress, url] = readyLine.exec(output) ?? [];
-      if (oneTimeAddress === undefined || url === undefined) return;
+      const [, oneTimeAddress = '', ownUrl, url = ownUrl] = readyLine.exec(output) ?? [];
+      if (url === undefined) return;
       /** @param {NodeJS.Signals} signal */
       const stop = (signal = 'SIGTERM') => {
         child.kill(signal);
@@ -70,11 +71,14 @@ export function runConclave(args, options) {
 }
 
 /** @param {readonly string[]} args @param {LaunchOptions} [options] */
-function spawnProgram(args, { program = serviceProgram, env = {} } = {}) {
+function spawnProgram(args, { program = serviceProgram, env = {}, input } = {}) {
   const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS|CONCLAVE_WEBHOOK)_/.test(name));
   const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
-  return spawn(process.execPath, ['--import', preload, program, ...args], {
+  const child = spawn(process.execPath, ['--import', preload, program, ...args], {
     env: { ...Object.fromEntries(inherited), ...env },
-    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    stdio: [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe', 'ipc'],
   });
+  // The program may refuse its arguments and exit without reading.
+  child.stdin?.on('error', () => undefined).end(input);
+  return child;
 }

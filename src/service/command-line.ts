@@ -1,11 +1,12 @@
 import { parseArgs } from 'node:util';
 import { err, ok, type Result } from '../lib/result';
 import { accessOptions, accessUsage } from './access/options';
+import { readPeopleCommand, type PeopleCommand } from './access/people-command';
 import type { StartFailure } from './failure';
 
 const defaultPort = 4280;
 
-export const usage = `Serves the Conclave console for NATS clusters on 127.0.0.1.
+export const usage = `Serves the Conclave console for NATS clusters, by default on 127.0.0.1.
 
   conclave                                      use the selected nats context
   conclave --context prod
@@ -87,7 +88,7 @@ const options = {
 export type ServiceFlags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
 
 export interface CommandLine {
-  readonly command: 'serve' | 'open';
+  readonly command: 'serve' | 'open' | PeopleCommand;
   readonly flags: ServiceFlags;
   readonly port: number;
 }
@@ -112,19 +113,29 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
   if (unknown !== undefined) return err({ problem: `There is no option ${unknown.rawName}.`, next: seeHelp });
   try {
     const { values: flags, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-    const isOpen = positionals[0] === 'open';
-    if (positionals.length > (isOpen ? 1 : 0))
-      return err({ problem: 'The only command is "open". Name a context with --context.', next: seeHelp });
-    if (!isOpen && (flags.role ?? flags.name) !== undefined)
-      return err({ problem: '--role and --name belong to "conclave open".', next: seeHelp });
+    const command = readCommand(positionals, flags);
+    if (!command.ok) return command;
     const empty = Object.entries(flags).find(([, value]) => [value].flat().includes(''));
     if (empty !== undefined) return err({ problem: `--${empty[0]} is empty.`, next: seeHelp });
     const port = flags.port ?? String(defaultPort);
     if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
       return err({ problem: '--port must be a number from 0 to 65535.', next: seeHelp });
-    return ok({ command: isOpen ? 'open' : 'serve', flags, port: Number(port) });
+    return ok({ command: command.value, flags, port: Number(port) });
   } catch (error) {
     const [problem = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
     return err({ problem: problem.replace(/\.?$/, '.'), next: seeHelp });
   }
+}
+
+function readCommand(words: readonly string[], flags: ServiceFlags): Result<CommandLine['command'], StartFailure> {
+  const people = readPeopleCommand(words);
+  if (people !== null) return people;
+  if (words.length === 1 && words[0] === 'open') return ok('open');
+  if (words.length > 0)
+    return err({
+      problem: 'The commands are "open", "user" and "token". Name a context with --context.',
+      next: seeHelp,
+    });
+  if ((flags.role ?? flags.name) === undefined) return ok('serve');
+  return err({ problem: '--role and --name belong to a command, such as "conclave open".', next: seeHelp });
 }

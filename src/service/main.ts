@@ -3,6 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { name, version } from '../../package.json';
 import type { DurationMs } from '../domain/base/time';
 import { ok, type Result } from '../lib/result';
+import { readNewPassword } from './access/password-prompt';
+import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import { readCommandLine, usage, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
@@ -30,6 +32,8 @@ else {
 async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   if (line.flags.help === true) return ok(usage);
   if (line.flags.version === true) return ok(`${name} ${version} (build ${__BUILD__})`);
+  if (typeof line.command === 'object')
+    return runPeopleCommand(line.command, line.flags, { readPassword: readNewPassword, note: terminal.warn });
   return line.command === 'open' ? openAddress(line.flags, process.env) : serve(line);
 }
 
@@ -42,11 +46,14 @@ async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
   if (!setup.ok) return setup;
   const started = await startService(setup.value, terminal);
   if (!started.ok) return started;
-  const { url, stateFolder } = started.value;
+  const { url, port, stateFolder } = started.value;
   keepRunning(started.value);
   terminal.say(`Audit log and history: ${stateFolder}`);
+  const { access } = setup.value;
+  if (access.url !== null) terminal.say(`Listening on ${access.address}, port ${String(port)}`);
   const open = openCommand(line.flags, stateFolder);
-  if (line.flags['no-address'] === true)
+  // The output of a service for a team goes to a log, whose readers would become administrators.
+  if (line.flags['no-address'] === true || !access.isLocal)
     return ok(`Conclave is ready at ${url}. For an address that signs in: ${open}`);
   const address = addressWithCode(url, await oneTimeCodes(stateFolder).issue());
   return ok(`Conclave is ready: ${address}\nThis address opens once. For another: ${open}`);

@@ -1,4 +1,5 @@
 import { err, ok, type Result } from '../lib/result';
+import { readAccess, type AccessSetup } from './access/access-setup';
 import { readClusters, type ClusterSetups } from './clusters/read-clusters';
 import type { StateLocation } from './clusters/service-state';
 import type { CommandLine } from './command-line';
@@ -13,6 +14,7 @@ import { readWebhookSetup, type WebhookSetup } from './webhook/setup';
 export interface ServiceSetup {
   readonly build: string;
   readonly clusters: ClusterSetups;
+  readonly access: AccessSetup;
   readonly standingCode: string | null;
   readonly metricsToken: string | null;
   /** Of the provisioned wall. */
@@ -36,6 +38,8 @@ export function readSetup(
   { build, pagesFolder }: Program,
   terminal: Terminal,
 ): Result<ServiceSetup, StartFailure> {
+  const access = readAccess(flags, terminal);
+  if (!access.ok) return access;
   const clusters = readClusters(flags, env, terminal);
   if (!clusters.ok) return clusters;
   const standingCode = readStandingCode(flags['code-file']);
@@ -61,6 +65,7 @@ export function readSetup(
   return ok({
     build,
     clusters: clusters.value,
+    access: access.value,
     standingCode: standingCode.value,
     metricsToken: metricsToken.value,
     wallCode: wallCode.value,

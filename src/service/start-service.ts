@@ -1,6 +1,6 @@
 import { ok, type Result } from '../lib/result';
 import { Gate } from './access/gate';
-import { localSite } from './access/site';
+import { siteOf } from './access/site';
 import { waysForPeople } from './access/ways-in';
 import { openClusters } from './clusters/open-clusters';
 import type { StartFailure } from './failure';
@@ -15,6 +15,8 @@ import { Walls } from './walls/walls';
 export interface RunningService {
   /** Without a trailing slash. */
   readonly url: string;
+  /** That it listens on, which behind a proxy is not that of `url`. */
+  readonly port: number;
   readonly stateFolder: string;
   /** Reports an otherwise uncaught error. */
   readonly fault: (error: unknown) => void;
@@ -31,16 +33,20 @@ export async function startService(
   if (!opened.ok) return opened;
   const { stateFolder, served: clusters, metrics, fault } = opened.value;
   const walls = await Walls.open({ stateFolder, now: Date.now, warn: terminal.warn });
-  const listening = await listen(setup.port);
+  const listening = await listen(setup.access, setup.port);
   if (!listening.ok) {
     await opened.value.close();
     return listening;
   }
   const { server, port } = listening.value;
-  const site = localSite(port);
+  const site = siteOf(setup.access, port);
   const { url } = site;
   walls.provision(setup.wallCode, clusters[0].id);
-  const gate = new Gate(site, [wallWay(site, walls), ...waysForPeople(site, stateFolder, setup)], setup.metricsToken);
+  const gate = new Gate(
+    site,
+    [wallWay(site, walls), ...waysForPeople(site, stateFolder, setup, terminal)],
+    setup.metricsToken,
+  );
   const sockets = new PageSockets(gate, clusters);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
@@ -60,7 +66,7 @@ export async function startService(
     await opened.value.close();
   };
   const started = await opened.value.start(url);
-  if (started.ok) return ok({ url, stateFolder, fault, stop });
+  if (started.ok) return ok({ url, port, stateFolder, fault, stop });
   await stop();
   return started;
 }

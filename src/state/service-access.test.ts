@@ -83,11 +83,12 @@ describe('the check after a lost socket', () => {
 });
 
 it.each([
-  [200, true, 'signedOut'],
-  [401, true, 'signedOut'],
-  [500, false, null],
-  [null, false, null],
-])('signing out with the response %s is confirmed: %s', async (status, isConfirmed, denial) => {
+  [200, null, 'signedOut'],
+  [401, null, 'signedOut'],
+  [409, 'byProxy', null],
+  [500, 'noResponse', null],
+  [null, 'noResponse', null],
+])('signing out with the response %s fails with: %s', async (status, fault, denial) => {
   serve(status);
-  expect([await signOutOfService(), accessDenial.getState()]).toEqual([isConfirmed, denial]);
+  expect([await signOutOfService(), accessDenial.getState()]).toEqual([fault, denial]);
 });

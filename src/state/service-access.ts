@@ -1,6 +1,8 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
+import type { TypedProof } from '../domain/session/access/sign-in';
+import { causeOf, noteSignInOffer } from './sign-in-offer';
 import { goneHeader } from '../domain/session/installation/served-clusters';
 
 /**
@@ -45,13 +47,36 @@ export function signInWithCode(code: string): Promise<void> {
 export function redeemCode(): Promise<void> {
   redeeming = redeeming.then(async () => {
     const code = pendingCode;
-    const status = code === null ? null : await requestSession({ method: 'POST', body: code });
+    const reply = code === null ? null : await requestSession({ method: 'POST', body: code });
     // Some proxies respond with 404 while their service is down.
-    if (status === null || status === 404) return;
+    if (reply === null || reply.status === 404 || reply.type === 'opaqueredirect') return;
+    const { status } = reply;
     if (pendingCode === code) pendingCode = null;
+    noteSignInOffer(reply);
     if (status !== 200) accessDenial.setState(status === 410 ? 'revoked' : 'codeRejected', true);
   });
   return redeeming;
+}
+
+/** Why the form's input did not sign in. `seconds`: until the service accepts another attempt. */
+export interface SignInFault {
+  readonly kind: 'wrong' | 'tooMany' | 'unreadable' | 'refused' | 'noResponse';
+  readonly seconds: number;
+}
+
+/** Resolves with `null` if the browser has its cookie now. */
+export async function signInToService(proof: TypedProof): Promise<SignInFault | null> {
+  const headers = { 'Content-Type': 'application/json' };
+  const reply = await requestSession({ method: 'POST', headers, body: JSON.stringify(proof) });
+  if (reply?.status === 200) return null;
+  const kinds: Readonly<Record<number, SignInFault['kind']>> = {
+    401: 'wrong',
+    403: 'refused',
+    413: 'wrong',
+    429: 'tooMany',
+    503: 'unreadable',
+  };
+  return { kind: kinds[reply?.status ?? 0] ?? 'noResponse', seconds: Number(reply?.headers.get('Retry-After') ?? 1) };
 }
 
 /** Call when the socket opens. */
@@ -60,35 +85,45 @@ export function noteAdmitted(): void {
   accessDenial.setState(null, true);
 }
 
-/** Call when the socket is lost, because browsers do not reveal why. Resolves with whether another one would open. */
-export async function checkAccess(): Promise<boolean> {
+/**
+ * Call when the socket is lost, because browsers do not reveal why. Resolves with whether another one would open.
+ * @param page of an open socket, whose admission this renews
+ */
+export async function checkAccess(page?: string): Promise<boolean> {
   const before = admissions;
-  const status = await requestSession({});
+  const reply = await requestSession({}, page);
+  if (reply === null) return false;
+  const { status } = reply;
+  noteSignInOffer(reply);
+  // A wall cannot sign in to a proxy, so it keeps trying as it does for any other obstacle on the way.
+  const isRefused = status === 401 || (causeOf(reply) !== null && ownWall() === null);
   if (status === 410) accessDenial.setState('revoked', true);
   // A refusal is out of date if a socket has opened since.
-  if (status === 401 && admissions === before)
+  if (isRefused && admissions === before)
     accessDenial.setState((known) => known ?? (admissions > 0 ? 'ended' : 'notSignedIn'), true);
   return status === 200;
 }
 
 /**
  * Revokes this browser's cookie, which closes all its pages. The service stays connected to the cluster. Resolves with
- * whether the service confirmed it.
+ * why the browser is still signed in, or with `null`.
  */
-export async function signOutOfService(): Promise<boolean> {
-  const status = await requestSession({ method: 'DELETE' });
-  const isSignedOut = status === 200 || status === 401;
-  if (isSignedOut) accessDenial.setState('signedOut', true);
-  return isSignedOut;
+export async function signOutOfService(): Promise<'noResponse' | 'byProxy' | null> {
+  const reply = await requestSession({ method: 'DELETE' });
+  if (reply?.status !== 200 && reply?.status !== 401) return reply?.status === 409 ? 'byProxy' : 'noResponse';
+  noteSignInOffer(reply);
+  accessDenial.setState('signedOut', true);
+  return null;
 }
 
-/** The HTTP status. `null`: the service did not respond, or failed. */
-async function requestSession(init: RequestInit): Promise<number | null> {
+/** `null`: the service did not respond, or failed. */
+async function requestSession(init: RequestInit, page?: string): Promise<Response | null> {
   // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
-  const options: RequestInit = { ...init, cache: 'no-store', referrerPolicy: 'same-origin' };
+  const options: RequestInit = { ...init, cache: 'no-store', referrerPolicy: 'same-origin', redirect: 'manual' };
   const wall = ownWall();
-  const path = wall === null ? 'session' : `session?wall=${encodeURIComponent(wall)}`;
+  const query = new URLSearchParams({ ...(wall === null ? {} : { wall }), ...(page === undefined ? {} : { page }) });
+  const path = `session?${query.toString()}`.replace(/\?$/, '');
   const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(responseTimeout) }).catch(() => null);
   clusterGone.setState(reply?.headers.has(goneHeader) ?? false, true);
-  return reply === null || reply.status >= 500 ? null : reply.status;
+  return reply === null || (reply.status >= 500 && causeOf(reply) === null) ? null : reply;
 }

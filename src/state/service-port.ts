@@ -4,11 +4,13 @@ import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../en
 import type { SpawnEngine } from './engine-port';
 import { OfferedFiles } from './offered-files';
 import { acceptCluster } from './served-cluster';
-import { checkAccess, noteAdmitted, ownWall, redeemCode } from './service-access';
+import { accessDenial, checkAccess, noteAdmitted, ownWall, redeemCode } from './service-access';
 import { trust } from './trust';
 
 /** How often a wall renews its cookie, which each check of its access does (ms). */
 const renewEvery: DurationMs = 24 * 3_600_000;
+/** How often a person's page passes through a proxy, which checks a socket only when it opens (ms). */
+const readmitEvery: DurationMs = 45_000;
 
 /** Reaches the engine in the service that served this page. Each call opens one WebSocket. */
 export function serviceSpawner(build: string): SpawnEngine {
@@ -19,6 +21,8 @@ export function serviceSpawner(build: string): SpawnEngine {
     url.searchParams.set('wall', wall);
     setInterval(() => void checkAccess(), renewEvery);
   }
+  const page = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  url.searchParams.set('page', page);
   let hasFailed = false;
   return (listener) => {
     const closed = new AbortController();
@@ -35,12 +39,18 @@ export function serviceSpawner(build: string): SpawnEngine {
     const files = new OfferedFiles(document.baseURI, post, signal);
     const codec: Codec = new Codec(files);
 
+    let readmission: ReturnType<typeof setInterval> | undefined;
+    const readmit = async () => {
+      if (!(await checkAccess(page)) && accessDenial.getState() !== null) socket?.close();
+    };
     const onOpen = () => {
       noteAdmitted();
-      if (wall !== null) void checkAccess();
+      if (wall === null) readmission = setInterval(() => void readmit(), readmitEvery);
+      else void checkAccess();
     };
     const close = () => {
       closed.abort();
+      clearInterval(readmission);
       socket?.close();
     };
     const onMessage = ({ data }: MessageEvent<string | ArrayBuffer>) => {
@@ -48,7 +58,10 @@ export function serviceSpawner(build: string): SpawnEngine {
         typeof data === 'string' ? JSON.parse(data) : codec.decode(new Uint8Array(data)),
       );
       if (message.type === 'hello') {
-        if (message.cluster !== undefined && !acceptCluster(message.cluster)) return close();
+        if (message.cluster !== undefined && !acceptCluster(message.cluster)) {
+          close();
+          return;
+        }
         for (const bytes of unsent ?? []) socket?.send(bytes);
         unsent = null;
       }

@@ -14,6 +14,7 @@ import { ClusterGone } from '../clusters/cluster-gone';
 import { LazyClusterLinks } from '../clusters/lazy-parts';
 import { LanguageSwitch } from '../shell/language-switch';
 import { Brand } from '../shell/logo';
+import { SignIn } from './sign-in';
 
 type Obstacle = AccessDenial | 'clusterGone' | 'wrongBuild' | 'lost' | 'notConnected';
 
@@ -76,16 +77,6 @@ function ObstacleNotice({ obstacle }: { readonly obstacle: Obstacle }) {
     case 'codeRejected':
     case 'signedOut':
     case 'ended':
-      return (
-        <Notice
-          tone={obstacle === 'signedOut' ? 'ok' : 'warn'}
-          announce
-          title={t(`service:denial.${obstacle}.title`)}
-          code={{ text: 'conclave open', label: t('service:command'), copy: t('ui:copy'), copied: t('ui:copied') }}
-        >
-          <p>{t(`service:denial.${obstacle}.body`)}</p>
-          <p>{t('service:signIn')}</p>
-        </Notice>
-      );
+      return <SignIn denial={obstacle} />;
   }
 }

@@ -8,19 +8,19 @@ import { useTranslation } from '../../ui/translate';
 /** Signs this browser out. The service stays connected to the cluster. */
 export function ServiceSignOut() {
   const { t } = useTranslation();
-  const [hasFailed, setFailed] = useState(false);
+  const [fault, setFault] = useState<Awaited<ReturnType<typeof signOutOfService>>>(null);
   const signOut = async () => {
-    setFailed(false);
-    if (await confirmInterrupt()) setFailed(!(await signOutOfService()));
+    setFault(null);
+    if (await confirmInterrupt()) setFault(await signOutOfService());
   };
   return (
     <>
       <IconButton label={t('service:signOut')} onClick={() => void signOut()}>
         <LogOut size={15} aria-hidden />
       </IconButton>
-      {hasFailed && (
+      {fault !== null && (
         <p role="alert" className="type-small basis-full text-crit-ink">
-          {t('service:signOutFailed')}
+          {t(`service:signOutFailed.${fault}`)}
         </p>
       )}
     </>

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Person } from '../../domain/session/access/roles';
-import type { Result } from '../../lib/result';
+import type { SignInMethod, TypedProof } from '../../domain/session/access/sign-in';
+import { ok, type Result } from '../../lib/result';
 import type { Place } from '../http/place';
 
 /** Why a request is not served. */
@@ -26,19 +27,32 @@ export interface Admission {
 }
 
 /** What a browser signs in with. */
-export type Proof =
-  | { readonly kind: 'code'; readonly code: string }
-  | { readonly kind: 'password'; readonly name: string; readonly password: string }
-  | { readonly kind: 'token'; readonly token: string };
+export type Proof = { readonly kind: 'code'; readonly code: string } | TypedProof;
 
 /** `null`: the request is not for this way in, and the next one is asked. */
 export type Decision<T> = Result<T, HttpRefusal> | null;
 
 /** One way to be let in. The gate has checked the request's host and origin before it asks. */
 export interface WayIn {
+  /** What the sign-in screen offers for it. */
+  readonly methods?: readonly SignInMethod[];
   /** Also asked about requests that no browser sent. Only for a secret that browsers do not add by themselves. */
   readonly admitsPrograms?: boolean;
   readonly admit: (request: IncomingMessage, place: Place) => Promise<Decision<Admission>>;
   /** Exchanges a proof for a `Set-Cookie` header. A `null` value: the browser keeps the cookie that it has. */
   readonly signIn?: (proof: Proof, request: IncomingMessage, place: Place) => Promise<Decision<string | null>>;
+}
+
+/** Admits the person that `decide` names, for as long as it names them with the same role. */
+export async function admitWhile(
+  session: string,
+  decide: () => Decision<Person> | Promise<Decision<Person>>,
+): Promise<Decision<Admission>> {
+  const first = await decide();
+  if (first?.ok !== true) return first;
+  const isStillValid = async () => {
+    const now = await decide();
+    return now?.ok === true && now.value.role === first.value.role;
+  };
+  return ok({ person: first.value, session, isStillValid });
 }

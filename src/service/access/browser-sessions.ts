@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Person } from '../../domain/session/access/roles';
 import { ok } from '../../lib/result';
 import { Serial } from '../state/serial';
-import type { Admission, Decision } from './admission';
+import { admitWhile, type Admission, type Decision } from './admission';
 import { readGrant, type Grant } from './grant';
 import type { Secrets } from './secrets';
 import type { Site } from './site';
@@ -22,22 +22,10 @@ export class BrowserSessions {
 
   async admit(request: IncomingMessage, personOf: PersonOf): Promise<Decision<Admission>> {
     for (const token of this.site.cookies(request)) {
-      const decision = await this.#personOf(token, personOf);
+      const decision = await admitWhile(token, () => this.#personOf(token, personOf));
       if (decision === null) continue;
-      if (!decision.ok) return decision;
-      const person = decision.value;
-      return ok({
-        person,
-        session: token,
-        isStillValid: async () => {
-          const now = await this.#personOf(token, personOf);
-          return now?.ok === true && now.value.role === person.role;
-        },
-        signOut: async () => {
-          await this.tokens.useUp(token);
-          return this.site.cookie('', 0);
-        },
-      });
+      const signOut = () => this.tokens.useUp(token).then(() => this.site.cookie('', 0));
+      return decision.ok ? ok({ ...decision.value, signOut }) : decision;
     }
     return null;
   }

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { may } from '../../domain/session/access/roles';
+import type { SignInMethod } from '../../domain/session/access/sign-in';
 import { err, type Result } from '../../lib/result';
 import type { Place } from '../http/place';
 import type { Admission, Decision, HttpRefusal, Proof, WayIn } from './admission';
@@ -21,6 +22,10 @@ export class Gate {
     private readonly ways: readonly WayIn[],
     private readonly metricsToken: string | null,
   ) {}
+
+  get methods(): readonly SignInMethod[] {
+    return this.ways.flatMap(({ methods = [] }) => methods);
+  }
 
   /** Says who sent the request. */
   async admit(request: IncomingMessage, place: Place): Promise<Result<Admission, HttpRefusal>> {

@@ -5,10 +5,41 @@ import type { StartFailure } from '../failure';
 const text = { type: 'string' } as const;
 
 /** The options about who is let in. */
-export const accessOptions = { role: text, name: text } as const;
+export const accessOptions = {
+  role: text,
+  name: text,
+  'auth-passwords': text,
+  'auth-tokens': text,
+  'auth-header': text,
+  'auth-groups-header': text,
+  'auth-roles': text,
+  'proxy-from': { ...text, multiple: true },
+  listen: text,
+  url: text,
+  'https-cert': text,
+  'https-key': text,
+  'allow-http': { type: 'boolean' },
+} as const;
 
-export const accessUsage = `Who is let in (docs/service.md):
-  conclave open --role ROLE --name NAME    an address for a viewer, operator or administrator`;
+export const accessUsage = `People, each a viewer, operator or administrator (docs/service.md):
+  conclave open --role ROLE --name NAME     a one-time address for that person
+  conclave user add NAME --role ROLE --auth-passwords FILE    asks for the password, or reads it from stdin
+  conclave token add NAME --role ROLE --auth-tokens FILE      prints the token, once
+  conclave user|token change NAME ...       a new password or token; with --role, only a new role
+  conclave user|token remove NAME ...
+
+  --auth-passwords FILE       let in the people of this file, by name and password
+  --auth-tokens FILE          let in the holders of these tokens, also as "Authorization: Bearer"
+  --auth-header NAME          let in whom a proxy names in this header, such as X-Forwarded-User
+  --auth-groups-header NAME   the header with their groups, separated by commas
+  --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE
+  --proxy-from ADDRESS        the proxy's IP address or CIDR range; repeatable
+
+From other machines, which needs passwords, tokens or a proxy's header (docs/deploy.md):
+  --url URL                   the one address that people open, such as https://console.example.com
+  --listen ADDRESS            an IP address of this machine, or 0.0.0.0; default 127.0.0.1
+  --https-cert FILE           serve HTTPS with this certificate, and --https-key FILE
+  --allow-http                accept that passwords and cookies cross a network unencrypted`;
 
 export function readRole(word: string | undefined): Result<Role, StartFailure> {
   const role = roles.find((one) => one === word);

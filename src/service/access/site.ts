@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { DurationMs } from '../../domain/base/time';
 import { isLoopback } from './addresses';
 import type { HttpRefusal } from './admission';
+import type { Exposure } from './exposure';
 
 /** Where browsers reach the service. `X-Forwarded-Host` and its like are never read, because anyone can send them. */
 export class Site {
@@ -94,7 +95,9 @@ export class Site {
 /** Each costs a look at the disk. */
 const maxCookies = 8;
 
-/** The site of a service that is reached directly, on this machine. */
-export function localSite(port: number): Site {
-  return new Site(new URL(`http://127.0.0.1:${String(port)}`), new URL(`http://localhost:${String(port)}`));
+/** Without `--url`, the service is reached on this machine, at the address and port that it listens on. */
+export function siteOf({ url, address }: Exposure, port: number): Site {
+  if (url !== null) return new Site(url);
+  const at = (host: string) => new URL(`http://${host}:${String(port)}`);
+  return new Site(at(address.includes(':') ? `[${address}]` : address), at('localhost'));
 }

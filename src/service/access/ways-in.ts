@@ -1,12 +1,40 @@
 import type { ServiceSetup } from '../read-setup';
+import type { Terminal } from '../terminal';
 import { addressWay } from './address-way';
 import type { WayIn } from './admission';
 import { BrowserSessions } from './browser-sessions';
+import { passwordWay } from './password-way';
+import { proxyWay } from './proxy-way';
 import { browserTokens, oneTimeCodes } from './secrets';
 import type { Site } from './site';
+import { bearerWay, tokenWay } from './token-way';
 
-/** The ways in for people, in the order in which the gate asks them. */
-export function waysForPeople(site: Site, stateFolder: string, { standingCode }: ServiceSetup): readonly WayIn[] {
+/** The ways in for people, in the order in which the gate asks them. One-time addresses work whatever else is broken. */
+export function waysForPeople(
+  site: Site,
+  stateFolder: string,
+  { standingCode, access: { passwords, tokens, identity, proxies } }: ServiceSetup,
+  terminal: Terminal,
+): readonly WayIn[] {
   const sessions = new BrowserSessions(site, browserTokens(stateFolder));
-  return [addressWay(sessions, oneTimeCodes(stateFolder), standingCode)];
+  const ways = [
+    tokens && bearerWay(tokens),
+    addressWay(sessions, oneTimeCodes(stateFolder), standingCode),
+    passwords && passwordWay(sessions, passwords, proxies, terminal),
+    tokens && tokenWay(sessions, tokens),
+  ].filter((way) => way !== null);
+  if (identity === null) return ways;
+  const proxy = proxyWay(identity, proxies, terminal);
+  return [...ways.map((way) => (way.methods === undefined ? way : orElse(way, proxy))), proxy];
+}
+
+/** A cookie that no longer works does not keep out a person whom the proxy names. */
+function orElse(way: WayIn, proxy: WayIn): WayIn {
+  return {
+    ...way,
+    async admit(request, place) {
+      const decision = await way.admit(request, place);
+      return decision?.ok === false ? ((await proxy.admit(request, place)) ?? decision) : decision;
+    },
+  };
 }

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { listen } from './listen';
 
-it('listens on 127.0.0.1 only', async () => {
-  const listening = await listen(0);
+it('listens on the given address only', async () => {
+  const listening = await listen({ address: '127.0.0.1', certificate: null }, 0);
   if (!listening.ok) throw new Error(listening.error.problem);
   const { server, port } = listening.value;
   onTestFinished(() => void server.close());

@@ -1,30 +1,64 @@
 import { createServer, type Server } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
 import { err, ok, type Result } from '../../lib/result';
+import type { Watched } from '../access/watched';
 import type { StartFailure } from '../failure';
+import type { Certificate } from './certificate';
 
 export interface Listening {
   readonly server: Server;
   readonly port: number;
 }
 
-/** Listens on loopback only, because every signed-in browser has all rights. `port` 0: any free one. */
-export function listen(port: number): Promise<Result<Listening, StartFailure>> {
-  const server = createServer();
+/** Whoever can reach the port can open connections, so none may stay for long without saying what it wants (ms). */
+const timeouts = {
+  handshakeTimeout: 10_000,
+  headersTimeout: 10_000,
+  requestTimeout: 300_000,
+  connectionsCheckingInterval: 2000,
+};
+const idleTimeout = 300_000;
+const maxConnections = 4096;
+
+/** `port` 0: any free one. With a certificate, it serves HTTPS. */
+export function listen(
+  { address, certificate }: { readonly address: string; readonly certificate: Watched<Certificate> | null },
+  port: number,
+): Promise<Result<Listening, StartFailure>> {
+  const server = certificate === null ? createServer(timeouts) : secureServer(certificate);
+  server.maxConnections = maxConnections;
+  server.timeout = idleTimeout;
   return new Promise((resolve) => {
-    server.once('error', (error: NodeJS.ErrnoException) => resolve(err(explain(port, error))));
-    server.listen(port, '127.0.0.1', () => {
-      const address = server.address();
-      resolve(ok({ server, port: typeof address === 'object' && address !== null ? address.port : port }));
+    server.once('error', (error: NodeJS.ErrnoException) => resolve(err(explain(address, port, error))));
+    server.listen(port, address, () => {
+      const bound = server.address();
+      resolve(ok({ server, port: typeof bound === 'object' && bound !== null ? bound.port : port }));
     });
   });
 }
 
-function explain(port: number, { code, message }: NodeJS.ErrnoException): StartFailure {
+/** Each new connection gets the newest certificate that is usable. */
+function secureServer(certificate: Watched<Certificate>): Server {
+  const server = createSecureServer(timeouts);
+  let used: Certificate | null = null;
+  const renew = () => {
+    const now = certificate();
+    if (!now.ok || now.value === used) return;
+    used = now.value;
+    server.setSecureContext(used);
+  };
+  renew();
+  return server.prependListener('connection', renew);
+}
+
+function explain(address: string, port: number, { code, message }: NodeJS.ErrnoException): StartFailure {
   if (code === 'EADDRINUSE')
     return {
       problem: `Port ${String(port)} is in use.`,
       next: 'Stop the program that uses it, or choose another port with --port.',
     };
+  if (code === 'EADDRNOTAVAIL' || code === 'EAFNOSUPPORT')
+    return { problem: `${address} is not an address of this machine.`, next: 'Choose another with --listen.' };
   return {
     problem: `Cannot listen on port ${String(port)}: ${message}.`,
     next: 'Choose a port above 1023 with --port.',

@@ -21,7 +21,7 @@ const maxPages = 2000;
 const maxPagesOfPerson = 200;
 
 interface OpenPage {
-  readonly admission: Admission;
+  admission: Admission;
   readonly close: ClosePage;
   isResponding: boolean;
 }
@@ -66,6 +66,15 @@ export class PageSockets {
   /** How many pages a session has open. */
   countOf(session: string): number {
     return [...this.#pages.values()].filter(({ admission }) => admission.session === session).length;
+  }
+
+  /** Gives the pages of a session its newest admission, since one by a proxy lasts only minutes. */
+  renew(admission: Admission): void {
+    for (const [socket, page] of this.#pages) {
+      if (page.admission.session !== admission.session) continue;
+      if (page.admission.person.role === admission.person.role) page.admission = admission;
+      else expel(socket, page);
+    }
   }
 
   /** Closes the pages of a session that has ended. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { DurationMs } from '../../domain/base/time';
+import { signInHeaders } from '../../domain/session/access/sign-in';
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal, Proof } from '../access/admission';
 import type { Gate } from '../access/gate';
@@ -21,12 +22,15 @@ const typedProof = v.variant('kind', [
 /** POST signs in and DELETE signs out. GET tells a page why its socket was refused, which browsers do not reveal. */
 export async function serveSession(gate: Gate, sockets: PageSockets, call: HttpCall): Promise<void> {
   const { request, response } = call;
+  response.setHeader(signInHeaders.methods, ['address', ...gate.methods].join(' '));
   if (request.method === 'POST') return signIn(gate, call);
   const admitted = await gate.admit(request, call);
   if (admitted.ok && admitted.value.renewal !== undefined) response.setHeader('Set-Cookie', admitted.value.renewal);
   if (!admitted.ok) refuse(response, admitted.error);
-  else if (request.method !== 'DELETE') end(response, 200, 'Signed in.');
-  else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
+  else if (request.method !== 'DELETE') {
+    sockets.renew(admitted.value);
+    end(response, 200, 'Signed in.');
+  } else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
   else {
     response.setHeader('Set-Cookie', await admitted.value.signOut());
     sockets.closeAllOf(admitted.value.session);

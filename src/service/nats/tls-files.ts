@@ -67,7 +67,7 @@ function readOwn(
   });
 }
 
-function readChain(path: string, what: string): Result<Chain, StartFailure> {
+export function readChain(path: string, what: string): Result<Chain, StartFailure> {
   const file = readSmallFile(path, what);
   if (!file.ok) return file;
   const blocks = decodeText(file.value).match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
@@ -82,7 +82,7 @@ function readChain(path: string, what: string): Result<Chain, StartFailure> {
   }
 }
 
-function readKey(path: string): Result<KeyObject, StartFailure> {
+export function readKey(path: string): Result<KeyObject, StartFailure> {
   const file = readSmallFile(path, 'key file');
   if (!file.ok) return file;
   const text = decodeText(file.value);

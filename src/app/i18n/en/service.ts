@@ -19,6 +19,49 @@ export default {
       title: 'This browser is no longer signed in',
       body: 'You signed out in another tab, or the sign-in has expired.',
     },
+    withdrawn: {
+      title: 'This browser is no longer signed in',
+      body: 'The password or token that it signed in with was changed or removed.',
+    },
+    unreadable: {
+      title: 'The service cannot read who is let in',
+      body: 'Its file of passwords, tokens or roles is missing or has an error, and its output says which. This page continues when the file is corrected.',
+    },
+    noRole: {
+      title: 'You have no role in this service',
+      body: 'You are signed in as {{name}}. Ask whoever runs the service to add you or one of your groups to its roles file. This page then continues automatically.',
+    },
+    noIdentity: {
+      title: 'The proxy did not say who you are',
+      body: 'This service lets in the people whom its proxy names. Whoever runs it should check that the proxy sends the header of --auth-header, from an address in --proxy-from.',
+    },
+    badIdentity: {
+      title: 'The proxy did not name one person',
+      body: 'Its identity header is repeated or holds no valid name. The proxy must replace that header, not add to it.',
+    },
+    proxyEnded: {
+      title: 'The proxy no longer lets this browser through',
+      body: 'Your sign-in with the proxy in front of the service has probably expired.',
+    },
+  },
+  signInAgain: 'Sign in again',
+  forOwner: 'If you run this service',
+  form: {
+    method: 'How to sign in',
+    with: { password: 'With a password', token: 'With a token' },
+    name: 'Name',
+    password: 'Password',
+    token: 'Token',
+    submit: 'Sign in',
+    sending: 'Signing in…',
+    fault: {
+      password: 'The name or the password is wrong.',
+      token: 'This token is unknown or has been removed.',
+      tooMany: 'Too many attempts. Try again in {{seconds}} s.',
+      unreadable: 'The service cannot read who is let in. Its output says why.',
+      refused: 'The service refuses this page. Open it under the exact address in its --url.',
+      noResponse: 'The service did not respond. Try again.',
+    },
   },
   signIn:
     'To sign in, run this command where the service runs, with the same --context, --server or --state. Open the address that it prints in any tab of this browser, and this page continues automatically.',
@@ -26,7 +69,7 @@ export default {
   wallRevoked: 'This wall was revoked',
   lost: {
     title: 'The Conclave service is not responding',
-    next: 'Check that the service and any tunnel to it are running. This page reconnects automatically.',
+    next: 'Check that the service and any tunnel or proxy to it are running. This page reconnects automatically.',
   },
   notConnected: {
     title: 'The Conclave service is not connected to the cluster',
@@ -50,5 +93,8 @@ export default {
   },
   inUse: 'Through the Conclave service',
   signOut: 'Sign out',
-  signOutFailed: 'Still signed in: the service did not respond. Try again when it is running.',
+  signOutFailed: {
+    noResponse: 'Still signed in: the service did not respond. Try again when it is running.',
+    byProxy: 'You are signed in through a proxy. Sign out there.',
+  },
 } as const;

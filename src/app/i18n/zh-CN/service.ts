@@ -18,6 +18,49 @@ export default {
       title: '此浏览器的登录已失效',
       body: '已在其他标签页中退出登录，或登录已过期。',
     },
+    withdrawn: {
+      title: '此浏览器的登录已失效',
+      body: '登录时使用的密码或令牌已被更改或删除。',
+    },
+    unreadable: {
+      title: '服务无法读取准入名单',
+      body: '其密码、令牌或角色文件缺失或有误，详情见服务的输出。文件修正后，此页面会自动继续。',
+    },
+    noRole: {
+      title: '你在此服务中没有角色',
+      body: '当前登录身份为 {{name}}。请联系服务的运维人员，将你或你所在的组加入角色文件。之后此页面会自动继续。',
+    },
+    noIdentity: {
+      title: '代理未提供你的身份',
+      body: '此服务只允许代理指明的人员使用。请运维人员确认代理发送了 --auth-header 指定的请求头，且其地址在 --proxy-from 之中。',
+    },
+    badIdentity: {
+      title: '代理未指明唯一的身份',
+      body: '身份请求头重复，或不含有效的名称。代理必须替换该请求头，而不是追加。',
+    },
+    proxyEnded: {
+      title: '代理不再放行此浏览器',
+      body: '你在服务前端代理上的登录可能已过期。',
+    },
+  },
+  signInAgain: '重新登录',
+  forOwner: '如果你是此服务的运维人员',
+  form: {
+    method: '登录方式',
+    with: { password: '使用密码', token: '使用令牌' },
+    name: '名称',
+    password: '密码',
+    token: '令牌',
+    submit: '登录',
+    sending: '正在登录…',
+    fault: {
+      password: '名称或密码错误。',
+      token: '此令牌不存在或已被删除。',
+      tooMany: '尝试次数过多，请在 {{seconds}} 秒后重试。',
+      unreadable: '服务无法读取准入名单，原因见服务的输出。',
+      refused: '服务拒绝了此页面。请使用与 --url 完全一致的地址打开。',
+      noResponse: '服务无响应，请重试。',
+    },
   },
   signIn:
     '如需登录，请在运行服务的机器上执行以下命令，并带上与服务相同的 --context、--server 或 --state。在此浏览器的任意标签页中打开输出的地址后，此页面会自动继续。',
@@ -25,7 +68,7 @@ export default {
   wallRevoked: '此大屏已被吊销',
   lost: {
     title: 'Conclave 服务无响应',
-    next: '请确认服务及通往它的隧道（如有）正在运行。此页面会自动重连。',
+    next: '请确认服务及通往它的隧道或代理（如有）正在运行。此页面会自动重连。',
   },
   notConnected: {
     title: 'Conclave 服务未连接到集群',
@@ -48,5 +91,8 @@ export default {
   },
   inUse: '通过 Conclave 服务连接',
   signOut: '退出登录',
-  signOutFailed: '仍处于登录状态：服务无响应。请在服务运行后重试。',
+  signOutFailed: {
+    noResponse: '仍处于登录状态：服务无响应。请在服务运行后重试。',
+    byProxy: '你是通过代理登录的，请在代理处退出登录。',
+  },
 } as const;

@@ -1,0 +1,27 @@
+/** What a service can offer besides its one-time addresses. */
+export const signInMethods = ['password', 'token', 'proxy'] as const;
+export type SignInMethod = (typeof signInMethods)[number];
+
+/**
+ * Why the service refuses a person, where the status alone does not say.
+ * - `withdrawn`: the password or token that the browser signed in with was changed or removed.
+ * - `unreadable`: the file that decides about this person is missing or has an error.
+ * - `noRole`: the proxy names a person whom the file of roles does not list.
+ * - `badIdentity`: the proxy's header is repeated or holds no name.
+ */
+export const refusalReasons = ['withdrawn', 'unreadable', 'noRole', 'badIdentity'] as const;
+export type RefusalReason = (typeof refusalReasons)[number];
+
+/** In the responses of `session`. One without `methods` comes from a proxy, not from the service. */
+export const signInHeaders = {
+  /** The {@link SignInMethod}s after `address`, separated by spaces. */
+  methods: 'Conclave-Sign-In',
+  reason: 'Conclave-Reason',
+  /** Of the person without a role, percent-encoded. */
+  name: 'Conclave-Name',
+} as const;
+
+/** What is typed into the sign-in form. */
+export type TypedProof =
+  | { readonly kind: 'password'; readonly name: string; readonly password: string }
+  | { readonly kind: 'token'; readonly token: string };

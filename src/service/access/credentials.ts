@@ -1,0 +1,66 @@
+import { randomBytes } from 'node:crypto';
+import type { Person, Role } from '../../domain/session/access/roles';
+import { err, ok } from '../../lib/result';
+import type { Decision } from './admission';
+import { roleOfLine, type Entries, type EntryFormat } from './entry-file';
+import { isName, type Grant } from './grant';
+import { passwordHashPattern } from './password-hash';
+import { withdrawn, unreadable } from './refusals';
+import { digest } from './secrets';
+import type { Watched } from './watched';
+
+/** A line `name:role:hash` of the password file or the tokens file. */
+export interface Credential {
+  readonly role: Role;
+  readonly hash: string;
+}
+
+export type Credentials = Watched<Entries<Credential>>;
+
+/** Tells the service's tokens from those that a proxy adds, and lets secret scanners find them. */
+export const tokenPrefix = 'conclave_';
+
+export const passwordFile = credentialFormat('password file', passwordHashPattern, 'user');
+export const tokensFile = credentialFormat('tokens file', /^\$sha256\$[\da-f]{64}$/, 'token');
+
+export function newToken(): string {
+  return `${tokenPrefix}${randomBytes(32).toString('base64url')}`;
+}
+
+/** A token is random, so a fast hash protects it. */
+export function hashToken(token: string): string {
+  return `$sha256$${digest(token)}`;
+}
+
+export function grantOf(by: 'password' | 'token', name: string, { hash }: Credential): Grant {
+  return { by, name, stamp: digest(hash) };
+}
+
+/** Whom a grant of this kind lets in, according to the file as it is now. */
+export function holderOf(grant: Grant, by: 'password' | 'token', credentials: Credentials): Decision<Person> {
+  if (grant.by !== by) return null;
+  const file = credentials();
+  if (!file.ok) return err(unreadable);
+  const credential = file.value.get(grant.name);
+  if (credential === undefined || digest(credential.hash) !== grant.stamp) return err(withdrawn);
+  return ok({ name: grant.name, role: credential.role });
+}
+
+function credentialFormat(what: string, hashPattern: RegExp, command: string): EntryFormat<Credential> {
+  return {
+    what,
+    advice: `Correct or remove that line. "conclave ${command} add" writes lines as NAME:ROLE:HASH.`,
+    readLine(line) {
+      if (/:\s*(\$(2[abxy]?|apr1|[156y])\$|\{SHA\})/.test(line))
+        return err('has a hash from htpasswd or crypt, such as bcrypt, which Conclave cannot check');
+      const [name = '', word = '', hash, ...rest] = line.split(':').map((field) => field.trim());
+      if (hash === undefined || rest.length > 0) return err('is not of the form NAME:ROLE:HASH');
+      if (!isName(name)) return err('has no valid name');
+      const role = roleOfLine(word);
+      if (!role.ok) return role;
+      if (hashPattern.test(hash)) return ok([name.normalize(), { role: role.value, hash }]);
+      if (/^\$(scrypt|sha256)\$/.test(hash)) return err('has a hash that is damaged or from another kind of file');
+      return err('has no hash. It may hold the secret itself, which should then be changed');
+    },
+  };
+}

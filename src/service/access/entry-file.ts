@@ -1,0 +1,69 @@
+import { roles, type Role } from '../../domain/session/access/roles';
+import { err, ok, type Result } from '../../lib/result';
+import { unicodeText } from '../../lib/unicode-text';
+import type { StartFailure } from '../failure';
+import { readSmallFile } from '../nats/small-file';
+import type { Terminal } from '../terminal';
+import { watch, type Watched } from './watched';
+
+/** A kind of file with one entry a line, each with a name. */
+export interface EntryFormat<T> {
+  /** In messages, such as "password file". */
+  readonly what: string;
+  /** What to do about a faulty line. */
+  readonly advice: string;
+  /** A fault continues "Line 3 of the file…". It never quotes the line, which may hold a password. */
+  readonly readLine: (line: string) => Result<readonly [name: string, entry: T], string>;
+}
+
+export type Entries<T> = ReadonlyMap<string, T>;
+
+export interface EntryFile<T> {
+  /** Including comments. */
+  readonly lines: readonly string[];
+  readonly entries: Entries<T>;
+  /** The index of each name's line. */
+  readonly places: ReadonlyMap<string, number>;
+}
+
+/** One faulty line makes the whole file invalid, because it may have been meant to take rights away. */
+export function readEntryFile<T>(path: string, format: EntryFormat<T>): Result<EntryFile<T>, StartFailure> {
+  const file = readSmallFile(path, format.what);
+  if (!file.ok) return file;
+  const text = unicodeText(file.value);
+  if (text === null)
+    return err({ problem: `The ${format.what} ${path} is neither UTF-8 nor UTF-16.`, next: 'Save it as UTF-8.' });
+  const lines = text.trim() === '' ? [] : text.trimEnd().split(/\r\n?|\n/);
+  const [entries, places] = [new Map<string, T>(), new Map<string, number>()];
+  for (const [at, line] of lines.entries()) {
+    const content = line.replace(/(^|\s)#.*/, '').trim();
+    if (content === '') continue;
+    const fail = (fault: string, next = format.advice) =>
+      err({ problem: `Line ${String(at + 1)} of the ${format.what} ${path} ${fault}.`, next });
+    const read = format.readLine(content);
+    if (!read.ok) return fail(read.error);
+    const [name, entry] = read.value;
+    const earlier = places.get(name);
+    if (earlier !== undefined) return fail(`repeats the name of line ${String(earlier + 1)}`, 'Remove one of them.');
+    entries.set(name, entry);
+    places.set(name, at);
+  }
+  return ok({ lines, entries, places });
+}
+
+export function watchEntries<T>(
+  path: string,
+  format: EntryFormat<T>,
+  terminal: Pick<Terminal, 'warn'>,
+): Result<Watched<Entries<T>>, StartFailure> {
+  const read = () => {
+    const file = readEntryFile(path, format);
+    return file.ok ? ok(file.value.entries) : file;
+  };
+  return watch({ paths: [path], read, meanwhile: 'Until it is corrected, it lets nobody in.' }, terminal);
+}
+
+export function roleOfLine(word: string): Result<Role, string> {
+  const role = roles.find((one) => one === word.trim());
+  return role === undefined ? err('has no role (viewer, operator or administrator)') : ok(role);
+}

@@ -1,0 +1,50 @@
+import type { BlockList } from 'node:net';
+import type { DurationMs } from '../../domain/base/time';
+import { err, ok } from '../../lib/result';
+import type { Terminal } from '../terminal';
+import { clientOf } from './addresses';
+import type { HttpRefusal, WayIn } from './admission';
+import type { BrowserSessions } from './browser-sessions';
+import { grantOf, holderOf, type Credentials } from './credentials';
+import { isPassword } from './password-hash';
+import { unreadable } from './refusals';
+import { Throttle } from './throttle';
+
+const wrong: HttpRefusal = { status: 401, text: 'The name or the password is wrong.' };
+
+/** Lets in a browser that has sent a name and a password of the password file. */
+export function passwordWay(
+  sessions: BrowserSessions,
+  passwords: Credentials,
+  proxies: BlockList,
+  terminal: Terminal,
+): WayIn {
+  const throttle = new Throttle();
+  return {
+    methods: ['password'],
+    admit: (request) => sessions.admit(request, (grant) => holderOf(grant, 'password', passwords)),
+
+    async signIn(proof, request) {
+      if (proof.kind !== 'password') return null;
+      const file = passwords();
+      if (!file.ok) return err(unreadable);
+      const name = proof.name.trim().normalize();
+      const credential = file.value.get(name);
+      const client = clientOf(request, proxies);
+      const checked = await throttle.attempt(client, name, () => isPassword(proof.password, credential?.hash));
+      if (!checked.ok) return err(tooMany(checked.error));
+      if (!checked.value || credential === undefined) {
+        // An unknown name may be a password in the wrong field.
+        terminal.warn(`Wrong password for ${credential === undefined ? 'an unknown name' : name} from ${client}.`);
+        return err(wrong);
+      }
+      terminal.say(`${name} signed in with a password from ${client}.`);
+      return ok(await sessions.start(request, grantOf('password', name, credential)));
+    },
+  };
+}
+
+function tooMany(pause: DurationMs): HttpRefusal {
+  const seconds = String(Math.ceil(pause / 1000));
+  return { status: 429, text: `Too many attempts. Try again in ${seconds} s.`, headers: { 'Retry-After': seconds } };
+}

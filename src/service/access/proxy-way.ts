@@ -1,0 +1,69 @@
+import type { IncomingMessage } from 'node:http';
+import type { BlockList } from 'node:net';
+import type { DurationMs } from '../../domain/base/time';
+import type { Role } from '../../domain/session/access/roles';
+import { err, ok } from '../../lib/result';
+import type { Terminal } from '../terminal';
+import { isFromProxy } from './addresses';
+import { admitWhile, type WayIn } from './admission';
+import type { Entries } from './entry-file';
+import { isName } from './grant';
+import { roleOf } from './proxy-roles';
+import { badIdentity, noRole, unreadable } from './refusals';
+import type { Watched } from './watched';
+
+/** The headers in which a proxy names the person and their groups, in lower case, and the roles of these. */
+export interface ProxyIdentity {
+  readonly userHeader: string;
+  readonly groupsHeader: string | undefined;
+  readonly roles: Watched<Entries<Role>>;
+}
+
+/**
+ * A proxy checks a socket only when it opens, so a page must come through it again within this time. Hidden tabs run
+ * their timers once a minute (ms).
+ */
+export const proxyLease: DurationMs = 180_000;
+const warnEvery: DurationMs = 60_000;
+
+/** Lets in whom a reverse proxy at one of the named addresses has signed in. */
+export function proxyWay(
+  { userHeader, groupsHeader, roles }: ProxyIdentity,
+  proxies: BlockList,
+  terminal: Pick<Terminal, 'warn'>,
+): WayIn {
+  let warnedAt = -Infinity;
+  return {
+    methods: ['proxy'],
+    async admit(request, { target }) {
+      const [names, lists] = [valuesOf(request, userHeader), valuesOf(request, groupsHeader)];
+      const at = performance.now();
+      if (names.join('') === '') return null;
+      if (!isFromProxy(request, proxies)) {
+        if (at - warnedAt < warnEvery) return null;
+        warnedAt = at;
+        terminal.warn(
+          `Ignored ${userHeader} from ${request.socket.remoteAddress ?? ''}, which is not in --proxy-from.`,
+        );
+        return null;
+      }
+      // A proxy that adds its header to the client's sends two, or one with a comma.
+      const name = names.join();
+      if (name.includes(',') || !isName(name) || lists.length > 1) return err(badIdentity);
+      const groups = lists.flatMap((list) => list.split(',')).map((group) => group.trim());
+      // Each page is a session of its own, so that another browser of the same person does not keep it open.
+      return admitWhile(`proxy:${name}:${target.searchParams.get('page') ?? ''}`, () => {
+        if (performance.now() - at >= proxyLease) return null;
+        const file = roles();
+        if (!file.ok) return err(unreadable);
+        const role = roleOf(name, groups, file.value);
+        return role === undefined ? err(noRole(name)) : ok({ name, role });
+      });
+    },
+  };
+}
+
+/** Node reads headers as Latin-1, and proxies write them as UTF-8. */
+function valuesOf({ headersDistinct }: IncomingMessage, header = ''): readonly string[] {
+  return (headersDistinct[header] ?? []).map((value) => Buffer.from(value, 'latin1').toString().normalize());
+}

@@ -1,0 +1,22 @@
+import { signInHeaders, type RefusalReason } from '../../domain/session/access/sign-in';
+import type { HttpRefusal } from './admission';
+
+export const withdrawn = refusal(401, 'withdrawn', 'The password or token of this sign-in was changed or removed.');
+
+/** Anyone can get this response, so only the service's output says what is wrong with the file. */
+export const unreadable = refusal(
+  503,
+  'unreadable',
+  'The service cannot read the file that says who is let in. Its output says why.',
+);
+
+export const badIdentity = refusal(400, 'badIdentity', "The proxy's identity header is repeated or holds no name.");
+
+export function noRole(name: string): HttpRefusal {
+  const { headers, ...rest } = refusal(403, 'noRole', 'You have no role in this service.');
+  return { ...rest, headers: { ...headers, [signInHeaders.name]: encodeURIComponent(name) } };
+}
+
+function refusal(status: number, reason: RefusalReason, text: string): HttpRefusal {
+  return { status, text, headers: { [signInHeaders.reason]: reason } };
+}

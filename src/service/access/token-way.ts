@@ -1,0 +1,45 @@
+import { err, ok, type Result } from '../../lib/result';
+import { admitWhile, type HttpRefusal, type WayIn } from './admission';
+import type { BrowserSessions } from './browser-sessions';
+import { grantOf, hashToken, holderOf, tokenPrefix, type Credentials } from './credentials';
+import type { Grant } from './grant';
+import { unreadable } from './refusals';
+import { bearerOf } from './secrets';
+
+const unknownToken: HttpRefusal = { status: 401, text: 'This token is unknown or has been removed.' };
+
+/** Lets in a browser that has sent a token of the tokens file. */
+export function tokenWay(sessions: BrowserSessions, tokens: Credentials): WayIn {
+  return {
+    methods: ['token'],
+    admit: (request) => sessions.admit(request, (grant) => holderOf(grant, 'token', tokens)),
+
+    async signIn(proof, request) {
+      if (proof.kind !== 'token') return null;
+      const grant = grantFor(proof.token.trim(), tokens);
+      return grant.ok ? ok(await sessions.start(request, grant.value)) : grant;
+    },
+  };
+}
+
+/** Lets in each request that carries such a token as `Authorization: Bearer`. */
+export function bearerWay(tokens: Credentials): WayIn {
+  return {
+    admitsPrograms: true,
+    async admit(request) {
+      const token = bearerOf(request);
+      if (token?.startsWith(tokenPrefix) !== true) return null;
+      const grant = grantFor(token, tokens);
+      return grant.ok ? admitWhile(token, () => holderOf(grant.value, 'token', tokens)) : grant;
+    },
+  };
+}
+
+/** Tokens cannot be guessed, so attempts are not throttled. Hashes are compared, so the time taken tells nothing. */
+function grantFor(token: string, tokens: Credentials): Result<Grant, HttpRefusal> {
+  const file = tokens();
+  if (!file.ok) return err(unreadable);
+  const hash = hashToken(token);
+  const found = [...file.value].find(([, credential]) => credential.hash === hash);
+  return found === undefined ? err(unknownToken) : ok(grantOf('token', ...found));
+}
