@@ -10,6 +10,7 @@ import {
 } from '../domain/session/access/walls';
 import { err, ok, type Result } from '../lib/result';
 import { queries } from './queries';
+import { useEngineState } from './use-engine-state';
 
 const every: DurationMs = 2000;
 const timeout: DurationMs = 5000;
@@ -29,7 +30,7 @@ const failures: Readonly<Record<number, WallsFailure>> = {
 export interface WallList {
   /** As last reported. `null` until then. */
   readonly walls: readonly ListedWall[] | null;
-  /** The latest request failed. */
+  /** The service is not responding. */
   readonly isStale: boolean;
 }
 
@@ -41,7 +42,8 @@ export function useWalls(): WallList {
     return list.value;
   };
   const { data, isError } = useQuery({ queryKey, queryFn, refetchInterval: every, gcTime: 0 }, queries);
-  return { walls: data ?? null, isStale: isError };
+  const { health } = useEngineState();
+  return { walls: data ?? null, isStale: isError || health === 'silent' };
 }
 
 export type WallChange = Promise<Result<ChangedWall, WallsFailure>>;

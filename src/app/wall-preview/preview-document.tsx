@@ -2,15 +2,14 @@ import { createRoot } from 'react-dom/client';
 import { Wall } from '../../pages/wall/wall';
 import type { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
-import { useStaleness } from '../../state/use-engine-state';
-import { useLastResponseAt } from '../../state/use-last-response';
 import { setTimeZone } from '../../ui/locale';
 import { setMessageContext, useTranslation } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
-import type { Liveness } from '../../widgets/wall/liveness';
 import type { WallSettings } from '../../widgets/wall/wall-settings';
 import { preferredLanguage } from '../i18n/language';
 import { loadPageMessages, showLanguage, startI18n } from '../i18n/start';
+import { livenessOf } from '../wall/liveness-of';
+import { useCondition } from '../wall/use-condition';
 
 /**
  * The script of the preview's frame. Language, time zone and theme are global, so the frame runs its own instance of
@@ -52,7 +51,7 @@ function startPreview(client: EngineClient): Preview {
         document.documentElement.dataset['theme'] = settings.theme;
         root.render(
           <EngineProvider client={client}>
-            <LiveWall key={JSON.stringify(settings)} settings={settings} />
+            <LiveWall settings={settings} />
           </EngineProvider>,
         );
       });
@@ -67,11 +66,7 @@ function startPreview(client: EngineClient): Preview {
 
 function LiveWall({ settings }: { readonly settings: WallSettings }) {
   const { t } = useTranslation();
-  const staleness = useStaleness();
-  const asOf = useLastResponseAt();
-  const liveness: Liveness =
-    staleness === null || asOf === null
-      ? { state: 'live' }
-      : { state: 'stale', asOf, reason: t('shell:banner.linkDown') };
-  return <Wall settings={settings} liveness={liveness} notices={[]} />;
+  const liveness = livenessOf(t, useCondition(null));
+  // The key starts the paging over.
+  return liveness && <Wall key={JSON.stringify(settings)} settings={settings} liveness={liveness} notices={[]} />;
 }

@@ -3,16 +3,15 @@ import type { ConnectProblem } from '../../domain/session/access/errors';
 import { Wall } from '../../pages/wall/wall';
 import { useAccessDenial } from '../../state/service-access';
 import { useCluster } from '../../state/use-rows';
-import { useTranslation, type Translate } from '../../ui/translate';
-import type { Liveness } from '../../widgets/wall/liveness';
+import { useTranslation } from '../../ui/translate';
 import type { ParameterFault, WallSettings } from '../../widgets/wall/wall-settings';
 import { useWorstState } from '../shell/use-worst-state';
-import { lateAfter } from './condition';
-import { Denied, NoData, reasonText } from './obstacles';
+import { livenessOf } from './liveness-of';
+import { Denied, NoData } from './obstacles';
 import { Recovering } from './recovering';
 import { reloadSafely } from './reload';
 import { Stage } from './stage';
-import { useCondition, type Condition } from './use-condition';
+import { useCondition } from './use-condition';
 import { useNotices } from './use-notices';
 import { useRepeated } from './use-repeated';
 
@@ -57,12 +56,4 @@ export function Monitor({ settings, faults, signIn = { isStored: true, problem: 
       </Recovering>
     </Stage>
   );
-}
-
-const live: Liveness = { state: 'live' };
-
-function livenessOf(t: Translate, { data, interruption }: Condition): Liveness | null {
-  if (data === null) return null;
-  if (interruption !== null) return { state: 'stale', asOf: data.asOf, reason: reasonText(t, interruption) };
-  return data.age > lateAfter ? { state: 'late', age: data.age } : live;
 }

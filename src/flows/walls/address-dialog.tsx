@@ -52,7 +52,6 @@ export function AddressDialog({ wall, code, onClose }: ChangedWall & { readonly 
         <LoopbackNotice address={address} />
         <h3 className="type-section mt-2">{t('walls:kiosk.title')}</h3>
         <p className="text-text-2">{t('walls:kiosk.body')}</p>
-        <CodeBlock text={`chromium --kiosk ~/${fileName}`} label={t('walls:kiosk.command')} {...labels} />
         {failure}
         <div className="flex flex-wrap items-center gap-2">
           <Button refused={busy} onClick={() => void download()}>
@@ -61,6 +60,7 @@ export function AddressDialog({ wall, code, onClose }: ChangedWall & { readonly 
           </Button>
           <span className="type-small text-text-3">{t('walls:kiosk.secret')}</span>
         </div>
+        <CodeBlock text={`chromium --kiosk ~/${fileName}`} label={t('walls:kiosk.command')} {...labels} />
       </div>
     </Dialog>
   );

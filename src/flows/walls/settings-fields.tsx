@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
-import { languageName, languages } from '../../ui/locale';
+import { formatNumber, languageName, languages, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatDuration, formatShare } from '../../widgets/format';
+import { formatShare } from '../../widgets/format';
 import { scaleRange, suggestedScale, type WallSettings } from '../../widgets/wall/wall-settings';
 
 interface SettingsFieldsProps {
@@ -18,6 +18,11 @@ const scales = Array.from(
 );
 const timeZones = [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone')])];
 
+/** A wall may have been given a value that is not offered, such as a time zone that another browser spells differently. */
+function including<Value>(current: Value, offered: readonly Value[]): readonly Value[] {
+  return offered.includes(current) ? offered : [current, ...offered];
+}
+
 /** All settings but the pages. Each is a choice, so that none can be invalid. */
 export function SettingsFields({ settings, onSettings }: SettingsFieldsProps) {
   const { t } = useTranslation();
@@ -28,7 +33,10 @@ export function SettingsFields({ settings, onSettings }: SettingsFieldsProps) {
       <Select
         label={t('walls:setup.rotate')}
         value={String(settings.rotate)}
-        options={rotations.map((ms) => ({ value: String(ms), label: formatDuration(ms) }))}
+        options={including(settings.rotate, rotations).map((ms) => ({
+          value: String(ms),
+          label: withUnit(formatNumber(ms / 1000), 's'),
+        }))}
         onValue={(ms) => set({ rotate: Number(ms) })}
       />
       <Select
@@ -46,7 +54,10 @@ export function SettingsFields({ settings, onSettings }: SettingsFieldsProps) {
       <Select
         label={t('walls:setup.timeZone')}
         value={settings.timeZone ?? ''}
-        options={[browsers, ...timeZones.map((value) => ({ value, label: value }))]}
+        options={[
+          browsers,
+          ...including(settings.timeZone ?? 'UTC', timeZones).map((value) => ({ value, label: value })),
+        ]}
         onValue={(value) => set({ timeZone: value === '' ? null : value })}
       />
       <ScaleFields scale={settings.scale} onScale={(scale) => set({ scale })} />
@@ -64,7 +75,7 @@ function ScaleFields({ scale, onScale }: { readonly scale: number; readonly onSc
       <Select
         label={t('walls:setup.scale')}
         value={String(scale)}
-        options={scales.map((value) => ({ value: String(value), label: formatShare(value) }))}
+        options={including(scale, scales).map((value) => ({ value: String(value), label: formatShare(value) }))}
         onValue={(value) => onScale(Number(value))}
       />
       <TextField

@@ -100,7 +100,7 @@ function Contact({ wall, isStale }: { readonly wall: ListedWall; readonly isStal
   const known = connections > 0 ? 'connected' : lastContact === null ? 'unused' : 'disconnected';
   const state = isStale ? 'unknown' : known;
   return (
-    <div className="w-52" data-testid="wall-contact" data-state={state}>
+    <div className="w-full @xl:w-52" data-testid="wall-contact" data-state={state}>
       <p className="flex items-center gap-2">
         <Mark tone={tones[state]} />
         {t(`walls:contact.${state}`, { count: connections })}

@@ -39,13 +39,15 @@ export function WallSetup({ title, Frame, settings, onSettings, nameField, child
           <SettingsFields settings={settings} onSettings={onSettings} />
         </div>
         <div className="flex min-w-0 flex-col gap-2">
-          <div className="flex flex-wrap justify-between gap-x-4 gap-y-1">
-            <Segmented
-              label={t('walls:preview.page')}
-              current={page}
-              options={settings.pages.map((id) => ({ id, label: t(`wall:page.${id}`) }))}
-              onChoose={setChosen}
-            />
+          <Segmented
+            label={t('walls:preview.page')}
+            current={page}
+            options={settings.pages.map((id) => ({ id, label: t(`wall:page.${id}`) }))}
+            onChoose={setChosen}
+          />
+          <Frame query={wallQuery({ ...settings, pages: [page] })} isPortrait={orientation === 'portrait'} />
+          <div className="flex flex-wrap items-center justify-between gap-x-4 gap-y-1">
+            <p className="type-small flex-1 basis-64 text-text-3">{t('walls:preview.note')}</p>
             <Segmented
               label={t('walls:preview.orientation')}
               current={orientation}
@@ -53,8 +55,6 @@ export function WallSetup({ title, Frame, settings, onSettings, nameField, child
               onChoose={setOrientation}
             />
           </div>
-          <Frame query={wallQuery({ ...settings, pages: [page] })} isPortrait={orientation === 'portrait'} />
-          <p className="type-small text-text-3">{t('walls:preview.note')}</p>
           <div className="mt-2 flex flex-wrap items-center gap-2">{children}</div>
         </div>
       </div>
