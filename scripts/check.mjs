@@ -47,6 +47,8 @@ const checks = {
   parity: { files: ['parity.check'], kind: 'browser' },
   // The service's first view, its requests for 1, 10 and 50 pages, a shortage of CPU, and its memory.
   service: { files: ['service.check'], kind: 'browser' },
+  // What a wall says while servers, the service and the network fail, and its memory over 10,000 polls.
+  wall: { files: ['wall-failures.check', 'wall-soak.check'], kind: 'browser' },
   // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
   modes: { files: [], env: { CONCLAVE_FULL: '1' }, kind: 'modes' },
   // Tries every property on new random cases.

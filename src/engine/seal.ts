@@ -4,10 +4,14 @@ import type { ConnectRequest, SealedCredentials } from './protocol';
 const algorithm = 'AES-GCM';
 /** Bytes. The IV is random for each seal, so it is never reused with a key. */
 const ivLength = 12;
+/** Seals take turns, or each would create a key and replace the other's. */
+let lastKey: Promise<unknown> = Promise.resolve();
 
 /** Encrypts a connect request so that only an engine of this origin can decrypt it. */
 export async function seal(keys: KeyStore, keyName: string, request: ConnectRequest): Promise<SealedCredentials> {
-  const key = (await keys.load(keyName)) ?? (await newKey(keys, keyName));
+  const own = lastKey.then(async () => (await keys.load(keyName)) ?? newKey(keys, keyName));
+  lastKey = own.catch(() => null);
+  const key = await own;
   const iv = crypto.getRandomValues(new Uint8Array(ivLength));
   const plain = new TextEncoder().encode(JSON.stringify(request));
   return { keyName, iv, data: new Uint8Array(await crypto.subtle.encrypt({ name: algorithm, iv }, key, plain)) };

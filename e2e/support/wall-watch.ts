@@ -1,0 +1,59 @@
+import { expect, type Page } from '@playwright/test';
+import type { Login } from '../../scripts/cluster/accounts.mjs';
+
+/** Runs in the page. The wall's state and its most important words, on one line. */
+function readWall(): string {
+  const all = (id: string) => [...document.querySelectorAll<HTMLElement>(`[data-testid="${id}"]`)];
+  const [wall] = all('wall');
+  const parts = ['offline', 'message', 'not-live', 'sentence', 'detail', 'reason', 'notice'];
+  const words = parts.flatMap((part) => all(`wall-${part}`)).map(({ innerText }) => innerText.replace(/\s+/g, ' '));
+  return [wall ? `${wall.dataset['liveness'] ?? ''} ${wall.dataset['page'] ?? ''}` : 'none', ...words].join(' | ');
+}
+
+/** Runs in the page. */
+function reportGreenWhileNotLive(): void {
+  new MutationObserver(() => {
+    const isLive = document.querySelector('[data-testid="wall"][data-liveness="live"]') !== null;
+    const green = document.querySelector('[data-testid^="wall"] [data-tone="ok"]');
+    if (!isLive && green !== null) reportError(new Error(`green while not live: ${document.body.innerText}`));
+  }).observe(document, { subtree: true, childList: true, attributes: true });
+}
+
+export const healthy = /^live verdict \| Healthy/;
+export const notLive = (reason: string) =>
+  new RegExp(`^stale stale \\| NOT LIVE since \\d\\d:\\d\\d:\\d\\d.*${reason}`);
+export const notResponding = (server: string) =>
+  new RegExp(`^live incident \\|.*${server} is (not responding|stopped)`);
+
+export interface WallWatch {
+  /** Does something, and waits until the wall says this. Fails if anything was ever green while the wall was not live. */
+  step(name: string, act: () => unknown, words: RegExp, timeout?: number): Promise<void>;
+}
+
+/** Call before the wall is opened. `print` gets a line for each step. */
+export async function watchWall(page: Page, print: (line: string) => void = () => undefined): Promise<WallWatch> {
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  await page.addInitScript(reportGreenWhileNotLive);
+  return {
+    async step(name, act, words, timeout = 60_000) {
+      await act();
+      const began = Date.now();
+      let said = '';
+      const read = async () => (said = await page.evaluate(readWall).catch(() => 'loading'));
+      await expect.poll(read, { message: name, timeout, intervals: [100] }).toMatch(words);
+      print(`${((Date.now() - began) / 1000).toFixed(1).padStart(5)} s  ${name.padEnd(34)} ${said}`);
+      expect(errors).toEqual([]);
+    },
+  };
+}
+
+/** Fills in the sign-in screen of a wall without the service. */
+export async function typeLogin(page: Page, urls: readonly string[], { user, password, inboxPrefix }: Login) {
+  await page.getByLabel('Servers').fill(urls.join('\n'));
+  await page.getByLabel('User', { exact: true }).fill(user);
+  await page.getByLabel('Password').fill(password);
+  await page.getByText('Advanced', { exact: true }).click();
+  await page.getByLabel('Inbox prefix').fill(inboxPrefix ?? '');
+  await page.getByRole('button', { name: 'Connect', exact: true }).click();
+}
