@@ -5,17 +5,21 @@ import type { DurationMs, LocalMs } from '../domain/base/time';
 const beatPeriod: DurationMs = 1000;
 /** A longer gap between beats means that the program was frozen or the machine was asleep (ms). */
 const timeJumpThreshold: DurationMs = 3 * beatPeriod;
+/** A clock that is set back by less makes polls seem out of order for no longer than that (ms). */
+const setBackThreshold: DurationMs = 10_000;
+
+export type TimeJump = 'ahead' | 'back';
 
 /** The engine's heartbeat. Also detects time jumps, since freezing a page stops its worker too. */
 export class Beat {
   readonly #clock: Clock;
   readonly #onBeat: (seq: number, at: LocalMs) => void;
-  readonly #onJump: () => void;
+  readonly #onJump: (jump: TimeJump) => void;
   #cancel: Cancel;
   #seq = 0;
   #last: LocalMs;
 
-  constructor(clock: Clock, onBeat: (seq: number, at: LocalMs) => void, onJump: () => void) {
+  constructor(clock: Clock, onBeat: (seq: number, at: LocalMs) => void, onJump: (jump: TimeJump) => void) {
     this.#clock = clock;
     this.#onBeat = onBeat;
     this.#onJump = onJump;
@@ -30,10 +34,11 @@ export class Beat {
   #beat(): void {
     this.#cancel = this.#clock.after(beatPeriod, () => this.#beat());
     const now = this.#clock.now();
-    const jumped = now - this.#last > timeJumpThreshold;
+    const passed = now - this.#last;
     this.#last = now;
     this.#seq += 1;
-    if (jumped) this.#onJump();
+    if (passed > timeJumpThreshold) this.#onJump('ahead');
+    else if (passed < -setBackThreshold) this.#onJump('back');
     this.#onBeat(this.#seq, now);
   }
 }

@@ -1,7 +1,7 @@
 import '../testing/engine/websocket';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { generateCluster } from '../testing/scripted-server/cluster';
+import { generateCluster, nodeOf } from '../testing/scripted-server/cluster';
 import { startScriptedServer } from '../testing/scripted-server/scripted-server';
 import { connectTransport } from '../transport/connect';
 import { memoryAuditStore } from './audit-store';
@@ -129,3 +129,13 @@ describe('a session with several pages', () => {
     expect(frozen.patches().at(-1)?.rows).toEqual(live.patches().at(-1)?.rows);
   });
 });
+
+it('a session starts anew after the clock was set back, so that a server that then fails is noticed', async () => {
+  const { server, holder, session } = await signedIn();
+  const realNow = Date.now.bind(Date);
+  const now = vi.spyOn(Date, 'now').mockImplementation(() => realNow() - 3_600_000);
+  onTestFinished(() => now.mockRestore());
+  await vi.waitUntil(() => holder.session !== session && holder.view !== null, patient);
+  nodeOf(server.cluster, 'n2').up = false;
+  await vi.waitFor(() => expect(holder.view?.model.summary.unresponsive).toMatchObject([{ server: 'n2' }]), patient);
+}, 90_000);

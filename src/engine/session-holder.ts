@@ -72,7 +72,11 @@ export class SessionHolder {
         this.#postToAll({ type: 'beat', seq, at, link: this.status.link });
         if (this.#session || owner) this.#sendStatus();
       },
-      () => this.#session?.wake(),
+      (jump) => {
+        if (jump === 'ahead') this.#session?.wake();
+        // The latest report wins, so everything new would be ignored until the clock has caught up.
+        else if (this.#session) this.signIn({ ...this.#session.request });
+      },
     );
   }
 
