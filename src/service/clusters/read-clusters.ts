@@ -41,6 +41,12 @@ export function readClusters(
       next: `Write --account-context LABEL=CONTEXT, where LABEL is one of these: ${labels.join(', ')}.`,
     });
   const configs = (flags.config ?? []).map((word) => forCluster(word, labels));
+  // A misspelt label looks like a file for all clusters, which another such file would replace unnoticed.
+  if (labels.length > 1 && configs.length > new Set(configs.map(({ label }) => label)).size)
+    return err({
+      problem: '--config is given twice for the same clusters.',
+      next: `Give --config FILE once for all, and --config LABEL=FILE once for any of these: ${labels.join(', ')}.`,
+    });
   const clusters: ClusterSetup[] = [];
   for (const { label, target } of named.value) {
     const { warn } = terminalOf(labels.length > 1 ? label : null, terminal);
@@ -56,12 +62,6 @@ export function readClusters(
     if (!settings.ok) return settings;
     clusters.push({ id: safeName(label), label, target, accounts: users, settings: settings.value });
   }
-  // A misspelt label looks like a file for all clusters, which another such file would replace unnoticed.
-  if (labels.length > 1 && configs.length > new Set(configs.map(({ label }) => label)).size)
-    return err({
-      problem: '--config is given twice for the same clusters.',
-      next: `Give --config FILE once for all, and --config LABEL=FILE once for any of these: ${labels.join(', ')}.`,
-    });
   const [first, ...rest] = clusters;
   invariant(first !== undefined, 'there is a target even without --context');
   return ok([first, ...rest]);
