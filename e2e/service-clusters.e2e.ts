@@ -77,8 +77,8 @@ test('two clusters of one name share no rows, actions, audit log or drafts, in a
   await expect.poll(() => exportedStreams(page)).toEqual(['eu-', 1]);
 
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill('us (');
-  await expect(page.getByRole('option')).toHaveText([/us \(C1\)cluster/]);
+  await page.getByRole('dialog').getByRole('combobox').fill('us (');
+  await expect(page.getByRole('dialog').getByRole('option')).toHaveText([/us \(C1\)cluster/]);
   await page.keyboard.press('Enter');
   await expect(switchOf(page)).toContainText('us (C1)');
   await goTo(page, 'streams/APP/ORDERS');
@@ -118,7 +118,7 @@ test('a cluster that is down holds up no other, and one that is gone says so', a
   await expectCleanInBothThemes(page);
   await service.stop();
   await expect(linkTo(page, 'us')).toHaveAttribute('data-state', 'unknown');
-  await expect(switchOf(page)).toContainText('Other clusters: unknown');
+  await expect(switchOf(page)).toContainText('Others: unknown');
 
   await service.serve('eu');
   await expect(page.getByTestId('service-screen')).toContainText('This service has no cluster “us”', patient);
@@ -127,6 +127,9 @@ test('a cluster that is down holds up no other, and one that is gone says so', a
   expect((await ask(service, 'GET', '/clusters/us/wall.html')).status).toBe(200);
   await page.getByRole('link', { name: 'Show the available clusters' }).click();
   await waitForOverview(page);
+  // At "/" too, a page does not continue on another cluster.
+  await service.serve('us');
+  await expect(page.getByTestId('service-screen')).toContainText('This service has no cluster “eu”', patient);
   expect((await ask(service, 'GET', '/clusters', { origin: service.url })).status).toBe(401);
 });
 
@@ -164,7 +167,7 @@ test(
     await expect(incidents(other)).toHaveCount(1, patient);
     await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'answering');
     await expect(incidents(page)).toHaveCount(0);
-    await expect(switchOf(other)).not.toHaveAttribute('data-elsewhere');
+    await expect(switchOf(other)).toContainText('Others: healthy');
     const { body } = await ask(service, 'GET', '/metrics', await signIn(service, service.address));
     expect(body).toContain('conclave_server_up{context="eu",server="n3"} 1');
     expect(body).toContain('conclave_server_up{context="us",server="n3"} 0');

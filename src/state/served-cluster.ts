@@ -20,16 +20,18 @@ export function useClusterLabel(): string | null {
 }
 
 /**
- * Call with what each socket says it leads to. A page outside any cluster's path that finds several clusters moves to
- * the path of the one it has shown so far. Returns whether the page stays, and so may use the socket.
+ * Call with what each socket says it leads to. A page outside any cluster's path that finds several clusters, or another
+ * than before, moves to the path of the one it has shown so far. Returns whether it stays, and so may use the socket.
  */
 export function acceptCluster(tag: ClusterTag): boolean {
-  if (tag.label === null || clusterPrefix(location.pathname) !== '') {
+  const { pathname, search, hash } = location;
+  const { id } = servedCluster.getState() ?? tag;
+  // Nobody attends a read-only document, so it follows a service whose only cluster has a new label.
+  const isSame = id === tag.id || /\/(wall|embed)\.html$/u.test(pathname);
+  if ((tag.label === null && isSame) || clusterPrefix(pathname) !== '') {
     servedCluster.setState(tag, true);
     return true;
   }
-  const { id } = servedCluster.getState() ?? tag;
-  const { pathname, search, hash } = location;
   moveWithInput(new URL(`clusters/${id}/${pathname.replace(/.*\//u, '')}${search}${hash}`, location.href));
   return false;
 }

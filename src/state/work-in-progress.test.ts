@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { accountId } from '../domain/base/ids';
-import { beginWork, confirmInterrupt, workInProgress, type WorkInProgress } from './work-in-progress';
+import { beginWork, confirmInterrupt, leaveFor, workInProgress, type WorkInProgress } from './work-in-progress';
 
 const app = accountId('APP');
 const restore: WorkInProgress = { kind: 'restore', name: 'ORDERS', account: app };
@@ -14,6 +14,20 @@ describe('the prompt before ending running work', () => {
     beginWork(restore)();
     expect(await confirmInterrupt()).toBe(true);
     expect(workInProgress.getState().question).toBeNull();
+  });
+
+  it('comes before another document is loaded, which then finds no work to ask about', async () => {
+    const assign = vi.fn(() => workInProgress.getState().works.length);
+    vi.stubGlobal('location', { assign });
+    beginWork(restore);
+    for (const proceed of [false, true]) {
+      const leaving = leaveFor('../us/');
+      workInProgress.getState().question?.answer(proceed);
+      await leaving;
+      expect(assign).toHaveBeenCalledTimes(Number(proceed));
+    }
+    expect(assign).toHaveReturnedWith(0);
+    vi.unstubAllGlobals();
   });
 
   it("lists the work that would end and follows the user's choice", async () => {

@@ -1,16 +1,23 @@
 import type { ListedCluster } from '../../domain/session/installation/served-clusters';
+import { withLabel } from '../../ui/locale';
+import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translator';
+import { literal, shorten } from '../../widgets/literal';
 
 /** A cluster's state in a word. */
 export function stateWord(t: Translate, { isConnected, mark }: ListedCluster, isStale: boolean): string {
   return isConnected || isStale ? t(`clusters:state.${mark}`) : t('clusters:notConnected');
 }
 
-/** Those that somebody should look at, the worst first. */
-export function inTrouble(clusters: readonly ListedCluster[]): readonly ListedCluster[] {
-  return [
-    ...clusters.filter(({ mark }) => mark === 'crit'),
-    ...clusters.filter(({ mark }) => mark === 'warn'),
-    ...clusters.filter(({ isConnected }) => !isConnected),
-  ];
+const worstFirst: readonly Tone[] = ['crit', 'warn', 'unknown', 'busy'];
+/** Leaves room for the state in the sidebar. */
+const maxLabel = 12;
+
+/** The worst of these clusters, and how many more are not healthy. Without any, their state is unknown. */
+export function othersSummary(t: Translate, others: readonly ListedCluster[]): { tone: Tone; text: string } {
+  if (others.length === 0) return { tone: 'unknown', text: t('clusters:others.unknown') };
+  const [worst, ...more] = worstFirst.flatMap((tone) => others.filter(({ mark }) => mark === tone));
+  if (worst === undefined) return { tone: 'ok', text: t('clusters:others.healthy') };
+  const text = withLabel(shorten(literal(worst.label), maxLabel), stateWord(t, worst, false));
+  return { tone: worst.mark, text: more.length === 0 ? text : `${text} +${String(more.length)}` };
 }

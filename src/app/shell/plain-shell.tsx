@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useCluster } from '../../state/use-rows';
+import { useClusterLabel } from '../../state/served-cluster';
 import { Name } from '../../widgets/name';
 import { Banners } from './banners';
 import { Content } from './content';
@@ -15,13 +15,13 @@ export function PlainShell({
   readonly head?: ReactNode;
 }) {
   const isWall = head !== undefined;
-  const name = useCluster()?.name;
+  const name = useClusterLabel();
   useTabStatus();
   return (
     <div className={isWall ? 'wall flex flex-col' : 'flex h-dvh flex-col'}>
       {isWall && (
         <header className="flex h-12 shrink-0 items-center gap-4 border-b border-line px-5">
-          <p className="type-title truncate">{name !== undefined && <Name text={name} />}</p>
+          <p className="type-title truncate">{name !== null && <Name text={name} />}</p>
           <div className="ml-auto flex items-center gap-4">
             <Freshness />
             <RespondingServers />

@@ -40,7 +40,7 @@ export async function openClusters(
       .map(({ setup: cluster, state }) => {
         const label = isAlone ? null : cluster.label;
         const own = terminalOf(label, terminal);
-        if (state.path !== home) own.say(`Audit log and history: ${state.path}`);
+        if (!isAlone || state.path !== home) own.say(`Audit log and history: ${state.path}`);
         return openCluster(cluster, { state, label, build, webhook, terminal: own, url: () => url });
       }),
   );

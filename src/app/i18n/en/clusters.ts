@@ -4,9 +4,7 @@ export default {
   switch: 'Switch cluster',
   state: { ok: 'Healthy', busy: 'Settling', warn: 'Degraded', crit: 'Critical', unknown: 'Unknown' },
   notConnected: 'Not connected',
-  more_one: '{{count}} more needs attention',
-  more_other: '{{count}} more need attention',
-  othersUnknown: 'Other clusters: unknown',
+  others: { healthy: 'Others: healthy', unknown: 'Others: unknown' },
   stale: 'The service is not responding, so these states are unknown.',
   inPalette: 'cluster',
   gone: {

@@ -3,8 +3,7 @@ export default {
   switch: '切换集群',
   state: { ok: '健康', busy: '调整中', warn: '降级', crit: '严重', unknown: '未知' },
   notConnected: '未连接',
-  more_other: '另有 {{count}} 个需要关注',
-  othersUnknown: '其他集群：未知',
+  others: { healthy: '其他集群：健康', unknown: '其他集群：未知' },
   stale: '服务无响应，因此这些集群的状态未知。',
   inPalette: '集群',
   gone: {
