@@ -31,8 +31,9 @@ export function ServiceScreen() {
     if (isAsked) location.replace('#/');
   }, [isAsked]);
   if (obstacle === null) return <main aria-busy aria-label={t('ui:loading')} />;
+  // Other obstacles often pass in a moment. A denial does not, and a hidden form could not take the focus.
   return (
-    <div className="appear-late" data-testid="service-screen" data-state={obstacle}>
+    <div className={denial === null ? 'appear-late' : undefined} data-testid="service-screen" data-state={obstacle}>
       <ConnectFrame mark={<Brand />} settings={<LanguageSwitch />} title={t('service:title')} lead={t('service:lead')}>
         <ObstacleNotice obstacle={obstacle} />
         {obstacle === 'notConnected' && hasOthers && <LazyClusterLinks />}

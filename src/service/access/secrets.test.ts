@@ -1,4 +1,4 @@
-import { readdirSync, statSync, utimesSync } from 'node:fs';
+import { readdirSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../../testing/state-folder';
@@ -47,6 +47,25 @@ describe('secrets', () => {
     expect(statSync(file).size).toBe(0);
     expect([folder, file].map((path) => statSync(path).mode & 0o077)).toEqual([0, 0]);
     for (const guess of [...readdirSync(folder), '', '.', '..']) expect(await secrets.isValid(guess)).toBe(false);
+  });
+
+  it('keep their note, and do not pass for one without if a crash has emptied it', async () => {
+    const { files, secrets } = setUp();
+    const secret = await secrets.issue('a viewer');
+    expect(await secrets.noteOf(secret)).toBe('a viewer');
+    for (const file of files()) truncateSync(file);
+    expect(await secrets.noteOf(secret)).toBeNull();
+    expect(await secrets.noteOf(await secrets.issue())).toBe('');
+  });
+
+  it('with the same note replace the oldest beyond 100, and no other', async () => {
+    const { folder, files, secrets } = setUp();
+    const [oldest, other] = [await secrets.issue('alice'), await secrets.issue('bob')];
+    const then = new Date(Date.now() - 60_000);
+    for (const file of files()) utimesSync(file, then, then);
+    for (let n = 0; n < 99; n++) writeFileSync(join(folder, `${String(n)}.json`), 'alice');
+    await secrets.issue('alice');
+    expect([await secrets.isValid(oldest), await secrets.isValid(other), files().length]).toEqual([false, true, 101]);
   });
 
   it('are kept apart by kind, so that a code is no cookie and a cookie no code', async () => {
