@@ -1,0 +1,70 @@
+import { expect, test, type Page } from '@playwright/test';
+import { startTraffic } from '../../scripts/demo/traffic.mjs';
+import { wallPages } from '../../src/widgets/wall/wall-settings';
+import { waitForHealthy } from '../support/console';
+import { startService, stopServices } from '../support/service';
+import { measureWall, wallScreens } from '../support/wall-type';
+import { startWorld } from '../support/world';
+
+const documented = /^wall-(verdict|incident|stale)-1080p-dark$/;
+
+/** Every picture of the wall on every screen, with its computed type sizes. */
+test('the wall, calm and in trouble', async ({ page, context }) => {
+  test.setTimeout(20 * 60_000);
+  const world = await startWorld();
+  const traffic = await startTraffic(world.cluster, { varies: true });
+  try {
+    const service = await startService(world.serviceOptions('admin'));
+    await page.goto(service.address);
+    await waitForHealthy(page);
+    await page.close();
+    const open = async (query: string, shown: string) => {
+      const wall = await context.newPage();
+      await wall.goto(`${service.url}/wall.html?${query}`);
+      await expect(wall.getByTestId('wall')).toHaveAttribute('data-page', shown, { timeout: 60_000 });
+      await expect(wall.getByTestId('wall-sentence')).not.toHaveText(/^$|rate is unknown/, { timeout: 30_000 });
+      return wall;
+    };
+    for (const name of wallPages.toReversed()) {
+      for (const [variant, query] of Object.entries(variants)) {
+        const wall = await open(`pages=${name}&${query}`, name);
+        await save(wall, name, variant);
+        await wall.close();
+      }
+    }
+
+    await world.cluster.kill('n3');
+    const walls = new Map<string, Page>();
+    for (const [variant, query] of Object.entries(variants)) {
+      const wall = await open(query, 'incident');
+      await expect(wall.getByTestId('wall-fact').first()).toContainText(/unavailable|不可用/, { timeout: 60_000 });
+      await save(wall, 'incident', variant);
+      walls.set(variant, wall);
+    }
+    await service.stop('SIGKILL');
+    for (const [variant, wall] of walls) {
+      await expect(wall.getByTestId('wall-not-live')).toBeVisible({ timeout: 30_000 });
+      await save(wall, 'stale', variant);
+    }
+  } finally {
+    await stopServices();
+    await traffic.stop();
+    await world.dispose();
+  }
+});
+
+const variants = { dark: 'theme=dark', light: 'theme=light&lang=zh-CN', large: 'theme=light&scale=1.5' };
+
+async function save(wall: Page, name: string, variant: string) {
+  for (const [screen, size] of Object.entries(wallScreens)) {
+    if (screen === '4k' && variant !== 'dark') continue;
+    const file = `wall-${name}-${screen}-${variant}`;
+    await wall.setViewportSize(size);
+    const { smallest, largest, faults } = await measureWall(wall);
+    console.log(`${file}: text from ${String(smallest)} to ${String(largest)} px`);
+    expect.soft(faults, file).toEqual([]);
+    expect.soft(smallest, file).toBeGreaterThanOrEqual(screen === '4k' ? 80 : 40);
+    await wall.screenshot({ path: `.cache/screenshots/${file}.png` });
+    if (documented.test(file)) await wall.screenshot({ path: `docs/screenshots/${file}.png` });
+  }
+}
