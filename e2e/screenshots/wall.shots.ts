@@ -18,6 +18,8 @@ test('the wall, calm and in trouble', async ({ page, context }) => {
     await page.goto(service.address);
     await waitForHealthy(page);
     await page.close();
+    // So that the pages have events and a resolved incident to list.
+    await world.cluster.stop('n5');
     const open = async (query: string, shown: string) => {
       const wall = await context.newPage();
       await wall.goto(`${service.url}/wall.html?${query}`);
@@ -25,6 +27,9 @@ test('the wall, calm and in trouble', async ({ page, context }) => {
       await expect(wall.getByTestId('wall-sentence')).not.toHaveText(/^$|rate is unknown/, { timeout: 30_000 });
       return wall;
     };
+    await (await open('', 'incident')).close();
+    await world.cluster.start('n5');
+    await world.cluster.waitUntilHealthy(60_000);
     for (const name of wallPages.toReversed()) {
       for (const [variant, query] of Object.entries(variants)) {
         const wall = await open(`pages=${name}&${query}`, name);

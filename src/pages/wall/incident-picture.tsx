@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import type { ReactElement } from 'react';
+import { streamPlace } from '../../domain/base/ids';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
 import { formatList, joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -65,7 +66,9 @@ function explain(t: Translate, incident: Incident): readonly ReactElement[] {
     .filter((finding) => finding !== lead && finding.phase === 'open')
     .map((finding) => {
       const { title, risk } = describeFinding(t, finding);
-      const names = finding.subjects.map(({ name }) => literal(name));
+      const names = finding.subjects.map((one) =>
+        literal(one.kind === 'stream' ? streamPlace(one.stream).name : one.name),
+      );
       const more = finding.count > names.length ? [t('incidents:more', { count: finding.count - names.length })] : [];
       return block(finding.id, title, finding.count === 1 ? risk : formatList([...names, ...more], 'comma'));
     });
@@ -82,7 +85,7 @@ function block(key: string, label: string, text: string): ReactElement {
   return (
     <div key={key} data-testid="wall-fact" className="pb-4 wrap-anywhere">
       <p className="line-clamp-2 text-text-2">{label}</p>
-      <p className="wall-name line-clamp-3 portrait:line-clamp-5">{text}</p>
+      <p className="line-clamp-3 text-[1.3em] font-medium portrait:line-clamp-5">{text}</p>
     </div>
   );
 }

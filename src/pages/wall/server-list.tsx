@@ -5,9 +5,9 @@ import { compareNames } from '../../lib/compare-names';
 import { useCluster, useServers } from '../../state/use-rows';
 import { useRowTrends } from '../../state/use-trends';
 import { useTranslation } from '../../ui/translate';
-import { formatRateParts } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { presenceKey } from '../../widgets/presence';
+import { formatRate } from './format-rate';
 import { PagedList } from './paged-list';
 import { WallRow } from './wall-row';
 
@@ -60,10 +60,7 @@ export function ServerRates({ isLive = true }: { readonly isLive?: boolean }) {
   return (
     <ServerList
       className="portrait:flex-1 landscape:w-[min(13em,36%)] landscape:shrink-0"
-      describe={({ name }) => {
-        const { value, unit } = formatRateParts(isLive ? (trends.get(name)?.rate ?? null) : null);
-        return { value: unit === '/s' ? value + unit : `${value} ${unit}` };
-      }}
+      describe={({ name }) => ({ value: formatRate(isLive ? (trends.get(name)?.rate ?? null) : null) })}
     />
   );
 }

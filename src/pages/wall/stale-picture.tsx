@@ -23,7 +23,7 @@ export function StalePicture({ liveness: { asOf, reason }, last }: StalePictureP
   const { t } = useTranslation();
   return (
     <>
-      <p data-testid="wall-not-live" className="wall-figure wall-amber px-8 py-9">
+      <p data-testid="wall-not-live" className="wall-figure wall-amber px-8 py-8">
         {t('wall:notLive', { time: formatWhen(asOf, useNow()) })}
       </p>
       <div className="wall-hatched flex min-h-0 flex-1 flex-col gap-7 px-8 py-6 text-text-2">

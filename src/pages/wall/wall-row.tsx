@@ -22,8 +22,19 @@ interface WallRowProps {
 /** One line of a list. What does not fit beside the name goes below it. */
 export function WallRow({ tone, name, note, value, valueTone, share, isHatched = false, testId }: WallRowProps) {
   return (
-    <div data-testid={testId} className={clsx('flex gap-3 border-t border-line py-2.5', isHatched && 'wall-hatched')}>
-      <span className="wall-name flex h-lh w-[0.75em] shrink-0 items-center">{tone && <WallMark tone={tone} />}</span>
+    <div
+      data-testid={testId}
+      className={clsx(
+        'flex gap-3 border-t border-line pt-1',
+        share === undefined ? 'pb-1' : 'pb-2.5',
+        isHatched && 'wall-hatched',
+      )}
+    >
+      {tone !== null && (
+        <span className="wall-name flex h-lh items-center">
+          <WallMark tone={tone} />
+        </span>
+      )}
       <div className="relative flex min-w-0 flex-1 flex-wrap items-baseline gap-x-4">
         <span className="wall-name line-clamp-2 wrap-anywhere">{name}</span>
         {note && <span className="line-clamp-2 text-text-2 wrap-anywhere">{note}</span>}
@@ -31,10 +42,7 @@ export function WallRow({ tone, name, note, value, valueTone, share, isHatched =
           {value}
         </span>
         {share !== undefined && (
-          <span
-            className="absolute top-full left-0 h-1.5 bg-ramp-4"
-            style={{ width: `${(share * 100).toFixed(1)}%` }}
-          />
+          <span className="absolute top-full left-0 h-1 bg-ramp-3" style={{ width: `${(share * 100).toFixed(1)}%` }} />
         )}
       </div>
     </div>

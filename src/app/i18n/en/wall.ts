@@ -6,6 +6,7 @@ export default {
   lastState: 'Last state: {{state}}',
   screenful: '{{shown}}/{{of}}',
   available: '{{streams}}/{{streams}} streams available',
+  since: 'Since {{time}}',
   perSecond: 'messages/s',
   incidents_one: '{{count}} incident',
   incidents_other: '{{count}} incidents',

@@ -5,6 +5,7 @@ export default {
   lastState: '最后状态：{{state}}',
   screenful: '{{shown}}/{{of}}',
   available: '{{streams}}/{{streams}} 个流可用',
+  since: '自 {{time}} 起',
   perSecond: '条消息/秒',
   incidents_other: '{{count}} 个故障',
   acknowledged: '已认领',

@@ -23,6 +23,7 @@ export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps)
     <PageLayout
       page="consumers"
       sentence={isCounted ? sentenceOf(t, found) : headline.reason}
+      hasNoRows={found.rows.length === 0}
       detail={found.unknown > 0 ? t('wall:consumers.unknown', { count: found.unknown }) : ''}
     >
       <PagedList
@@ -33,7 +34,7 @@ export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps)
             key={row.key}
             testId="wall-consumer"
             // A consumer that is behind is not fine, even if nothing is wrong with it.
-            tone={row.mark === 'ok' ? null : row.mark}
+            tone={row.mark === 'ok' ? 'busy' : row.mark}
             name={<Name text={row.name} />}
             note={`${literal(row.accountName)} / ${literal(row.streamName)}`}
             value={joinFacts([

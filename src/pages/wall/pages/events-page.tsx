@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
-import { isRoutine } from '../../../domain/actions/audit/activity';
+import { isRoutine, type ActivityRow } from '../../../domain/actions/audit/activity';
 import type { DurationMs } from '../../../domain/base/time';
 import { useActivity } from '../../../state/use-rows';
+import { toneText } from '../../../ui/tone';
 import { useTranslation } from '../../../ui/translate';
 import { useNow } from '../../../ui/use-now';
 import { eventText, eventTone } from '../../../widgets/activity/activity-text';
@@ -29,7 +30,8 @@ export function EventsPage() {
     [rows],
   );
   const [latest] = events;
-  if (latest === undefined) return <PageLayout page="events" sentence={loaded ? t('wall:events.none') : null} />;
+  if (latest === undefined)
+    return <PageLayout page="events" sentence={loaded ? t('wall:events.none') : null} hasNoRows />;
   const age = now - latest.at;
   return (
     <PageLayout
@@ -42,8 +44,8 @@ export function EventsPage() {
           <WallRow
             key={row.id}
             testId="wall-event"
-            tone={eventTone(row)}
-            name={eventText(t, row)}
+            tone={null}
+            name={<EventName row={row} />}
             note={row.kind === 'link' ? t(`shell:link.${row.state}`) : <Name text={row.subject} />}
             value={formatWhen(row.at, now)}
           />
@@ -51,4 +53,11 @@ export function EventsPage() {
       />
     </PageLayout>
   );
+}
+
+/** An event is over, so it has no mark: that would read as a present state. */
+function EventName({ row }: { readonly row: ActivityRow }) {
+  const { t } = useTranslation();
+  const tone = eventTone(row);
+  return <span className={tone === null ? undefined : toneText[tone]}>{eventText(t, row)}</span>;
 }

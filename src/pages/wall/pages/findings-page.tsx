@@ -14,12 +14,13 @@ export function FindingsPage({ cluster: { problems } }: WallPageProps) {
   const incidents = useIncidents().rows.toSorted(
     (a, b) => Number(isProblem(b)) - Number(isProblem(a)) || compareIncidents(a, b),
   );
-  if (problems === null) return <PageLayout page="findings" sentence={t('wall:findings.checking')} />;
+  if (problems === null) return <PageLayout page="findings" sentence={t('wall:findings.checking')} hasNoRows />;
   const { count, setAside } = problems;
   return (
     <PageLayout
       page="findings"
       sentence={count === 0 ? t('wall:findings.none') : t('overview:sentence.problems', { count })}
+      hasNoRows={incidents.length === 0}
       detail={setAside > 0 ? t('overview:sentence.setAside', { count: setAside }) : ''}
     >
       <PagedList
@@ -28,7 +29,7 @@ export function FindingsPage({ cluster: { problems } }: WallPageProps) {
           <WallRow
             key={incident.id}
             testId="wall-finding"
-            tone={incident.severity === 'advice' ? null : incidentTone(incident, true)}
+            tone={incidentTone(incident, true)}
             name={summariseIncident(t, incident).title}
             value={standingOf(t, incident) ?? <Age at={incident.since} />}
           />

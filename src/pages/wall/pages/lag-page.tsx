@@ -19,6 +19,7 @@ export function LagPage({ cluster: { summary }, headline }: WallPageProps) {
     <PageLayout
       page="lag"
       sentence={summary.reading === null ? sentenceOf(t, board) : headline.reason}
+      hasNoRows={board.rows.length === 0}
       detail={board.unknown > 0 ? t('lag:board.unknown', { count: board.unknown }) : ''}
     >
       <PagedList

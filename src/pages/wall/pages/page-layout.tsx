@@ -1,3 +1,4 @@
+import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { ClusterRow } from '../../../engine/protocol';
 import { useTranslation } from '../../../ui/translate';
@@ -14,18 +15,23 @@ interface PageLayoutProps {
   /** `null` until the page's data has arrived. */
   readonly sentence: string | null;
   readonly detail?: string;
+  /** The sentence is all there is to say, so it gets the middle of the screen. */
+  readonly hasNoRows?: boolean;
   readonly children?: ReactNode;
 }
 
 /** A page: its name, one sentence, and the rows or the chart behind that sentence. */
-export function PageLayout({ page, sentence, detail = '', children }: PageLayoutProps) {
+export function PageLayout({ page, sentence, detail = '', hasNoRows = false, children }: PageLayoutProps) {
   const { t } = useTranslation();
   return (
-    <div className="flex min-h-0 flex-1 flex-col px-8 pt-5 pb-7">
+    <div className={clsx('flex min-h-0 flex-1 flex-col px-8 pt-4 pb-7', hasNoRows && 'justify-center')}>
       <p className="text-text-2">{t(`wall:page.${page}`)}</p>
       <h1
         data-testid="wall-sentence"
-        className="wall-sentence line-clamp-2 shrink-0 wrap-anywhere portrait:line-clamp-5"
+        className={clsx(
+          'line-clamp-2 shrink-0 text-pretty wrap-anywhere portrait:line-clamp-5',
+          hasNoRows ? 'wall-figure' : 'wall-sentence',
+        )}
       >
         {sentence}
       </h1>
@@ -35,7 +41,7 @@ export function PageLayout({ page, sentence, detail = '', children }: PageLayout
       >
         {detail}
       </p>
-      {children}
+      {!hasNoRows && children}
     </div>
   );
 }

@@ -2,18 +2,16 @@ import { joinFacts } from '../../../ui/locale';
 import { highest } from '../../../ui/time-chart/geometry';
 import { Sparkline } from '../../../ui/time-chart/sparkline';
 import { useTranslation } from '../../../ui/translate';
-import { formatRateParts, joinValueAndUnit } from '../../../widgets/format';
 import { Name } from '../../../widgets/name';
+import { formatRate, formatRateAmount } from '../format-rate';
 import { PagedList } from '../paged-list';
 import { WallRow } from '../wall-row';
 import { PageLayout } from './page-layout';
 import { useClusterTrend } from './use-cluster-trend';
 
-const amountOf = (rate: number | null) => joinValueAndUnit(formatRateParts(rate, ''));
-
 export function ThroughputPage() {
   const { t } = useTranslation();
-  const { trend, range } = useClusterTrend();
+  const { trend, period } = useClusterTrend();
   const { values = [], latest = null } = trend?.lines.rate ?? {};
   const peak = Math.max(highest(values), latest ?? 0);
   const shares = trend?.shares ?? [];
@@ -21,9 +19,9 @@ export function ThroughputPage() {
     <PageLayout
       page="throughput"
       sentence={
-        latest === null ? t('wall:throughput.unknown') : t('wall:throughput.stored', { rate: amountOf(latest) })
+        latest === null ? t('wall:throughput.unknown') : t('wall:throughput.stored', { rate: formatRateAmount(latest) })
       }
-      detail={joinFacts([t(`trends:last.${range}`), peak > 0 ? t('overview:tile.peak', { rate: amountOf(peak) }) : ''])}
+      detail={joinFacts([period, peak > 0 ? t('overview:tile.peak', { rate: formatRateAmount(peak) }) : ''])}
     >
       <div className="flex min-h-0 flex-1 gap-8 portrait:flex-col">
         <Sparkline values={values} className="wall-chart flex-1" />
@@ -35,7 +33,7 @@ export function ThroughputPage() {
               testId="wall-account"
               tone={null}
               name={share.name === null ? t('trends:layer.others') : <Name text={share.name} />}
-              value={joinValueAndUnit(formatRateParts(share.latest))}
+              value={formatRate(share.latest)}
               share={share.latest === null || !latest ? undefined : Math.min(1, share.latest / latest)}
             />
           ))}

@@ -1,10 +1,16 @@
-import type { Trend, TrendRange } from '../../../domain/cluster/trends/trend';
+import { trendSpans, type Trend } from '../../../domain/cluster/trends/trend';
 import { useTrend } from '../../../state/use-trends';
+import { formatClock } from '../../../ui/locale';
+import { useTranslation } from '../../../ui/translate';
 
-/** The cluster's history over the last hour. While it covers little of that, the last ten minutes. */
-export function useClusterTrend(): { readonly trend: Trend | null; readonly range: TrendRange } {
-  const minutes = useTrend('cluster', '', 'minutes');
+/** The cluster's history over the last hour, or as far as it goes, and the words for that period. */
+export function useClusterTrend(): { readonly trend: Trend | null; readonly period: string } {
+  const { t } = useTranslation();
+  const fine = useTrend('cluster', '', 'minutes');
   const hour = useTrend('cluster', '', 'hour');
-  const isYoung = minutes !== null && minutes.since > minutes.from;
-  return isYoung ? { trend: minutes, range: 'minutes' } : { trend: hour, range: 'hour' };
+  if (hour === null) return { trend: null, period: '' };
+  const recorded = hour.asOf - hour.since;
+  if (recorded >= trendSpans.hour.length) return { trend: hour, period: t('trends:last.hour') };
+  const trend = recorded < trendSpans.minutes.length ? fine : hour;
+  return { trend, period: t('wall:since', { time: formatClock(hour.since) }) };
 }

@@ -1,6 +1,6 @@
 import { Sparkline } from '../../../ui/time-chart/sparkline';
 import { useTranslation } from '../../../ui/translate';
-import { formatRateParts, joinValueAndUnit } from '../../../widgets/format';
+import { formatRateAmount } from '../format-rate';
 import { ServerRates } from '../server-list';
 import { Verdict } from '../verdict';
 import type { WallPageProps } from './page-layout';
@@ -8,12 +8,12 @@ import { useClusterTrend } from './use-cluster-trend';
 
 export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();
-  const { trend, range } = useClusterTrend();
+  const { trend, period } = useClusterTrend();
   const rate = trend?.lines.rate;
   const isAllAvailable = headline.mark === 'ok' && summary.streams > 0;
   return (
     <>
-      <div className="flex min-h-0 flex-1 gap-8 px-8 pt-7 pb-5 portrait:flex-col">
+      <div className="flex min-h-0 flex-1 gap-8 px-8 pt-6 pb-5 portrait:flex-col">
         <div className="min-w-0 landscape:flex-1">
           <Verdict tone={headline.mark} word={headline.verdict} />
           <p
@@ -26,11 +26,11 @@ export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
         <ServerRates />
       </div>
       <p className="flex flex-wrap items-baseline gap-x-3 px-8 text-text-2">
-        <span className="wall-figure text-text">{joinValueAndUnit(formatRateParts(rate?.latest ?? null, ''))}</span>
+        <span className="wall-figure text-text">{formatRateAmount(rate?.latest ?? null)}</span>
         <span className="wall-name font-normal">{t('wall:perSecond')}</span>
-        <span className="ml-auto">{t(`trends:last.${range}`)}</span>
+        <span className="ml-auto">{period}</span>
       </p>
-      <Sparkline values={rate?.values ?? []} className="wall-chart mt-2 h-[24%] shrink-0" />
+      <Sparkline values={rate?.values ?? []} className="wall-chart mt-2 h-[23%] shrink-0" />
     </>
   );
 }
