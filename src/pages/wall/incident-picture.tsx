@@ -58,19 +58,20 @@ export function titleOf(t: Translate, incident: Incident): string {
   return describeFinding(t, leadFinding(incident)).title;
 }
 
-/** Only consequences as bad as the incident itself, so that the first screenful has room for what to do. */
+/** The worst consequence and what to do come first, to share the first screenful. */
 function explain(t: Translate, incident: Incident): readonly ReactElement[] {
   const lead = leadFinding(incident);
   const { evidence, steps, avoid } = describeFinding(t, lead);
   const [worst, ...lesser] = incident.findings
     .filter((finding) => finding !== lead && finding.phase === 'open')
     .map((finding) => {
-      const { title, risk } = describeFinding(t, finding);
+      const { title } = describeFinding(t, finding);
+      if (finding.count === 1) return block(finding.id, t('wall:incident.impact'), title);
       const names = finding.subjects.map((one) =>
         literal(one.kind === 'stream' ? streamPlace(one.stream).name : one.name),
       );
       const more = finding.count > names.length ? [t('incidents:more', { count: finding.count - names.length })] : [];
-      return block(finding.id, title, finding.count === 1 ? risk : formatList([...names, ...more], 'comma'));
+      return block(finding.id, title, formatList([...names, ...more], 'comma'));
     });
   return [
     worst ?? block('evidence', t('wall:incident.evidence'), evidence),

@@ -23,7 +23,13 @@ export default {
     findings: 'Findings',
     events: 'Events',
   },
-  incident: { evidence: 'Evidence', doNow: 'Do now', handled: 'Someone is on it', also: 'Another incident' },
+  incident: {
+    impact: 'Impact',
+    evidence: 'Evidence',
+    doNow: 'Do now',
+    handled: 'Someone is on it',
+    also: 'Another incident',
+  },
   servers: {
     responding: '{{responding}}/{{servers}} servers responding.',
     meta: {

@@ -21,7 +21,7 @@ export default {
     findings: '问题',
     events: '事件',
   },
-  incident: { evidence: '依据', doNow: '立即处理', handled: '已有人处理', also: '另一个故障' },
+  incident: { impact: '影响', evidence: '依据', doNow: '立即处理', handled: '已有人处理', also: '另一个故障' },
   servers: {
     responding: '{{responding}}/{{servers}} 台服务器有响应。',
     meta: {

@@ -46,7 +46,7 @@ export function EventsPage() {
             testId="wall-event"
             tone={null}
             name={<EventName row={row} />}
-            note={row.kind === 'link' ? t(`shell:link.${row.state}`) : <Name text={row.subject} />}
+            note={row.kind === 'link' ? t(`shell:link.${row.state}`) : <Name text={row.subject || (row.to ?? '')} />}
             value={formatWhen(row.at, now)}
           />
         ))}
