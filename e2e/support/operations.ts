@@ -1,0 +1,193 @@
+import { inspect } from 'node:util';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
+import type { Operation } from '../../src/domain/session/access/roles';
+import { Codec } from '../../src/engine/codec';
+import type { OpName, TopicName } from '../../src/engine/protocol';
+import { isRecord } from '../../src/lib/is-record';
+import { ask, openSocket, type RequestHeaders } from './service-client';
+
+/** Asks the service for each of its operations, with arguments that work for a role that has it. */
+
+const codec = new Codec();
+
+/** What a role is told: `allowed` only if the operation has succeeded. */
+type Answer = string;
+
+export type Visitor = Awaited<ReturnType<typeof visit>>;
+
+/** A page of a person or a wall. `query`: what each of its requests adds to the address. */
+export async function visit(service: { readonly url: string }, headers: RequestHeaders, build: string, query = '') {
+  const page = await openSocket(service, headers, `${build}&${query}`);
+  let lastWatch = 0;
+  page.socket.on('message', () => {
+    if (page.messages.at(-1)?.type === 'patch') page.socket.send(codec.encode({ type: 'credit', n: 1 }));
+  });
+  const request = async (op: OpName, args?: unknown) => {
+    const response = await page.call(op, args);
+    if (response.type !== 'res') throw new Error('not a response');
+    return response;
+  };
+  return {
+    ...page,
+    request,
+    /** The value of a request that must succeed, without the layers of `Result`. */
+    async value<Value>(op: OpName, args?: unknown): Promise<Value> {
+      let result: unknown = await request(op, args);
+      while (isRecord(result) && result['ok'] === true) result = result['value'];
+      if (isRecord(result) && result['ok'] === false) throw new Error(`${op}: ${inspect(result, { depth: 4 })}`);
+      return result as Value;
+    },
+    /** Resolves with the first patch, or with the refusal. The watch stays. */
+    watch(topic: TopicName, filter: object = {}) {
+      const id = (lastWatch += 1);
+      page.socket.send(codec.encode({ type: 'watch', id, topic, filter }));
+      return waitFor(() => page.messages.find((one) => 'watch' in one && one.watch === id), { what: topic });
+    },
+    /** Every row of a topic that has arrived so far, in each of its versions. */
+    rows: <Row>(topic: TopicName) =>
+      page.messages.flatMap((one) =>
+        one.type === 'patch' && one.topic === topic ? one.rows.map(({ row }) => row as Row) : [],
+      ),
+    http: (method: string, path: string) => ask(service, method, `${path}?${query}`, headers),
+  };
+}
+
+/** What the attempts act on. */
+export interface Targets {
+  readonly stream: string;
+  readonly consumer: string;
+  readonly bucket: string;
+  readonly store: string;
+  readonly object: string;
+  readonly incident: string;
+  /** A plan to delete the stream's last message. */
+  readonly plan: { readonly command: unknown };
+  /** Of a message that was fetched and is not acknowledged yet. */
+  readonly reply: string;
+  /** Of somebody else. */
+  readonly download: string;
+  /** The user of an account that the service is not signed in to. */
+  readonly login: { readonly account: string; readonly user: string; readonly password: string };
+}
+
+export const downloadIn = (update: unknown) => /blobs\/[0-9a-f]+/.exec(inspect(update, { depth: 5 }))?.[0];
+
+/** Starts a backup, and returns the address of its file. */
+export async function backUp(page: Visitor, stream: string): Promise<string> {
+  const args = { kind: 'backup', args: { stream, consumers: false, check: false } };
+  const job = await page.value<number>('accountQuery', { name: 'startJob', args });
+  const read = () => page.value('accountQuery', { name: 'readJob', args: { job, after: 0 } });
+  return waitFor(async () => downloadIn(await read()), { what: 'the backup' });
+}
+
+type Attempts = Readonly<Record<Exclude<Operation, `watch:${string}`>, () => Promise<Answer>>>;
+
+export async function attemptWatch(page: Visitor, topic: TopicName, { stream }: Targets): Promise<Answer> {
+  const first = await page.watch(topic, { stream, trend: { kind: 'cluster', id: '', range: 'minutes' } });
+  return first.type === 'unwatched' ? refusalText(first.error) : 'allowed';
+}
+
+function refusalText(error: object): Answer {
+  return 'role' in error ? `needs ${String(error.role)}` : Object.values(error).join();
+}
+
+/** In an order in which each finds what it needs. */
+export function attempts(page: Visitor, targets: Targets): Attempts {
+  const { stream, consumer, bucket, store, plan, login } = targets;
+  /** `expected`: a part of the value that shows the effect. */
+  const request =
+    (op: OpName, args: unknown = null, expected = '') =>
+    async () => {
+      const response = await page.request(op, args);
+      if (!response.ok) return refusalText(response.error);
+      const text = inspect(response.value, { depth: 6, breakLength: Infinity, compact: true });
+      return text.includes(expected) && !text.startsWith('{ ok: false') ? 'allowed' : text;
+    };
+  const query = (name: string, args: unknown, expected = '') => request('accountQuery', { name, args }, expected);
+  const route = (method: string, path: string) => async () => {
+    const { status, body } = await page.http(method, path);
+    return status === 200 ? 'allowed' : body.replace(/^This needs the role (\w+)\.\s*$/, 'needs $1');
+  };
+  const account = { account: 'APP', domain: '' };
+  const body = new TextEncoder().encode('new');
+  const subject = `${stream.split('\n')[2]!}.new`;
+  const publication = {
+    subject,
+    body,
+    headers: [],
+    id: null,
+    lastSequence: null,
+    lastSubjectSequence: null,
+    ttl: null,
+  };
+  const holding = { messages: 0, bytes: 0, firstSeq: 0, lastSeq: 0, consumers: 0 };
+  const command = {
+    kind: 'streamRestore',
+    ...account,
+    config: '{"name":"GONE"}',
+    original: 'GONE',
+    state: '{}',
+    holding,
+  };
+  const credentials = { kind: 'password', user: login.user, password: login.password };
+  const settings = { accountPrefix: '{account}.$JS.API', audit: null, readOnly: true };
+  const list = { filter: '>', under: '', search: '', sort: 'name', offset: 0, limit: 10, notBefore: 0, wanted: 1 };
+  return {
+    refresh: request('refresh'),
+    accountAccess: request('accountAccess', null, 'APP'),
+    clients: request('clients', { state: 'open', server: null, account: null, subject: null }, '127.0.0.1'),
+    accounts: request('accounts', null, 'APP'),
+    'query:consumerDetail': query('consumerDetail', { consumer }),
+    listClusters: route('GET', '/clusters'),
+    webhookStatus: route('GET', '/webhook'),
+    // It is for programs, and asks for a token instead of a role.
+    metrics: async () => ((await page.http('GET', '/metrics')).status === 200 ? 'allowed' : 'needs viewer'),
+    planCommand: request('planCommand', plan.command, "kind: 'allowed'"),
+    runCommand: request('runCommand', plan, "kind: 'verified'"),
+    evacuate: request('evacuate', { kind: 'cancel', server: 'n3', domain: '' }, 'null'),
+    triage: request('triage', { incident: targets.incident, decision: { kind: 'acknowledged' } }),
+    editExpected: request('editExpected', { kind: 'save' }, 'null'),
+    testWebhook: route('POST', '/webhook'),
+    'query:streamConfig': query('streamConfig', { stream }),
+    'query:streamConsumers': query('streamConsumers', { stream }, 'reader'),
+    'query:accountStreams': query('accountStreams', account),
+    'query:accountLimits': query('accountLimits', account),
+    'query:message': query('message', { stream, at: { kind: 'sequence', seq: 1 } }, 'seq: 1'),
+    'query:messagePage': query('messagePage', { stream, order: 'oldest', from: null, filter: '', limit: 9 }, 'seq: 1'),
+    'query:sequenceAt': query('sequenceAt', { stream, time: 0 }, 'value: 1'),
+    'query:deleted': query('deleted', { stream }),
+    'query:subjects': query('subjects', { stream, ...list }, 'label'),
+    'query:publish': query('publish', { stream, publication }, 'duplicate: false'),
+    'query:fetchNext': query('fetchNext', { consumer, batch: 1, wait: 5000, group: null }, "end: 'complete'"),
+    'query:settle': query('settle', { consumer, reply: targets.reply, verdict: { kind: 'acknowledge' } }),
+    'query:keyWrite': query('keyWrite', {
+      stream: bucket,
+      key: 'key',
+      write: { kind: 'put', value: body, revision: null },
+    }),
+    'query:keyHistory': query('keyHistory', { stream: bucket, key: 'key' }, 'revision'),
+    'query:objectList': query('objectList', { stream: store }, targets.object),
+    'query:objectDelete': query('objectDelete', { stream: store, entry: targets.object }),
+    'query:orphanedChunks': query('orphanedChunks', { stream: store }),
+    'query:removeOwnerless': query('removeOwnerless', { stream: store }, 'left: 0'),
+    'query:readBackup': query('readBackup', { files: [] }, 'fault'),
+    'query:restoreRemains': query('restoreRemains', { command }, 'settled'),
+    'query:freeRestoredName': query('freeRestoredName', { command }),
+    'query:startJob': query('startJob', { kind: 'keys', args: { stream: bucket, filter: '>' } }),
+    'query:readJob': query('readJob', { job: 1, after: 0 }),
+    'query:stopJob': query('stopJob', 1),
+    transferFiles: async () => {
+      const foreign = await page.http('GET', `/${targets.download}`);
+      return route('GET', `/${foreign.status === 404 ? await backUp(page, stream) : `${targets.download}-`}`)();
+    },
+    connectAccount: request('connectAccount', { account: login.account, urls: [], credentials, inboxPrefix: null }),
+    disconnectAccount: request('disconnectAccount', login.account),
+    recording: request('recording', null, 'n1'),
+    manageWalls: route('GET', '/walls'),
+    connect: request('connect', { urls: [], credentials, inboxPrefix: null, ...settings }),
+    reconnectSealed: request('reconnectSealed', { keyName: 'key', iv: new Uint8Array(12), data: new Uint8Array(32) }),
+    seal: request('seal'),
+    disconnect: request('disconnect'),
+    settings: request('settings', settings),
+  };
+}
