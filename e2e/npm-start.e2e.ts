@@ -49,6 +49,8 @@ const addressAfter = (label: string, output: string) => new RegExp(`^${label}: (
 
 const overviewOf = (page: Page) => page.getByTestId('overview-sentence');
 
+const expectLiveWall = (page: Page) => expect(page.getByTestId('wall')).toHaveAttribute('data-liveness', 'live');
+
 /** Keys and objects can be read only as a user of their account. */
 async function expectAccountScreens(page: Page) {
   await goTo(page, 'kv/APP/settings');
@@ -60,9 +62,9 @@ async function expectAccountScreens(page: Page) {
   await expect(page.getByTestId('publish-send')).not.toHaveAttribute('aria-disabled', 'true');
 }
 
-test('both addresses are signed in to the accounts, and a killed demo leaves no service', async ({ page }) => {
+test('the addresses open the console and the wall, and a killed demo leaves no service', async ({ page }) => {
   const output = await start();
-  expect(output).toMatch(/\nService: \S+\nConclave is ready: \S+\n$/);
+  expect(output).toMatch(/\nWall: \S+\nService: \S+\nConclave is ready: \S+\n$/);
   await page.goto(addressAfter('Conclave is ready', output));
   await page.getByRole('button', { name: 'Open as administrator' }).click();
   await overviewOf(page).waitFor();
@@ -72,6 +74,9 @@ test('both addresses are signed in to the accounts, and a killed demo leaves no 
   await page.goto(service);
   await overviewOf(page).waitFor();
   await expectAccountScreens(page);
+
+  await page.goto(addressAfter('Wall', output));
+  await expectLiveWall(page);
 
   demo.kill('SIGKILL');
   const isGone = () =>
@@ -85,17 +90,26 @@ test('both addresses are signed in to the accounts, and a killed demo leaves no 
 });
 
 test(
-  'the service’s address stays valid after a reset, for open pages and new browsers',
+  'the service’s addresses stay valid after a reset, for open pages and new browsers',
   full,
   async ({ page, browser }) => {
-    const service = addressAfter('Service', await start());
+    const output = await start();
+    const [service, wall] = [addressAfter('Service', output), addressAfter('Wall', output)];
+    const kiosk = await browser.newPage();
+    await kiosk.goto(wall);
+    await expectLiveWall(kiosk);
     await page.goto(service);
     await overviewOf(page).waitFor();
     const { text } = await askDemo(1, { action: 'reset' }, demos);
     expect(addressAfter('Service', text)).toBe(service);
+    expect(addressAfter('Wall', text)).toBe(wall);
     await expectAccountScreens(page);
+    await expectLiveWall(kiosk);
+    await kiosk.close();
 
     const other = await browser.newPage();
+    await other.goto(wall);
+    await expectLiveWall(other);
     await other.goto(service);
     await overviewOf(other).waitFor();
     await other.close();

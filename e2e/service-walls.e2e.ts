@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { runConclave } from '../scripts/service/process.mjs';
 import { buildName } from '../scripts/setup/build.mjs';
 import { expect, test } from './pages/test';
+import { signInAs } from './support/people';
 import { startService, type TestService } from './support/service';
 import { ask, knock, openSocket, signIn, type RequestHeaders } from './support/service-client';
 import { createWall } from './support/walls';
@@ -92,7 +93,23 @@ test('the list has each wall’s contact, and revoking closes its pages and says
   expect(await wall.listed()).toBeUndefined();
 });
 
-test('bad requests about walls change nothing', async () => {
+test('a wall opens only its own cluster, and is listed under every cluster', async ({ start }, info) => {
+  const [first, second] = [(await start()).serviceOptions('admin'), (await start()).serviceOptions('admin')];
+  const context = info.outputPath('other.json');
+  writeFileSync(context, JSON.stringify({ url: second.urls.join(), ...second.login }));
+  service = await startService({ ...first, args: ['--context', context] });
+  const { id, code, address } = await createWall(service, { under: '/clusters/other' });
+  expect(address).toContain(`${service.url}/clusters/other/wall.html?wall=${id}#`);
+  expect((await exchange(id, code)).status).toBe(403);
+  const { headers } = await ask(service, 'POST', `/clusters/other/session?wall=${id}`, { origin: service.url }, code);
+  const browser = { origin: service.url, cookie: headers['set-cookie']?.[0]?.split(';')[0] ?? '' };
+  expect((await knock(service, browser, `/clusters/other/engine?wall=${id}`)).status).toBe(101);
+  expect(await statuses(id, browser)).toEqual([401, 401]);
+  const list = await ask(service, 'GET', '/walls', await signIn(service, service.address));
+  expect(JSON.parse(list.body)).toMatchObject([{ id, cluster: 'other' }]);
+});
+
+test('bad requests about walls, and those of an operator, change nothing', async () => {
   const { id } = await createWall(service);
   const headers = await signIn(service, service.address);
   const before = (await ask(service, 'GET', '/walls', headers)).body;
@@ -108,6 +125,13 @@ test('bad requests about walls change nothing', async () => {
     [405, 'DELETE', '/walls', ''],
   ] as const)
     expect((await ask(service, method, path, headers, body)).status, `${method} ${path}`).toBe(status);
+  const operator = await signInAs(service, 'operator');
+  for (const [method, path] of [
+    ['GET', '/walls'],
+    ['POST', `/walls/${id}/token`],
+    ['DELETE', `/walls/${id}`],
+  ] as const)
+    expect((await ask(service, method, path, operator)).status, `${method} ${path}`).toBe(403);
   expect((await ask(service, 'GET', '/walls', headers)).body).toBe(before);
 });
 

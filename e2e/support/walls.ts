@@ -13,7 +13,7 @@ export interface TestWall {
   standingAddress(): Promise<string>;
   /** As the list of walls has it now. */
   listed(): Promise<ListedWall | undefined>;
-  revoke(): Promise<void>;
+  revoke(): Promise<unknown>;
 }
 
 /** Creates a wall as an administrator. `query`: its settings. `under`: the path of its cluster, such as `/clusters/b`. */
@@ -33,6 +33,6 @@ export async function createWall(service: Service, { name = 'Lobby', query = '',
     code: created.code!,
     standingAddress: async () => addressOf((await request('POST', `/${id}/token`)) as ChangedWall),
     listed: async () => ((await request('GET', '')) as ListedWall[]).find((wall) => wall.id === id),
-    revoke: async () => void (await request('DELETE', `/${id}`)),
+    revoke: () => request('DELETE', `/${id}`),
   };
 }

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../state/engine-client';
-import { scriptUrl, type Preview } from './preview-document';
+import { scriptUrl, type RunningPreview } from './preview-document';
 
 /** Without it, a blank frame is laid out in quirks mode. */
 const doctype = '<!doctype html>';
@@ -11,10 +11,10 @@ const doctype = '<!doctype html>';
 export function openFrame(
   parent: HTMLElement,
   client: EngineClient,
-  onLoaded: (preview: Preview | 'failed') => void,
+  onLoaded: (preview: RunningPreview | 'failed') => void,
 ): () => void {
   const frame = Object.assign(document.createElement('iframe'), { className: 'size-full', tabIndex: -1 });
-  let preview: Preview | null = null;
+  let preview: RunningPreview | null = null;
   const fill = () => {
     const inner = frame.contentDocument;
     const view = inner?.defaultView;

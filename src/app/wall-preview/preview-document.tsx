@@ -16,7 +16,7 @@ import { useCondition } from '../wall/use-condition';
  * every module, and shares only the console's engine client.
  */
 
-export interface Preview {
+export interface RunningPreview {
   readonly show: (settings: WallSettings) => void;
   /** Call while the frame is still in its page. */
   readonly close: () => void;
@@ -24,7 +24,7 @@ export interface Preview {
 
 declare global {
   interface WindowEventMap {
-    'conclave-preview': CustomEvent<(client: EngineClient) => Preview>;
+    'conclave-preview': CustomEvent<(client: EngineClient) => RunningPreview>;
   }
 }
 
@@ -33,7 +33,7 @@ export const scriptUrl = import.meta.url;
 
 window.dispatchEvent(new CustomEvent('conclave-preview', { detail: startPreview }));
 
-function startPreview(client: EngineClient): Preview {
+function startPreview(client: EngineClient): RunningPreview {
   const container = document.body.appendChild(document.createElement('div'));
   container.id = 'root';
   const root = createRoot(container);

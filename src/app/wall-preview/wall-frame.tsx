@@ -5,7 +5,7 @@ import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { readWallSettings } from '../../widgets/wall/wall-settings';
 import { openFrame } from './open-frame';
-import type { Preview } from './preview-document';
+import type { RunningPreview } from './preview-document';
 
 const screen = { long: 1920, short: 1080 };
 
@@ -16,7 +16,7 @@ export function WallFrame({ query, isPortrait }: { readonly query: string; reado
   const box = useRef<HTMLDivElement>(null);
   const parent = useRef<HTMLDivElement>(null);
   const available = useWidth(box);
-  const [preview, setPreview] = useState<Preview | 'failed' | null>(null);
+  const [preview, setPreview] = useState<RunningPreview | 'failed' | null>(null);
   // A layout effect, because it must end before the frame leaves the page.
   useLayoutEffect(
     () => (parent.current === null ? undefined : openFrame(parent.current, client, setPreview)),
