@@ -36,7 +36,10 @@ async function expectClosedBy(team: Team, headers: RequestHeaders, change: () =>
 test('--url fixes the host, the origin, the cookie, the policy and the printed addresses', async ({ team }) => {
   await expect(team.start('--url', url)).rejects.toThrow('people need a way to sign in');
   await team.user('add alice --role viewer');
-  const service = await team.start('--url', `${url}/`, '--auth-passwords', team.file('passwords'));
+  const metricsToken = 'm'.repeat(24);
+  writeFileSync(team.file('metrics'), metricsToken);
+  const files = ['--auth-passwords', team.file('passwords'), '--metrics-token-file', team.file('metrics')];
+  const service = await team.start('--url', `${url}/`, ...files);
   expect([service.url, service.oneTimeAddress]).toEqual([url, '']);
 
   const index = await ask(team, 'GET', '/nats/', page);
@@ -44,6 +47,9 @@ test('--url fixes the host, the origin, the cookie, the policy and the printed a
   expect((await ask(team, 'GET', '/', page)).body).toBe(index.body);
   expect(await ask(team, 'GET', '/nats', page)).toMatchObject({ status: 308, headers: { location: `${url}/` } });
   for (const path of ['/livez', '/readyz']) expect((await ask(team, 'GET', path)).status).toBe(200);
+  const scrape = async (token: string) =>
+    (await ask(team, 'GET', '/metrics', { authorization: `Bearer ${token}` })).status;
+  expect([await scrape(metricsToken), await scrape('other')]).toEqual([200, 403]);
   expect((await ask(team, 'GET', '/', { 'x-forwarded-host': page.host })).status).toBe(403);
 
   const signedIn = await withPassword(team, 'alice');
@@ -146,7 +152,9 @@ test("a proxy's header counts only from its address, once, and with the role of 
 
   await expectClosedBy(team, alice, () => appendFileSync(roles, '@dev:viewer\nalice:operator\n'));
   const bob = { ...alice, 'x-user': 'bob' };
-  await expectClosedBy(team, bob, () => verdict(team, { ...bob, 'x-groups': 'dev' }));
+  const { closeCode } = await openSocket(team, bob, 'any&page=1');
+  await ask(team, 'GET', '/session?page=1', { ...bob, 'x-groups': 'dev' });
+  expect(await closeCode).toBe(1008);
 });
 
 test('the service serves HTTPS, and takes a rotated certificate once its key is there too', async ({ team }) => {

@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import { err, ok, type Result } from '../lib/result';
 import { isName, nameRule, ownerGrant, type Grant } from './access/grant';
 import { readRole } from './access/options';
@@ -26,8 +27,21 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
       next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
     });
   const grant: Grant = { by: 'address', name, role: role.value };
-  const home = await homeOf(folder.value);
+  const home = await asOwnerOf(await homeOf(folder.value));
   return ok(addressWithCode(url, await oneTimeCodes(home).issue(JSON.stringify(grant))));
+}
+
+/**
+ * Root continues as the owner of the folder, because the service could not read a file of root's. Returns the path to
+ * use from then on: that user may not be able to pass the folders above.
+ */
+async function asOwnerOf(folder: string): Promise<string> {
+  const { uid, gid } = await stat(folder);
+  if (process.getuid?.() !== 0 || uid === 0) return folder;
+  process.chdir(folder);
+  process.setgid?.(gid);
+  process.setuid?.(uid);
+  return '.';
 }
 
 export function stateLocation({ state }: ServiceFlags, env: NodeJS.ProcessEnv): StateLocation {

@@ -94,7 +94,7 @@ export async function checkAccess(page?: string): Promise<boolean> {
   const reply = await requestSession({}, page);
   if (reply === null) return false;
   const { status } = reply;
-  noteSignInOffer(reply);
+  if (status !== 200) noteSignInOffer(reply);
   // A wall cannot sign in to a proxy, so it keeps trying as it does for any other obstacle on the way.
   const isRefused = status === 401 || (causeOf(reply) !== null && ownWall() === null);
   if (status === 410) accessDenial.setState('revoked', true);

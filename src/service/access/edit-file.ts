@@ -1,4 +1,5 @@
 import { open, realpath, rename, rm, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { err, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
@@ -9,8 +10,9 @@ import { unlessMissing } from '../state/files';
 const maxWaits = 30;
 
 /**
- * Replaces a file with what `edit` returns, keeping its owner and mode, or creates it for this user alone. A running
- * service never sees half of it. The new content's file is also the lock, so two commands do not undo each other.
+ * Replaces a file with what `edit` returns, keeping its owner and mode. A new one is private, and root creates it for the
+ * owner of its folder. A running service never sees half of it. The new content's file is also the lock, so two
+ * commands do not undo each other.
  */
 export async function editFile(
   path: string,
@@ -27,6 +29,7 @@ export async function editFile(
       if (!content.ok) return content;
       const earlier = await unlessMissing(stat(file));
       if (earlier !== null) await handle.chown(earlier.uid, earlier.gid).then(() => handle.chmod(earlier.mode));
+      else if (process.getuid?.() === 0) await stat(dirname(file)).then(({ uid, gid }) => handle.chown(uid, gid));
       await handle.writeFile(content.value);
       await handle.sync();
       await rename(lock, file);

@@ -41,10 +41,13 @@ export class Gate {
     return (await firstDecision(this.ways, (way) => way.signIn?.(proof, request, place))) ?? err(notOffered);
   }
 
-  /** Metrics are for the holder of their token, and for people, who may type their address into a browser. */
-  async checkMetrics(request: IncomingMessage, place: Place): Promise<HttpRefusal | null> {
+  hasMetricsToken(request: IncomingMessage): boolean {
     const bearer = bearerOf(request);
-    if (bearer !== null && this.metricsToken !== null && isSame(bearer, this.metricsToken)) return null;
+    return bearer !== null && this.metricsToken !== null && isSame(bearer, this.metricsToken);
+  }
+
+  /** Without their token, metrics are for people, who may type their address into a browser. */
+  async checkMetrics(request: IncomingMessage, place: Place): Promise<HttpRefusal | null> {
     const admitted =
       request.headers['sec-fetch-site'] === 'none'
         ? await firstDecision(this.ways, (way) => way.admit(request, place))

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { BlockList } from 'node:net';
 import type { DurationMs } from '../../domain/base/time';
@@ -52,7 +53,7 @@ export function proxyWay(
       if (name.includes(',') || !isName(name) || lists.length > 1) return err(badIdentity);
       const groups = lists.flatMap((list) => list.split(',')).map((group) => group.trim());
       // Each page is a session of its own, so that another browser of the same person does not keep it open.
-      return admitWhile(`proxy:${name}:${target.searchParams.get('page') ?? ''}`, () => {
+      return admitWhile(`proxy:${name}:${target.searchParams.get('page') ?? randomUUID()}`, () => {
         if (performance.now() - at >= proxyLease) return null;
         const file = roles();
         if (!file.ok) return err(unreadable);

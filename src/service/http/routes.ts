@@ -34,8 +34,11 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   const wsOrigins = deps.gate.site.socketOrigins(request);
   for (const [name, value] of Object.entries(securityHeaders({ wsOrigins }))) response.setHeader(name, value);
   const place = placeOf(request, deps.clusters);
+  const path = place.ok ? place.value.target.pathname : null;
   // Not the state of the cluster: a supervisor would remove the console just when it is needed. Probes send any host.
-  if (place.ok && ['/livez', '/readyz'].includes(place.value.target.pathname)) end(response, 200, 'ok');
+  if (path === '/livez' || path === '/readyz') end(response, 200, 'ok');
+  // So do scrapers, and a site that borrows this machine's address does not have the token.
+  else if (path === '/metrics' && deps.gate.hasMetricsToken(request)) send(response, metricsType, deps.metrics());
   else if (foreign !== null) refuse(response, foreign);
   else if (serveOutsideClusters(deps, request, response)) return;
   else if (place.ok) await serve(deps, { ...place.value, request, response });
