@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expectCleanInBothThemes } from './support/axe';
 import { openDemo, openHealthy } from './support/console';
-import { isServiceMode } from './support/mode';
+import { actorName, isServiceMode } from './support/mode';
 import { expect, test } from './support/test';
 import { heal, startWorld, type World } from './support/world';
 
@@ -36,7 +36,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await expectCleanInBothThemes(page);
 
   await guide.getByRole('button', { name: 'Acknowledge' }).click();
-  await expect(problems(page)).toContainText(/Acknowledged .* by admin/);
+  await expect(problems(page)).toContainText(new RegExp(`Acknowledged .* by ${actorName()}`));
   await guide.getByRole('button', { name: 'Mute…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Mute this incident' });
   await dialog.getByRole('button', { name: 'Mute', exact: true }).click();
@@ -52,7 +52,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await openDemo(wall, world, isServiceMode() ? 'admin' : 'observer', 'wall.html');
   await wall.getByText('Muted or accepted (1)').click(settled);
   await wall.getByTestId('set-aside-incident').getByRole('link').click();
-  await expect(wall.getByTestId('incident-guide')).toContainText('by admin · <b>disk</b> swap');
+  await expect(wall.getByTestId('incident-guide')).toContainText(`by ${actorName()} · <b>disk</b> swap`);
   await expect(wall.getByRole('button', { name: 'Unmute' })).toHaveCount(0);
   await wall.close();
 

@@ -226,7 +226,9 @@ async function openAs(page: Page, role: Role) {
       if (message.error && message.error.code !== 'aborted') refusals.push(message);
     }),
   );
-  page.on('response', (response) => void (response.status() >= 400 && refusals.push(response.url())));
+  page.on('response', (response) => {
+    if (response.status() >= 400) refusals.push(response.url());
+  });
   page.on('pageerror', (error) => refusals.push(error));
   await page.goto(await addressFor(service, role, names[role]));
   await waitForOverview(page);
@@ -236,6 +238,7 @@ async function openAs(page: Page, role: Role) {
 
 test('a viewer’s pages load without a refusal, and those of an operator say which role they need', async ({ page }) => {
   const refusals = await openAs(page, 'viewer');
+  await expect(page.getByText('Read-only view')).toBeVisible();
   const main = page.getByRole('main');
   const stream = 'streams/APP/operator';
   const looking = {
@@ -254,6 +257,7 @@ test('a viewer’s pages load without a refusal, and those of an operator say wh
   for (const [path, id] of Object.entries(looking)) await visitPage(path, () => main.getByTestId(id));
   await visitPage('kv', () => main.getByText('keys', { exact: true }));
   await visitPage('objects', () => main.getByText('files', { exact: true }));
+  await visitPage('walls', () => main.getByText(/administrator/i));
   await visitPage('lag', () => main.getByRole('heading', { name: /lag/i }));
   const ofStream = ['messages', 'subjects', 'publish', 'edit', 'create/consumer', 'consumers/reader/fetch'];
   const others = [
@@ -272,13 +276,17 @@ test('a viewer’s pages load without a refusal, and those of an operator say wh
   expect(refusals).toEqual([]);
 });
 
-test('only an administrator is offered to sign the service in to an account', async ({ page, browser }) => {
-  const [operator, administrator] = [page, await browser.newPage()];
-  await openAs(operator, 'operator');
-  await openAs(administrator, 'administrator');
-  for (const one of [operator, administrator]) await goTo(one, 'access?account=ORDERS');
-  await expect(administrator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toBeVisible();
-  await expect(operator.getByTestId('account-access')).toContainText('Only an administrator');
-  await expect(operator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toHaveCount(0);
-  await administrator.close();
-});
+test(
+  'only an administrator is offered to sign the service in to an account',
+  { tag: '@full' },
+  async ({ page, browser }) => {
+    const [operator, administrator] = [page, await browser.newPage()];
+    await openAs(operator, 'operator');
+    await openAs(administrator, 'administrator');
+    for (const one of [operator, administrator]) await goTo(one, 'access?account=ORDERS');
+    await expect(administrator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toBeVisible();
+    await expect(operator.getByTestId('account-access')).toContainText('Only an administrator');
+    await expect(operator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toHaveCount(0);
+    await administrator.close();
+  },
+);

@@ -1,7 +1,11 @@
 import { test } from '@playwright/test';
+import { ownerGrant } from '../../src/service/access/grant';
 
 /** Whether the running test reaches its cluster through the Conclave service. See `playwright.config.ts`. */
 export const isServiceMode = () => test.info().project.metadata['mode'] === 'service';
+
+/** Who is named for what a test does: the person who runs the service, or else the NATS user. */
+export const actorName = () => (isServiceMode() ? ownerGrant().name : 'admin');
 
 /** Details of a test that does not run through the service. */
 export const pageOnly = (reason: string, ...tags: readonly string[]) => ({

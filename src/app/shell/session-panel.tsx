@@ -2,7 +2,7 @@ import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
-import { usePerson } from '../../state/use-person';
+import { useMissingRole, usePerson } from '../../state/use-person';
 import { IconButton } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
@@ -17,10 +17,12 @@ import { useTheme } from './theme';
 export function SessionPanel({ className }: { readonly className?: string }) {
   const { t } = useTranslation();
   const service = serviceParts();
+  const isOnlyLooking = useMissingRole('runCommand') !== null;
   return (
     <div className={clsx('flex flex-col gap-1', className)}>
       <Freshness />
       <SignedInPerson />
+      {isOnlyLooking && <p className="type-small text-text-2">{t('shell:noFlow.title')}</p>}
       <SignedInUser />
       {service !== null && <p className="type-small text-text-3">{t('service:inUse')}</p>}
       <div className="mt-1 flex flex-wrap items-center gap-1">

@@ -88,7 +88,7 @@ function changeColumns(
       id: 'who',
       header: t('audit:who'),
       width: hasPeople ? 'minmax(9rem, 1.5fr)' : 'minmax(6rem, 1fr)',
-      priority: hasPeople ? 2 : 3,
+      priority: 3,
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
       cell: ({ actor: { person, user, userName } }) => (
         <>

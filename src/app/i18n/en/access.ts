@@ -1,7 +1,9 @@
 /** How Conclave reaches each account's JetStream API, and how to grant access. */
 export default {
   lead: 'What this user can do, and how Conclave reaches the JetStream API of each account.',
+  lead_service: 'What the service’s NATS user can do, and how it reaches the JetStream API of each account.',
   login: 'Current user',
+  login_service: 'The service’s NATS user',
   user: 'User',
   account: 'Account',
   role: 'Role',
@@ -29,6 +31,9 @@ export default {
   why: {
     prefix: 'You can manage this account’s streams and consumers because your account imports its JetStream API.',
     connection: 'You can manage this account’s streams and consumers through the connection that you added for it.',
+    prefix_service:
+      'The service can manage this account’s streams and consumers because its account imports the JetStream API.',
+    connection_service: 'The service can manage this account’s streams and consumers through a connection of its own.',
     notAsked: 'Access has not been checked yet.',
     notImported: 'No responders: your account does not import this account’s JetStream API.',
     notImportable: 'This is the default account, which other accounts cannot import from. Sign in to it for access.',

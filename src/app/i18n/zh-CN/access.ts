@@ -1,6 +1,8 @@
 export default {
   lead: '当前用户的权限，以及 Conclave 访问各账户 JetStream API 的方式。',
+  lead_service: 'Conclave 服务所用 NATS 用户的权限，以及它访问各账户 JetStream API 的方式。',
   login: '当前用户',
+  login_service: 'Conclave 服务的 NATS 用户',
   user: '用户',
   account: '账户',
   role: '角色',
@@ -28,6 +30,8 @@ export default {
   why: {
     prefix: '当前账户导入了此账户的 JetStream API，因此可以管理其流和消费者。',
     connection: '可以通过为此账户添加的连接管理其流和消费者。',
+    prefix_service: 'Conclave 服务的账户导入了此账户的 JetStream API，因此服务可以管理其流和消费者。',
+    connection_service: 'Conclave 服务可以通过单独的连接管理此账户的流和消费者。',
     notAsked: '尚未检查访问权限。',
     notImported: '没有响应者：当前账户未导入此账户的 JetStream API。',
     notImportable: '这是默认账户，其他账户无法从中导入。请直接登录此账户。',
