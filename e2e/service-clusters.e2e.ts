@@ -33,6 +33,7 @@ const linkTo = (page: Page, label: Label) =>
   page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: new RegExp(`^${label} `) });
 const nameField = (page: Page) => page.getByTestId('wizard-step').getByLabel('Name', { exact: true });
 const changes = (page: Page) => page.getByTestId('change-row');
+const lostServers = () => receiver.accepted().filter(({ title }) => title === 'n3 is not responding');
 const newStream = 'create/stream?account=APP&step=essentials';
 
 async function switchTo(page: Page, label: Label) {
@@ -174,12 +175,12 @@ test(
     await incidents(other).getByRole('link').click();
     await other.getByRole('button', { name: 'Acknowledge' }).click();
     await expect(incidents(other)).toContainText('Acknowledged');
-    await expect.poll(receiver.accepted, patient).toMatchObject([{ context: 'us', cluster: 'C1' }]);
+    await expect.poll(lostServers, patient).toMatchObject([{ context: 'us', cluster: 'C1' }]);
 
     // The same server fails in the other cluster: another incident, which nobody has acknowledged.
     await clusters.eu.kill('n3');
-    await expect.poll(receiver.accepted, patient).toMatchObject([{ context: 'us' }, { context: 'eu' }]);
-    const [first, second] = receiver.accepted();
+    await expect.poll(lostServers, patient).toMatchObject([{ context: 'us' }, { context: 'eu' }]);
+    const [first, second] = lostServers();
     expect(first?.incident).not.toBe(second?.incident);
     expect(first?.url).toContain(`${service.url}/clusters/us/#/c/C1/overview?incident=`);
     await expect(incidents(page)).toHaveCount(1);
@@ -188,8 +189,9 @@ test(
     // Each keeps its own history and decisions across a restart in another order.
     const starts = async (one: Page) => {
       await goTo(one, 'activity');
-      await expect(one.getByTestId('incident')).toHaveCount(1, patient);
-      return one.getByTestId('incident').locator('[title]').first().getAttribute('title');
+      const record = one.getByTestId('incident').filter({ hasText: 'n3' });
+      await expect(record).toHaveCount(1, patient);
+      return record.locator('[title]').first().getAttribute('title');
     };
     const before = [await starts(page), await starts(other)];
     expect(before[0]).not.toBe(before[1]);

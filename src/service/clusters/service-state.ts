@@ -26,7 +26,9 @@ export async function openServiceState(
   terminal: Terminal,
 ): Promise<Result<ServiceState, StartFailure>> {
   const opened: StateFolder[] = [];
-  const close = async () => void (await Promise.all(opened.map((folder) => folder.close())));
+  const close = async () => {
+    await Promise.all(opened.map((folder) => folder.close()));
+  };
   const open = async (path: string, label: string | null): Promise<Result<StateFolder, StartFailure>> => {
     const known = opened.find((folder) => folder.path === resolve(path));
     if (known !== undefined) return ok(known);
