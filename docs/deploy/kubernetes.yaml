@@ -1,4 +1,4 @@
-# There is no Service or Ingress: Conclave listens on the pod's loopback address, which only port-forward reaches.
+# Conclave listens on the pod's loopback address, which only port-forward reaches. For more, see kubernetes-team.yaml.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
