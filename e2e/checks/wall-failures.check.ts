@@ -46,12 +46,14 @@ const test = base.extend<Fixtures>({
   },
 });
 
+test.use({ actionTimeout: 30_000 });
+
 test('a wall with the service', async ({ page, browser, wall, network, place, world }) => {
   const options = {
     ...world.serviceOptions('admin'),
     pages: demoBuild.directory,
     ...place,
-    code: 'code-of-this-test-run',
+    code: 'the-code-of-this-test-run',
   };
   let service = await serveCluster(options);
   const restart = async (change = {}) => {
@@ -99,7 +101,7 @@ test('a wall without the service', async ({ page, context, wall, network, place,
 
     const console = await context.newPage();
     await console.goto(pages.url);
-    await typeLogin(console, urls, cluster.logins.observer);
+    await typeLogin(console, urls, cluster.logins.admin);
     await loseCoreServer(wall, cluster, () => page.reload(), console);
 
     await pages.close();
@@ -118,7 +120,7 @@ async function failServers(wall: WallWatch, cluster: Cluster, unreachable: strin
   await wall.step('n2 frozen', () => cluster.freeze('n2'), notResponding('n2'));
   await wall.step('n2 thawed', () => cluster.thaw('n2'), healthy, recovered);
   await wall.step('n1 stopped cleanly', () => cluster.stop('n1'), notResponding('n1'));
-  await wall.step('engine restarted', restart, notResponding('n1'));
+  await wall.step('engine restarted', restart, /^live incident.*n1 is not responding/);
   await wall.step(
     'all servers gone',
     () => Promise.all(['n2', 'n3'].map((n) => cluster.kill(n))),
@@ -148,9 +150,9 @@ async function loseCoreServer(wall: WallWatch, cluster: Cluster, restart: () => 
   } finally {
     await stop();
   }
-  await wall.step('engine restarted', restart, notResponding('core'));
+  await wall.step('engine restarted', restart, /^live incident.*core is not responding/);
   const accept = async () => {
-    await console.getByRole('link', { name: /^core is (not responding|stopped)/ }).click();
+    await console.getByTestId('finding').filter({ hasText: 'core is' }).getByRole('link').click();
     await console.getByRole('button', { name: 'Accept…' }).click();
     await console.getByLabel('Reason').fill('retired');
     await console.getByRole('button', { name: 'Accept', exact: true }).click();

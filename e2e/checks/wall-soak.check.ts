@@ -37,7 +37,7 @@ function play(server: ScriptedServer, second: number): void {
   troubles[second % cycle]?.();
 }
 
-test.use({ serviceWorkers: 'block', viewport: { width: 960, height: 540 } });
+test.use({ viewport: { width: 960, height: 540 } });
 
 test(`a wall's memory is constant over ${String(wantedPolls)} polls`, async ({ page }) => {
   test.setTimeout(3_600_000);
@@ -49,19 +49,19 @@ test(`a wall's memory is constant over ${String(wantedPolls)} polls`, async ({ p
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   await page.addInitScript(installFastClock, start);
-  await page.route('**/engine-read-*.js', async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: `(${String(installFastClock)})(${String(start)});${await response.text()}` });
-  });
 
   const shown = new Map<string, number>();
   const tick = async () => {
     play(server, (second += 1));
-    for (let half = 0; half < 2; half += 1) await page.workers()[0]!.evaluate((to) => advanceClock(to), (now += 500));
-    const name = await page.evaluate((to) => {
-      void advanceClock(to);
-      return document.querySelector<HTMLElement>('[data-testid="wall"]')?.dataset['page'] ?? 'none';
-    }, now);
+    now += 1000;
+    const [name] = await Promise.all([
+      page.evaluate((to) => {
+        void advanceClock(to);
+        return document.querySelector<HTMLElement>('[data-testid="wall"]')?.dataset['page'] ?? 'none';
+      }, now),
+      // In two steps, because a poll waits a second for its responses.
+      page.workers()[0]!.evaluate((to) => advanceClock(to - 500).then(() => advanceClock(to)), now),
+    ]);
     shown.set(name, (shown.get(name) ?? 0) + 1);
     return name;
   };
@@ -79,8 +79,11 @@ test(`a wall's memory is constant over ${String(wantedPolls)} polls`, async ({ p
 
   try {
     await page.goto(`${world.url}/wall.html?rotate=5s`);
+    await expect.poll(() => page.workers()).toHaveLength(1);
+    const engine = page.workers()[0]!;
+    await engine.evaluate(installFastClock, start);
     await typeLogin(page, server.urls, scriptedLogin);
-    const [engine] = page.workers();
+    await expect.poll(tick, { intervals: [500], timeout: 60_000 }).toBe('verdict');
     // The first cycle loads and compiles all code.
     const first = await runCycle();
     const before = { all: polls(), liveness: polls('IDZ'), second };

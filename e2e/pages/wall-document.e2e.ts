@@ -64,7 +64,7 @@ test('a wall that starts without a network says so, and leaves the console alone
     const address = `${pages.url}/wall.html?lang=zh-CN`;
     const wall = await watchWall(page);
     await page.goto(address);
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
     await page.goto(pages.url);
     expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
     expect(await page.evaluate(() => caches.keys())).toEqual([]);

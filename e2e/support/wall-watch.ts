@@ -37,8 +37,8 @@ export async function watchWall(page: Page, print: (line: string) => void = () =
   await page.addInitScript(reportGreenWhileNotLive);
   return {
     async step(name, act, words, timeout = 60_000) {
-      await act();
       const began = Date.now();
+      await act();
       let said = '';
       const read = async () => (said = await page.evaluate(readWall).catch(() => 'loading'));
       await expect.poll(read, { message: name, timeout, intervals: [100] }).toMatch(words);

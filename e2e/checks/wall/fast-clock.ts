@@ -3,7 +3,7 @@ declare global {
   var advanceClock: (to: number) => Promise<void>;
 }
 
-/** Runs in a page or worker before its own code. From then on, time passes only through `advanceClock`. */
+/** Runs in a page or worker. From then on, time passes only through `advanceClock`. */
 export function installFastClock(start: number): void {
   const realTimeout = setTimeout.bind(globalThis);
   const realClear = clearTimeout.bind(globalThis);
@@ -16,12 +16,17 @@ export function installFastClock(start: number): void {
   const clear = (id: number) => timers.delete(id);
 
   let isAwaited = false;
+  /** The server's messages until a connection is set up: its greeting and a PONG. */
+  let toGreet = 0;
   let onResponse: () => void = () => undefined;
   class WatchedSocket extends WebSocket {
     constructor(url: string) {
       super(url);
-      isAwaited = true;
-      this.addEventListener('message', () => onResponse());
+      toGreet = 2;
+      this.addEventListener('message', () => {
+        toGreet -= 1;
+        onResponse();
+      });
     }
 
     override send(data: string) {
@@ -50,7 +55,7 @@ export function installFastClock(start: number): void {
     }
     await new Promise<void>((resolve) => {
       realTimeout(() => {
-        const limit = realTimeout(resolve, isAwaited ? 50 : 0);
+        const limit = realTimeout(resolve, isAwaited || toGreet > 0 ? 50 : 0);
         onResponse = () => {
           realClear(limit);
           resolve();

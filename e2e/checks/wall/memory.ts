@@ -21,11 +21,14 @@ export async function measureMemory(page: Page): Promise<Memory> {
   const { targetInfos } = await session.send('Target.getTargets');
   const { targetId } = targetInfos.find(({ type }) => type === 'worker')!;
   const { sessionId } = await session.send('Target.attachToTarget', { targetId, flatten: false });
+  let onResult: (result: HeapUsage) => void = () => undefined;
+  session.on('Target.receivedMessageFromTarget', ({ message }) => {
+    const { result } = JSON.parse(message) as { result?: HeapUsage };
+    if (result !== undefined) onResult(result);
+  });
   const askWorker = (method: string) =>
     new Promise<HeapUsage>((resolve) => {
-      session.once('Target.receivedMessageFromTarget', ({ message }) => {
-        resolve((JSON.parse(message) as { result: HeapUsage }).result);
-      });
+      onResult = resolve;
       void session.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
     });
   await askWorker('HeapProfiler.collectGarbage');

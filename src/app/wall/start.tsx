@@ -43,7 +43,8 @@ export async function startWall(engineUrl: string): Promise<void> {
 }
 
 function withService(address: MonitorProps): readonly [EngineClient, ReactNode] {
-  prepareForService();
+  // Its screen is for the console.
+  void prepareForService();
   return [joinService(__BUILD__), <Monitor key="wall" {...address} />];
 }
 
