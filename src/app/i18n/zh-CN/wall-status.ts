@@ -24,7 +24,7 @@ export default {
   },
   denial: {
     revoked: {
-      title: '此大屏已被撤销',
+      title: '此大屏已被吊销',
       next: '请在控制台中设置新的大屏，并在此处打开其地址。',
     },
     usedAddress: {
