@@ -19,7 +19,7 @@ export interface Team {
   readonly stateFolder: string;
   file(name: string): string;
   /** Runs `conclave user` on the file `passwords`. */
-  user(words: string, input?: string): Promise<void>;
+  user(words: string, input?: string): Promise<string>;
   /** Runs `conclave token` on the file `tokens`, and returns what it prints. */
   token(words: string): Promise<string>;
   start(...args: readonly string[]): Promise<ServiceProcess>;
@@ -39,8 +39,8 @@ export const test = base.extend<{ team: Team }>({
     const started: ServiceProcess[] = [];
     await use({
       ...{ port, url: `http://127.0.0.1:${String(port)}`, stateFolder: file('state'), file },
-      user: async (words, input = `${password}\n`) =>
-        void (await run(['user', ...words.split(' '), '--auth-passwords', file('passwords')], input)),
+      user: (words, input = `${password}\n`) =>
+        run(['user', ...words.split(' '), '--auth-passwords', file('passwords')], input),
       token: (words) => run(['token', ...words.split(' '), '--auth-tokens', file('tokens')], ''),
       async start(...args) {
         const own = ['--context', file('nats.json'), '--state', file('state'), '--pages', demoBuild.directory];

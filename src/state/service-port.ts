@@ -1,6 +1,7 @@
 import type { DurationMs } from '../domain/base/time';
 import { Codec } from '../engine/codec';
 import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../engine/protocol';
+import { randomId } from '../lib/random-id';
 import type { SpawnEngine } from './engine-port';
 import { OfferedFiles } from './offered-files';
 import { acceptCluster } from './served-cluster';
@@ -21,7 +22,7 @@ export function serviceSpawner(build: string): SpawnEngine {
     url.searchParams.set('wall', wall);
     setInterval(() => void checkAccess(), renewEvery);
   }
-  const page = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const page = randomId();
   url.searchParams.set('page', page);
   let hasFailed = false;
   return (listener) => {

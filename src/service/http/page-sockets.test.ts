@@ -1,0 +1,65 @@
+import { once } from 'node:events';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import { ok } from '../../lib/result';
+import type { Admission } from '../access/admission';
+import { Gate } from '../access/gate';
+import { siteOf } from '../access/site';
+import type { ServedCluster } from '../served-cluster';
+import { listen } from './listen';
+import { PageSockets } from './page-sockets';
+
+/** Its pages are of another build, so they get no further than the greeting. */
+const engine = { build: 'new', entry: 'full' };
+const cluster = { id: 'one', label: 'one', holder: { engine } } as unknown as ServedCluster;
+
+const admission = (session: string, isValid: boolean): Admission => ({
+  person: { name: session, role: 'viewer' },
+  session,
+  isStillValid: () => Promise.resolve(isValid),
+});
+
+/** Admits each page under the name that it gives, but only until its next check. */
+async function setUp() {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const listening = await listen({ address: '127.0.0.1', certificate: null }, 0);
+  if (!listening.ok) throw new Error(listening.error.problem);
+  const { server, port } = listening.value;
+  const site = siteOf({ address: '127.0.0.1', url: null, isLocal: true }, port);
+  const gate = new Gate(
+    site,
+    [{ admit: (_, { target }) => Promise.resolve(ok(admission(target.searchParams.get('name') ?? '', false))) }],
+    null,
+  );
+  const sockets = new PageSockets(gate, [cluster]);
+  server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head));
+  onTestFinished(() => {
+    sockets.close();
+    server.close();
+    vi.useRealTimers();
+  });
+  const open = async (name: string) => {
+    const socket = new WebSocket(`${site.url}/engine?name=${name}`, { origin: site.url, perMessageDeflate: false });
+    await once(socket, 'open');
+    return socket;
+  };
+  return { sockets, open };
+}
+
+it('closes a page whose admission has run out within a second, unless it was renewed', async () => {
+  const { sockets, open } = await setUp();
+  const [renewed, other] = [await open('alice'), await open('bob')];
+  sockets.renew(admission('alice', true));
+  vi.advanceTimersByTime(1000);
+  expect(await once(other, 'close')).toContain(1008);
+  renewed.ping();
+  await once(renewed, 'pong');
+  expect(renewed.readyState).toBe(WebSocket.OPEN);
+});
+
+it('refuses a person their 201st page, and still admits others', async () => {
+  const { open } = await setUp();
+  await Promise.all(Array.from({ length: 200 }, () => open('alice')));
+  await expect(open('alice')).rejects.toThrow('503');
+  expect((await open('bob')).readyState).toBe(WebSocket.OPEN);
+});
