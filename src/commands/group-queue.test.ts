@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../domain/actions/commands/command';
 import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
-import type { PipelineDeps } from './deps';
 import { inTurn } from './group-queue';
 
 const domain = domainName('');
@@ -12,10 +11,10 @@ const metaStepDown: Command = { kind: 'metaStepDown', domain, preferred: null };
 
 /** Whether the second command starts while the first is still running. */
 async function overlaps(first: Command, second: Command): Promise<boolean> {
-  const deps = { senders: {} } as PipelineDeps;
+  const session = {};
   let isOver = false;
-  const running = inTurn(deps, first, () => new Promise(setImmediate).then(() => (isOver = true)));
-  const startedEarly = await inTurn(deps, second, () => Promise.resolve(!isOver));
+  const running = inTurn(session, first, () => new Promise(setImmediate).then(() => (isOver = true)));
+  const startedEarly = await inTurn(session, second, () => Promise.resolve(!isOver));
   await running;
   return startedEarly;
 }
@@ -32,9 +31,9 @@ describe('the queue of a Raft group', () => {
   });
 
   it('continues after a command has thrown', async () => {
-    const deps = { senders: {} } as PipelineDeps;
-    const broken = inTurn(deps, move, () => Promise.reject(new Error('a bug')));
-    const next = inTurn(deps, move, () => Promise.resolve('ran'));
+    const session = {};
+    const broken = inTurn(session, move, () => Promise.reject(new Error('a bug')));
+    const next = inTurn(session, move, () => Promise.resolve('ran'));
     await expect(broken).rejects.toThrow('a bug');
     expect(await next).toBe('ran');
   });

@@ -1,19 +1,19 @@
 import type { Command } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
-import type { PipelineDeps } from './deps';
 
 /** For each session, the end of the last command in each queue. */
-const sessions = new WeakMap<PipelineDeps['senders'], Map<string, Promise<unknown>>>();
+const sessions = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /**
  * Runs a command after the earlier ones on the same Raft group have been verified. Otherwise two pages could pass their
- * pre-flight checks on the same state, and each would take the other's result for its own.
+ * pre-flight checks on the same state, and each would take the other's result for its own. `session`: the same
+ * object for all commands of a session.
  */
-export async function inTurn<T>(deps: PipelineDeps, command: Command, run: () => Promise<T>): Promise<T> {
+export async function inTurn<T>(session: object, command: Command, run: () => Promise<T>): Promise<T> {
   const name = queueOf(command);
   if (name === null) return run();
-  const queues = sessions.get(deps.senders) ?? new Map<string, Promise<unknown>>();
-  sessions.set(deps.senders, queues);
+  const queues = sessions.get(session) ?? new Map<string, Promise<unknown>>();
+  sessions.set(session, queues);
   const turn = queues.get(name)?.then(run, run) ?? run();
   queues.set(name, turn);
   try {

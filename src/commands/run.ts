@@ -66,7 +66,7 @@ export function runCommand(
   isCancelled: () => boolean = () => false,
   deliver: Deliver | null = null,
 ): Promise<Outcome> {
-  return inTurn(deps, plan.command, () => checkSendVerify(deps, plan, isCancelled, deliver));
+  return inTurn(deps.senders, plan.command, () => checkSendVerify(deps, plan, isCancelled, deliver));
 }
 
 async function checkSendVerify(
