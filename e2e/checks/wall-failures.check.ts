@@ -114,6 +114,7 @@ test('a wall without the service', async ({ page, context, wall, network, place,
 
 /** `restart` starts the wall's engine anew. */
 async function failServers(wall: WallWatch, cluster: Cluster, unreachable: string, restart: () => Promise<unknown>) {
+  await wall.keepsSaying(healthy, 15);
   await wall.step('n3 killed', () => cluster.kill('n3'), notResponding('n3'));
   await wall.step('engine restarted', restart, notResponding('n3'));
   await wall.step('n3 started', () => cluster.start('n3'), healthy, recovered);
@@ -139,6 +140,8 @@ async function rejectCredentials(wall: WallWatch, cluster: Cluster, login: 'admi
   };
   const changed = accounts.replace(cluster.logins[login].password, 'another');
   await wall.step('password changed', () => reload(changed), /NOT LIVE.*The cluster rejects/);
+  // Long enough for the connection to give up.
+  await wall.keepsSaying(/NOT LIVE.*The cluster rejects/, 15);
   await wall.step('password changed back', () => reload(accounts), healthy);
 }
 

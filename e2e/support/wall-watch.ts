@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect, type Page } from '@playwright/test';
 import type { Login } from '../../scripts/cluster/accounts.mjs';
 
@@ -28,6 +29,8 @@ export const notResponding = (server: string) =>
 export interface WallWatch {
   /** Does something, and waits until the wall says this. Fails if anything was ever green while the wall was not live. */
   step(name: string, act: () => unknown, words: RegExp, timeout?: number): Promise<void>;
+  /** Fails if the wall says anything else during these seconds. */
+  keepsSaying(words: RegExp, seconds: number): Promise<void>;
 }
 
 /** Call before the wall is opened. `print` gets a line for each step. */
@@ -36,6 +39,14 @@ export async function watchWall(page: Page, print: (line: string) => void = () =
   page.on('pageerror', ({ message }) => errors.push(message));
   await page.addInitScript(reportGreenWhileNotLive);
   return {
+    async keepsSaying(words, seconds) {
+      const end = Date.now() + seconds * 1000;
+      while (Date.now() < end) {
+        expect(await page.evaluate(readWall)).toMatch(words);
+        await delay(100);
+      }
+      print(`${seconds.toFixed(1).padStart(5)} s  unchanged`);
+    },
     async step(name, act, words, timeout = 60_000) {
       const began = Date.now();
       await act();

@@ -6,7 +6,7 @@ import { createRules } from '../domain/cluster/diagnosis/rules';
 import { extentOf, withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { ExpectedView } from './expected-view';
-import { KnownServers } from './known-servers';
+import { RememberedServers } from './remembered-servers';
 import { RuleSourcesReader, type RuleSourcesDeps } from './rule-sources';
 import { TriageBook, type TriageBookDeps } from './triage-book';
 
@@ -19,7 +19,7 @@ export class DiagnosisView {
   readonly expected: ExpectedView;
   readonly #deps: DiagnosisViewDeps;
   readonly #triage: TriageBook;
-  readonly #knownServers: KnownServers;
+  readonly #rememberedServers: RememberedServers;
   readonly #sources: RuleSourcesReader;
   readonly #diagnosis: Diagnosis;
 
@@ -37,7 +37,7 @@ export class DiagnosisView {
       onChange: () => host.flush(),
     });
     this.#triage = new TriageBook(deps);
-    this.#knownServers = new KnownServers(deps, this.#triage);
+    this.#rememberedServers = new RememberedServers(deps, this.#triage);
     this.#sources = new RuleSourcesReader(deps);
     this.#diagnosis = new Diagnosis(createRules(), deps.onError);
   }
@@ -48,7 +48,7 @@ export class DiagnosisView {
     const { findings, unlisted } = this.#diagnosis;
     const incidents = advanceIncidents(this.incidents, findings, model);
     const decisions = this.#triage.current(incidents, model.now);
-    this.#knownServers.observe(model, decisions);
+    this.#rememberedServers.observe(model, decisions);
     this.incidents = withTriage(incidents, decisions);
     this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], unlisted));
   }

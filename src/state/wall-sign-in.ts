@@ -97,6 +97,9 @@ export class WallSignIn {
 
   async #signInAgain(): Promise<void> {
     const [sealed, typed] = [this.#sealed, this.#typed];
+    const [state, problem] = [this.state.getState(), this.#client.state.getState().status?.problem ?? null];
+    // The engine reports no problem during an attempt, so the reason would come and go.
+    if (state.phase === 'kept' && problem !== null) this.#set({ ...state, problem });
     const result = sealed ? await this.#client.resume(sealed) : typed && (await this.#client.request('connect', typed));
     // It was forgotten meanwhile.
     if (result === null || (this.#sealed ?? this.#typed) === null) return;

@@ -2,12 +2,12 @@ import type { Translate } from '../../ui/translate';
 import type { Liveness } from '../../widgets/wall/liveness';
 import { lateAfter } from './condition';
 import { reasonText } from './obstacles';
-import type { Condition } from './use-condition';
+import type { WallCondition } from './use-condition';
 
 const live: Liveness = { state: 'live' };
 
 /** `null`: there has been no data yet. */
-export function livenessOf(t: Translate, { data, interruption }: Condition): Liveness | null {
+export function livenessOf(t: Translate, { data, interruption }: WallCondition): Liveness | null {
   if (data === null) return null;
   if (interruption !== null) return { state: 'stale', asOf: data.asOf, reason: reasonText(t, interruption) };
   return data.age > lateAfter ? { state: 'late', age: data.age } : live;

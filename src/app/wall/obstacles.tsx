@@ -7,7 +7,7 @@ import { formatMoment, joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import type { Interruption } from './condition';
-import type { Condition } from './use-condition';
+import type { WallCondition } from './use-condition';
 
 /** What is wrong and what the wall does about it. */
 export function reasonText(t: Translate, interruption: Interruption): string {
@@ -20,7 +20,7 @@ function nextStep(t: Translate, interruption: Interruption): string {
 }
 
 interface NoDataProps {
-  readonly condition: Condition;
+  readonly condition: WallCondition;
   readonly problem: ConnectProblem | null;
   readonly notices: readonly string[];
 }

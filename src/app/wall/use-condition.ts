@@ -11,13 +11,13 @@ import { useRepeated } from './use-repeated';
 const probePause: DurationMs = 1000;
 const probeTimeout: DurationMs = 4000;
 
-export interface Condition {
+export interface WallCondition {
   readonly interruption: Interruption | null;
   readonly data: MeasuredAge | null;
 }
 
 /** How old the wall's data is, and what keeps newer data from it. */
-export function useCondition(problem: ConnectProblem | null): Condition {
+export function useCondition(problem: ConnectProblem | null): WallCondition {
   const { home } = useEngine();
   const state = useEngineState();
   const data = useMeasuredAge();

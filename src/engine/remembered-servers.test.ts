@@ -6,7 +6,7 @@ import { serverDownId } from '../domain/cluster/diagnosis/subjects';
 import { readTriage, type TriageList } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel, Presence, ServerModel } from '../domain/cluster/model/cluster-model';
 import { memoryDocumentStore, type ClusterDocuments } from './document-store';
-import { KnownServers } from './known-servers';
+import { RememberedServers } from './remembered-servers';
 
 const core = serverName('core');
 const gone: Presence = { kind: 'silent', since: localMs(0), missed: 2, announced: 'shutdown' };
@@ -28,7 +28,7 @@ function storage() {
   return async () => {
     const host = { expectServers: vi.fn(), forgetServer: vi.fn() };
     const decide = vi.fn(() => Promise.resolve(true));
-    const known = new KnownServers(
+    const known = new RememberedServers(
       { host, documents: () => documents, onError: (error) => expect.unreachable(String(error)) },
       { decide },
     );

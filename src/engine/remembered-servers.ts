@@ -8,7 +8,7 @@ import type { ClusterDocuments } from './document-store';
 import type { ModelHost } from './model-host';
 import type { TriageBook } from './triage-book';
 
-export interface KnownServersDeps {
+export interface RememberedServersDeps {
   readonly host: Pick<ModelHost, 'expectServers' | 'forgetServer'>;
   readonly documents: () => ClusterDocuments | null;
   readonly onError: (error: unknown) => void;
@@ -21,15 +21,15 @@ const namesSchema = v.fallback(v.array(v.pipe(v.string(), v.transform(serverName
  * Remembers the servers without JetStream. No meta group lists them, so one that has vanished would be forgotten at the
  * next start. It stays until somebody accepts its incident.
  */
-export class KnownServers {
-  readonly #deps: KnownServersDeps;
+export class RememberedServers {
+  readonly #deps: RememberedServersDeps;
   readonly #triage: Pick<TriageBook, 'decide'>;
   /** `null` until the document is read. */
   #names: Set<ServerName> | null = null;
   /** Changes are made one after another, each to what is stored, because other tabs write the same document. */
   #last: Promise<void> | null = null;
 
-  constructor(deps: KnownServersDeps, triage: Pick<TriageBook, 'decide'>) {
+  constructor(deps: RememberedServersDeps, triage: Pick<TriageBook, 'decide'>) {
     this.#deps = deps;
     this.#triage = triage;
   }
