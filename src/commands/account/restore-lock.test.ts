@@ -5,7 +5,7 @@ import { isRestoring, whileRestoring } from './restore-lock';
 const [big, other] = ['BIG', 'OTHER'].map((name) => streamKey(domainName(''), accountId('APP'), streamName(name)));
 if (big === undefined || other === undefined) throw new Error('no streams');
 
-const session = {};
+const session = { senders: {} };
 const page = { closed: new AbortController().signal, service: null };
 
 /** Stubs the browser that this page runs in. */
@@ -47,10 +47,16 @@ describe('a running restore', () => {
     expect(seen).toEqual([true, false]);
   });
 
+  it('is seen by a query on behalf of another person, which has its own copy of the dependencies', async () => {
+    vi.stubGlobal('navigator', {});
+    const served = { ...page, service: { person: 'bob', openDownload: () => expect.unreachable() } };
+    expect(await whileRestoring({ ...session }, big, () => isRestoring({ ...session }, big, served))).toBe(true);
+  });
+
   it('is not taken for one of the same stream in another cluster of the service', async () => {
     vi.stubGlobal('navigator', {});
     const served = { ...page, service: { person: 'ann', openDownload: () => expect.unreachable() } };
-    expect(await whileRestoring(session, big, () => isRestoring({}, big, served))).toBe(false);
+    expect(await whileRestoring(session, big, () => isRestoring({ senders: {} }, big, served))).toBe(false);
   });
 
   it('still runs if the browser denies locks, but other pages cannot detect it', async () => {
