@@ -4,7 +4,10 @@ import { expect, test } from './test';
 
 test.use({ colorScheme: 'dark', timezoneId: 'UTC' });
 
-test('the preview is the live wall with its own settings, under the strict policy @journey', async ({ page, start }) => {
+test('the preview is the live wall with its own settings, under the strict policy @journey', async ({
+  page,
+  start,
+}) => {
   const complaints: string[] = [];
   page.on('pageerror', ({ message }) => complaints.push(message));
   page.on('console', (line) => /Content Security|Trusted/.test(line.text()) && complaints.push(line.text()));

@@ -25,18 +25,13 @@ async function openWall(page: Page, world: ScriptedWorld, query: string) {
 async function expectReadable(page: Page, what: string) {
   for (const [screen, size] of Object.entries(wallScreens)) {
     await page.setViewportSize(size);
-    const { smallest, faults } = await measureWall(page);
-    expect({ what, screen, smallest, faults }).toEqual({
-      what,
-      screen,
-      smallest: screen === '4k' ? 80 : 40,
-      faults: [],
-    });
+    await expect
+      .poll(() => measureWall(page), { ...settled, message: `${what} on ${screen}` })
+      .toMatchObject({ smallest: screen === '4k' ? 80 : 40, faults: [] });
   }
 }
 
 test('every page is readable on every screen, and the pages take turns', async ({ page, start }) => {
-  test.setTimeout(120_000);
   const wall = page.getByTestId('wall');
   await openWall(page, await start(), 'pages=verdict');
   await expect(page.getByTestId('wall-sentence')).toHaveText('Healthy', settled);
@@ -52,7 +47,6 @@ test('every page is readable on every screen, and the pages take turns', async (
 });
 
 test('a long list turns by itself, and an incident takes the screen until it is over', async ({ page, start }) => {
-  test.setTimeout(120_000);
   const cluster = crowdedCluster();
   await page.setViewportSize(wallScreens['1080p']);
   await openWall(page, await start(cluster), 'rotate=5s&pages=servers&tz=Asia/Kolkata');

@@ -7,7 +7,7 @@ import { replaceFile } from './state/replace-file';
 const stored = v.object({ configured: v.string(), advertised: v.array(v.string()) });
 
 /** What the last run learned about the configured servers, so that the service can restart during an outage. */
-export interface KnownServers extends AdvertisedServers {
+export interface RememberedUrls extends AdvertisedServers {
   /** These servers have been reached before, so a failure is an outage rather than a typing error. */
   readonly wereReached: boolean;
   reached(): Promise<void>;
@@ -17,7 +17,7 @@ export async function knownServers(
   stateFolder: string,
   urls: readonly string[],
   warn: (text: string) => void,
-): Promise<KnownServers> {
+): Promise<RememberedUrls> {
   const file = fileIn(stateFolder);
   const configured = urls.join(',');
   const last = await readJsonFile(file, stored, warn);

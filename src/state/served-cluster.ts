@@ -8,6 +8,10 @@ import { useSelected } from './use-topic';
 /** `null`: there is no service, or it has not said yet. */
 export const servedCluster = createStore<ClusterTag | null>(() => null);
 
+export function useServedCluster(): ClusterTag | null {
+  return useStore(servedCluster);
+}
+
 /** What tells this cluster from the service's others. `null`: there are none. */
 export function useContextLabel(): string | null {
   return useStore(servedCluster, (tag) => tag?.label ?? null);

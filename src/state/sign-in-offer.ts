@@ -4,12 +4,12 @@ import {
   refusalReasons,
   signInHeaders,
   signInMethods,
-  type RefusalReason,
+  type SignInRefusal,
   type SignInMethod,
 } from '../domain/session/access/sign-in';
 
 /** `proxyEnded`: a proxy in front of the service wants the person to sign in again. */
-export type DenialCause = RefusalReason | 'proxyEnded';
+export type DenialCause = SignInRefusal | 'proxyEnded';
 
 /** How a browser that is not let in can sign in, and what more is known about why it has to. */
 export interface SignInOffer {

@@ -1,7 +1,6 @@
 import { clsx } from 'clsx';
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { useStore } from 'zustand';
-import { servedCluster } from '../../state/served-cluster';
+import { useServedCluster } from '../../state/served-cluster';
 import { useClusterList } from '../../state/use-cluster-list';
 import { leaveFor } from '../../state/work-in-progress';
 import { joinFacts } from '../../ui/locale';
@@ -17,7 +16,7 @@ import { switchTarget } from './switch-target';
 export function ClusterLinks({ onFollow }: { readonly onFollow?: () => void }) {
   const { t } = useTranslation();
   const { clusters, isStale } = useClusterList();
-  const own = useStore(servedCluster)?.id;
+  const own = useServedCluster()?.id;
   const place = useRouteInfo();
   const follow = (event: MouseEvent<HTMLAnchorElement>, isOwn: boolean) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -1,8 +1,7 @@
 import { clsx } from 'clsx';
 import { ChevronDown } from 'lucide-react';
 import { useId } from 'react';
-import { useStore } from 'zustand';
-import { servedCluster, useClusterLabel } from '../../state/served-cluster';
+import { useServedCluster, useClusterLabel } from '../../state/served-cluster';
 import { useClusterList } from '../../state/use-cluster-list';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
@@ -18,7 +17,7 @@ import { othersSummary } from './cluster-state';
 export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
   const { t } = useTranslation();
   const note = useId();
-  const own = useStore(servedCluster)?.id;
+  const own = useServedCluster()?.id;
   const name = literal(useClusterLabel() ?? '');
   const { mark } = useWorstState();
   const { clusters, isStale } = useClusterList();

@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
-import { useStore } from 'zustand';
 import { labelledName } from '../../domain/session/installation/served-clusters';
-import { servedCluster } from '../../state/served-cluster';
+import { useServedCluster } from '../../state/served-cluster';
 import { useClusterList } from '../../state/use-cluster-list';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
@@ -13,7 +12,7 @@ import { switchTarget } from './switch-target';
 /** The service's other clusters, for the palette. */
 export function useClusterEntries(): readonly PaletteEntry[] {
   const { t } = useTranslation();
-  const own = useStore(servedCluster);
+  const own = useServedCluster();
   const { clusters, isStale } = useClusterList(own !== null && own.label !== null);
   const { screen, part } = useRouteInfo();
   return useMemo(

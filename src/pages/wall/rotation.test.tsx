@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { act, render } from '@testing-library/react';
+import { act, cleanup, render } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PacingContext, useRotation, useScreenful } from './rotation';
 import { screenfulStarts } from './screenfuls';
@@ -32,7 +32,10 @@ function watch(container: HTMLElement, seconds: number) {
 }
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+});
 
 test('shows the pages in turn, and starts again', () => {
   const { container } = render(<Screen />);

@@ -58,10 +58,11 @@ export function Wall(props: WallProps) {
 function WallOfCluster({ settings, liveness, notices, cluster }: WallProps & { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const isKnown = liveness.state !== 'stale' && cluster.link === 'live';
+  const isLive = isKnown && liveness.state === 'live';
   const headline = overviewHeadline(t, { ...cluster, stale: isKnown ? null : 'link', now: localMs(useNow()) });
   const { problems, isAlarm } = attentionOf(useIncidents().rows, headline.mark);
   const [worst] = problems;
-  const last = useLastState(isKnown ? { verdict: headline.verdict, problem: worst ? titleOf(t, worst) : '' } : null);
+  const last = useLastState(isLive ? { verdict: headline.verdict, problem: worst ? titleOf(t, worst) : '' } : null);
   const { page, pacing } = useRotation(settings, isAlarm || liveness.state === 'stale');
   const Page = pages[page];
   return (
@@ -71,7 +72,7 @@ function WallOfCluster({ settings, liveness, notices, cluster }: WallProps & { r
       data-liveness={liveness.state}
       data-page={liveness.state === 'stale' ? 'stale' : isAlarm ? 'incident' : page}
     >
-      <IsLiveContext value={liveness.state === 'live' && isKnown}>
+      <IsLiveContext value={isLive}>
         <PacingContext value={pacing}>
           {liveness.state === 'stale' ? (
             <StalePicture liveness={liveness} last={last} />

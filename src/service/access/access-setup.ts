@@ -5,7 +5,7 @@ import type { StartFailure } from '../failure';
 import { watchCertificate, type Certificate } from '../http/certificate';
 import type { Terminal } from '../terminal';
 import { readProxies } from './addresses';
-import { passwordFile, tokensFile, type Credentials } from './credentials';
+import { passwordFile, tokensFile, type CredentialFile } from './credentials';
 import { watchEntries } from './entry-file';
 import { readExposure, type Exposure } from './exposure';
 import { rolesFile } from './proxy-roles';
@@ -15,8 +15,8 @@ import type { Watched } from './watched';
 /** Who can reach the service, and how people sign in. `null`: not offered. */
 export interface AccessSetup extends Exposure {
   readonly certificate: Watched<Certificate> | null;
-  readonly passwords: Credentials | null;
-  readonly tokens: Credentials | null;
+  readonly passwords: CredentialFile | null;
+  readonly tokens: CredentialFile | null;
   readonly identity: ProxyIdentity | null;
   readonly proxies: BlockList;
 }

@@ -15,7 +15,7 @@ export interface Credential {
   readonly hash: string;
 }
 
-export type Credentials = Watched<Entries<Credential>>;
+export type CredentialFile = Watched<Entries<Credential>>;
 
 /** Tells the service's tokens from those that a proxy adds, and lets secret scanners find them. */
 export const tokenPrefix = 'conclave_';
@@ -37,7 +37,7 @@ export function grantOf(by: 'password' | 'token', name: string, { hash }: Creden
 }
 
 /** Whom a grant of this kind lets in, according to the file as it is now. */
-export function holderOf(grant: Grant, by: 'password' | 'token', credentials: Credentials): Decision<Person> {
+export function holderOf(grant: Grant, by: 'password' | 'token', credentials: CredentialFile): Decision<Person> {
   if (grant.by !== by) return null;
   const file = credentials();
   if (!file.ok) return err(unreadable);

@@ -5,7 +5,7 @@ import type { Terminal } from '../terminal';
 import { clientOf } from './addresses';
 import type { HttpRefusal, WayIn } from './admission';
 import type { BrowserSessions } from './browser-sessions';
-import { grantOf, holderOf, type Credentials } from './credentials';
+import { grantOf, holderOf, type CredentialFile } from './credentials';
 import { isPassword } from './password-hash';
 import { unreadable } from './refusals';
 import { Throttle } from './throttle';
@@ -15,7 +15,7 @@ const wrong: HttpRefusal = { status: 401, text: 'The name or the password is wro
 /** Lets in a browser that has sent a name and a password of the password file. */
 export function passwordWay(
   sessions: BrowserSessions,
-  passwords: Credentials,
+  passwords: CredentialFile,
   proxies: BlockList,
   terminal: Terminal,
 ): WayIn {

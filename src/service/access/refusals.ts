@@ -1,4 +1,4 @@
-import { signInHeaders, type RefusalReason } from '../../domain/session/access/sign-in';
+import { signInHeaders, type SignInRefusal } from '../../domain/session/access/sign-in';
 import type { HttpRefusal } from './admission';
 
 export const withdrawn = refusal(401, 'withdrawn', 'The password or token of this sign-in was changed or removed.');
@@ -17,6 +17,6 @@ export function noRole(name: string): HttpRefusal {
   return { ...rest, headers: { ...headers, [signInHeaders.name]: encodeURIComponent(name) } };
 }
 
-function refusal(status: number, reason: RefusalReason, text: string): HttpRefusal {
+function refusal(status: number, reason: SignInRefusal, text: string): HttpRefusal {
   return { status, text, headers: { [signInHeaders.reason]: reason } };
 }

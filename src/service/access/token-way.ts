@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../lib/result';
 import { admitWhile, type HttpRefusal, type WayIn } from './admission';
 import type { BrowserSessions } from './browser-sessions';
-import { grantOf, hashToken, holderOf, tokenPrefix, type Credentials } from './credentials';
+import { grantOf, hashToken, holderOf, tokenPrefix, type CredentialFile } from './credentials';
 import type { Grant } from './grant';
 import { unreadable } from './refusals';
 import { bearerOf } from './secrets';
@@ -9,7 +9,7 @@ import { bearerOf } from './secrets';
 const unknownToken: HttpRefusal = { status: 401, text: 'This token is unknown or has been removed.' };
 
 /** Lets in a browser that has sent a token of the tokens file. */
-export function tokenWay(sessions: BrowserSessions, tokens: Credentials): WayIn {
+export function tokenWay(sessions: BrowserSessions, tokens: CredentialFile): WayIn {
   return {
     methods: ['token'],
     admit: (request) => sessions.admit(request, (grant) => holderOf(grant, 'token', tokens)),
@@ -23,7 +23,7 @@ export function tokenWay(sessions: BrowserSessions, tokens: Credentials): WayIn 
 }
 
 /** Lets in each request that carries such a token as `Authorization: Bearer`. */
-export function bearerWay(tokens: Credentials): WayIn {
+export function bearerWay(tokens: CredentialFile): WayIn {
   return {
     admitsPrograms: true,
     async admit(request) {
@@ -36,7 +36,7 @@ export function bearerWay(tokens: Credentials): WayIn {
 }
 
 /** Tokens cannot be guessed, so attempts are not throttled. Hashes are compared, so the time taken tells nothing. */
-function grantFor(token: string, tokens: Credentials): Result<Grant, HttpRefusal> {
+function grantFor(token: string, tokens: CredentialFile): Result<Grant, HttpRefusal> {
   const file = tokens();
   if (!file.ok) return err(unreadable);
   const hash = hashToken(token);

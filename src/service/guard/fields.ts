@@ -43,7 +43,7 @@ export const consumer = v.custom<ConsumerKey>((key) => v.is(text, key));
 
 export const finite = v.pipe(v.number(), v.finite());
 export const whole = v.pipe(v.number(), v.safeInteger());
-export const upTo = (most: number) => v.pipe(whole, v.minValue(0), v.maxValue(most));
+export const upTo = (max: number) => v.pipe(whole, v.minValue(0), v.maxValue(max));
 export const count = v.union([whole, v.bigint()]);
 
 /** A `Date` holds no other times. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { StreamKey } from '../../domain/base/ids';
 import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import type { Person } from '../../domain/session/access/roles';
 import { fakeClock } from '../../testing/fakes/fake-clock';
@@ -108,5 +109,21 @@ describe('a page', () => {
       return Array.from({ length: 1000 }, (_, index) => watch(index).kind).indexOf('close');
     };
     expect([closedAfter((index) => index), closedAfter(() => 1)]).toEqual([watches, watchRate.burst]);
+  });
+});
+
+describe('a watch', () => {
+  const trend = (kind: 'cluster' | 'server' | 'stream' | 'consumer') => ({
+    trend: { kind, id: '', range: 'hour' as const },
+  });
+  it.each([
+    ['trend', trend('cluster'), 'pass'],
+    ['rowTrends', trend('server'), 'pass'],
+    ['rowTrends', trend('stream'), 'refuse'],
+    ['trend', trend('consumer'), 'refuse'],
+    ['cluster', { stream: stream as StreamKey }, 'refuse'],
+  ] as const)('of %s with %j by a wall: %s', (topic, filter, kind) => {
+    const check = (role: Person['role']) => page(role).guard.check({ type: 'watch', id: 1, topic, filter }).kind;
+    expect([check('wall'), check('viewer')]).toEqual([kind, 'pass']);
   });
 });

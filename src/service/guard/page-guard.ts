@@ -1,7 +1,7 @@
 import type { Clock } from '../../domain/base/clock';
 import type { OpError } from '../../domain/session/access/errors';
 import { may, roleNeededFor, type Operation, type Person } from '../../domain/session/access/roles';
-import type { FromEngine, RequestMessage, ToEngine } from '../../engine/protocol';
+import type { FromEngine, RequestMessage, ToEngine, TopicFilter } from '../../engine/protocol';
 import { err, ok, type Result } from '../../lib/result';
 import { Allowance } from './allowance';
 import { pageLimits, repeatEvery, type PageLimits } from './limits';
@@ -10,7 +10,7 @@ import { askedIn } from './read-request';
 
 type Asking = Exclude<PageMessage, { readonly type: 'unreadable' }>;
 
-export type Verdict =
+export type GuardDecision =
   | { readonly kind: 'pass'; readonly message: ToEngine }
   | { readonly kind: 'refuse'; readonly response: FromEngine }
   /** No page of this build behaves like this. */
@@ -33,13 +33,15 @@ export class PageGuard {
     this.#watchRate = new Allowance(this.#limits.watchRate, clock);
   }
 
-  check(message: Asking): Verdict {
+  check(message: Asking): GuardDecision {
     if (message.type === 'abort' || message.type === 'credit') return { kind: 'pass', message };
     if (message.type === 'req') return this.#request(message);
     if (!this.#watchRate.take()) return { kind: 'close', reason: 'too many messages' };
     if (message.type === 'unwatch') this.#watches.delete(message.id);
     if (message.type !== 'watch') return { kind: 'pass', message };
-    const error = this.#refusalOf(`watch:${message.topic}`);
+    const error =
+      this.#refusalOf(`watch:${message.topic}`) ??
+      (isAboutAssets(message.filter) ? this.#refusalOf('watch:streams') : null);
     if (error !== null) return { kind: 'refuse', response: { type: 'unwatched', watch: message.id, error } };
     if (this.#watches.add(message.id).size > this.#limits.watches) return { kind: 'close', reason: 'too many watches' };
     return { kind: 'pass', message };
@@ -50,7 +52,7 @@ export class PageGuard {
     this.#running.delete(id);
   }
 
-  #request(request: Extract<Asking, { readonly type: 'req' }>): Verdict {
+  #request(request: Extract<Asking, { readonly type: 'req' }>): GuardDecision {
     const { id } = request;
     if (this.#running.has(id)) return { kind: 'close', reason: 'a request with this id is running' };
     const read = this.#read(request);
@@ -78,4 +80,9 @@ export class PageGuard {
     const role = roleNeededFor(operation);
     return role === null ? { code: 'notAvailable' } : { code: 'forbidden', role };
   }
+}
+
+/** With such a filter, any topic can list streams or consumers, or make the engine poll their details. */
+function isAboutAssets({ stream, trend }: TopicFilter): boolean {
+  return stream !== undefined || (trend !== undefined && trend.kind !== 'cluster' && trend.kind !== 'server');
 }

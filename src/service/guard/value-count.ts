@@ -10,7 +10,7 @@ const maxBigintBytes = 32;
  * size that its header announces. May throw if the bytes are cut off.
  * https://github.com/msgpack/msgpack/blob/master/spec.md#formats
  */
-export function hasAtMostValues(bytes: Uint8Array, most: number): boolean {
+export function hasAtMostValues(bytes: Uint8Array, max: number): boolean {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
   const unsigned = (width: number) => {
@@ -46,7 +46,7 @@ export function hasAtMostValues(bytes: Uint8Array, most: number): boolean {
   let announced = 1;
   for (let seen = 0; seen < announced; seen += 1) {
     announced += next();
-    if (announced > most) return false;
+    if (announced > max) return false;
   }
   return at === bytes.length;
 }

@@ -10,7 +10,7 @@ export type SignInMethod = (typeof signInMethods)[number];
  * - `badIdentity`: the proxy's header is repeated or holds no name.
  */
 export const refusalReasons = ['withdrawn', 'unreadable', 'noRole', 'badIdentity'] as const;
-export type RefusalReason = (typeof refusalReasons)[number];
+export type SignInRefusal = (typeof refusalReasons)[number];
 
 /** In the responses of `session`. One without `methods` comes from a proxy, not from the service. */
 export const signInHeaders = {

@@ -9,12 +9,14 @@ import { WallRow } from '../wall-row';
 import { PageLayout, type WallPageProps } from './page-layout';
 
 /** Problems first, then what is muted, accepted, recovering or just resolved, then advice. */
-export function FindingsPage({ cluster: { problems } }: WallPageProps) {
+export function FindingsPage({ cluster: { problems, summary } }: WallPageProps) {
   const { t } = useTranslation();
   const incidents = useIncidents().rows.toSorted(
     (a, b) => Number(isProblem(b)) - Number(isProblem(a)) || compareIncidents(a, b),
   );
-  if (problems === null) return <PageLayout page="findings" sentence={t('wall:findings.checking')} hasNoRows />;
+  const isReading = summary.reading !== null || summary.readingConsumers !== null;
+  if (problems === null || (problems.count === 0 && isReading))
+    return <PageLayout page="findings" sentence={t('wall:findings.checking')} hasNoRows />;
   const { count, setAside } = problems;
   return (
     <PageLayout
