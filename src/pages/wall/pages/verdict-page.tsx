@@ -13,7 +13,7 @@ export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
   const isAllAvailable = headline.mark === 'ok' && summary.streams > 0;
   return (
     <>
-      <div className="flex min-h-0 flex-1 gap-8 px-8 pt-6 pb-5 portrait:flex-col">
+      <div className="flex flex-1 gap-8 px-8 pt-6 pb-5 portrait:flex-col">
         <div className="min-w-0 landscape:flex-1">
           <Verdict tone={headline.mark} word={headline.verdict} />
           <p
@@ -30,7 +30,7 @@ export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
         <span className="wall-name font-normal">{t('wall:perSecond')}</span>
         <span className="ml-auto">{period}</span>
       </p>
-      <Sparkline values={rate?.values ?? []} className="wall-chart mt-2 h-[23%] shrink-0" />
+      <Sparkline values={rate?.values ?? []} className="wall-chart mt-2 h-[23%]" />
     </>
   );
 }
