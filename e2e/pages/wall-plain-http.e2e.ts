@@ -1,0 +1,37 @@
+import config from '../../playwright.config';
+import { generateCluster } from '../../src/testing/scripted-server/cluster';
+import { startFront } from '../support/front';
+import { pageOnly } from '../support/mode';
+import { scriptedLogin } from '../support/scripted';
+import { typeLogin, watchWall } from '../support/wall-watch';
+import { expect, test } from './test';
+
+/** Resolves to this machine but, unlike localhost, is not a secure context. */
+const host = 'plain.test';
+const { launchOptions } = config.use ?? {};
+const args = [...(launchOptions?.args ?? []), `--host-resolver-rules=MAP ${host} 127.0.0.1`];
+test.use({ launchOptions: { ...launchOptions, args } });
+
+test(
+  'a wall over HTTP runs, and says that it keeps no sign-in',
+  pageOnly('a static web server', '@full'),
+  async ({ page, start }) => {
+    const { url, server } = await start(generateCluster({ servers: 3, streams: 2, accounts: 1 }), { account: 'MON' });
+    const plain = await startFront(host);
+    plain.leadTo(url);
+    try {
+      const wall = await watchWall(page);
+      await page.goto(`${plain.url}/wall.html?pages=verdict`);
+      await expect(page.getByText('Over HTTP, credentials cannot be kept')).toBeVisible();
+      await wall.step(
+        'sign in',
+        () => typeLogin(page, server.urls, scriptedLogin),
+        /^live .*will not survive a restart$/,
+      );
+      expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('conclave.wall.');
+    } finally {
+      await page.close();
+      await plain.close();
+    }
+  },
+);
