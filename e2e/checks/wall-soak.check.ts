@@ -7,6 +7,7 @@ import { typeLogin } from '../support/wall-watch';
 import { installFastClock } from './wall/fast-clock';
 import { measureMemory, type Memory } from './wall/memory';
 
+/** Polls for liveness, one every 2 s. All others come on top. */
 const wantedPolls = Number(process.env['CONCLAVE_WALL_POLLS'] ?? 10_000);
 const mebibyte = 1024 * 1024;
 /** The troubles repeat after this many seconds. */
@@ -88,15 +89,13 @@ test(`a wall's memory is constant over ${String(wantedPolls)} polls`, async ({ p
     const first = await runCycle();
     const before = { all: polls(), liveness: polls('IDZ'), second };
     let last = first;
-    while (polls() - before.all < wantedPolls) {
+    while (polls('IDZ') - before.liveness < wantedPolls) {
       last = await runCycle();
-      console.log(`${String(polls() - before.all).padStart(6)} polls: ${describe(last)}`);
+      console.log(`${String(polls('IDZ') - before.liveness).padStart(6)} polls: ${describe(last)}`);
     }
     const hours = ((second - before.second) / 3600).toFixed(1);
     console.log(`       before: ${describe(first)}`);
-    console.log(
-      `${String(polls('IDZ') - before.liveness)} of the polls were for liveness; ${hours} h on the wall's clock`,
-    );
+    console.log(`${String(polls() - before.all)} polls of all kinds; ${hours} h on the wall's clock`);
     console.log(`seconds shown: ${[...shown].map(([name, count]) => `${name} ${String(count)}`).join(', ')}`);
 
     expect([...shown.keys()]).toEqual(expect.arrayContaining([...wallPages, 'incident', 'stale']));
