@@ -17,18 +17,29 @@ export function waysForPeople(
   terminal: Terminal,
 ): readonly WayIn[] {
   const sessions = new BrowserSessions(site, browserTokens(stateFolder));
-  const ways = [
-    tokens && bearerWay(tokens),
+  const bearer = tokens === null ? [] : [bearerWay(tokens)];
+  const cookies = [
     addressWay(sessions, oneTimeCodes(stateFolder), standingCode),
     passwords && passwordWay(sessions, passwords, proxies, terminal),
     tokens && tokenWay(sessions, tokens),
   ].filter((way) => way !== null);
-  if (identity === null) return ways;
+  if (identity === null) return [...bearer, ...cookies];
   const proxy = proxyWay(identity, proxies, terminal);
-  return [...ways.map((way) => (way.methods === undefined ? way : orElse(way, proxy))), proxy];
+  const afterProxy = cookies.map((way) => (way.methods === undefined ? way : orElse(way, proxy)));
+  return [...bearer, unlessRefused(proxy), ...afterProxy, proxy];
 }
 
-/** A cookie that no longer works does not keep out a person whom the proxy names. */
+/** A person whom the proxy names and who has a role wins over a cookie, which someone else may have left behind. */
+function unlessRefused(proxy: WayIn): WayIn {
+  return {
+    async admit(request, place) {
+      const decision = await proxy.admit(request, place);
+      return decision?.ok === true ? decision : null;
+    },
+  };
+}
+
+/** If a cookie no longer works either, the proxy's refusal says more. */
 function orElse(way: WayIn, proxy: WayIn): WayIn {
   return {
     ...way,
