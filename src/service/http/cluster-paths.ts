@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServedClusters } from '../served-cluster';
+import type { Walls } from '../walls/walls';
 import { splitPath } from './place';
 import { targetOf } from './respond.mjs';
 import { sendFile } from './static-files.mjs';
@@ -7,6 +8,7 @@ import { sendFile } from './static-files.mjs';
 interface ClusterPathDeps {
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly clusters: ServedClusters;
+  readonly walls: Walls;
 }
 
 /**
@@ -14,7 +16,7 @@ interface ClusterPathDeps {
  * cluster that is gone still load, because they are what says so, and what notices its return.
  */
 export function serveOutsideClusters(
-  { pages, clusters }: ClusterPathDeps,
+  { pages, clusters, walls }: ClusterPathDeps,
   request: IncomingMessage,
   response: ServerResponse,
 ): boolean {
@@ -22,7 +24,8 @@ export function serveOutsideClusters(
   if (target === undefined) return false;
   const { id, rest } = splitPath(target.pathname);
   const isPage = rest === '/' || pages.has(rest);
-  const moved = id === null ? movedTo(rest, isPage, clusters) : null;
+  const wall = walls.find(target.searchParams.get('wall') ?? '');
+  const moved = id === null ? movedTo(rest, isPage, clusters, wall?.cluster) : null;
   // Relative, for a proxy that serves the console under a path. Browsers keep the fragment.
   if (moved !== null) response.writeHead(307, { Location: moved + target.search, 'Cache-Control': 'no-store' }).end();
   else if (id !== null && isPage && clusters.every((one) => one.id !== id)) sendFile(pages, rest, request, response);
@@ -30,9 +33,10 @@ export function serveOutsideClusters(
   return true;
 }
 
-function movedTo(path: string, isPage: boolean, clusters: ServedClusters): string | null {
+/** `id`: the cluster that the page is for. A wall has its own, even if that is gone. */
+function movedTo(path: string, isPage: boolean, clusters: ServedClusters, id = clusters[0].id): string | null {
   if (path === '/clusters/') return '../';
   if (/^\/clusters\/[^/]+$/.test(path)) return `..${path}/`;
   const isDocument = isPage && /^\/([^/]+\.html)?$/.test(path);
-  return isDocument && clusters.length > 1 ? `clusters/${clusters[0].id}${path}` : null;
+  return isDocument && clusters.some((one) => one.id !== id) ? `clusters/${id}${path}` : null;
 }

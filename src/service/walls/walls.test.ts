@@ -130,3 +130,12 @@ it('the provisioned wall stays revoked until its code changes, and goes with its
   walls.provision(null, 'prod');
   expect(walls.list()).toEqual([]);
 });
+
+it('the provisioned wall keeps its cluster until its code changes', async () => {
+  walls.provision('first', 'prod');
+  await restart();
+  walls.provision('first', 'staging');
+  expect(walls.find(provisionedWall)?.cluster).toBe('prod');
+  walls.provision('second', 'staging');
+  expect(walls.find(provisionedWall)?.cluster).toBe('staging');
+});

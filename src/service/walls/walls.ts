@@ -52,11 +52,10 @@ export class Walls {
     return this.#add({ ...draft, id: randomBytes(6).toString('hex'), cluster, createdBy, keys: [] });
   }
 
-  /** Makes the provisioned wall match the command line. It stays revoked until its code changes. */
+  /** Makes the provisioned wall match the command line. It keeps its cluster, and stays revoked, until its code changes. */
   provision(code: string | null, cluster: string): void {
     const known = this.find(provisionedWall);
     if (known !== undefined && code !== null && known.keys[0]?.hash === hashOf(code)) {
-      this.#change(known, { cluster });
       if (known.isRevoked) this.#deps.warn('The wall of --wall-code-file was revoked. Put a new code into that file.');
       return;
     }

@@ -1,0 +1,24 @@
+import { ServerResponse } from 'node:http';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { requestFrom } from '../../testing/http-request';
+import { temporaryFolder } from '../../testing/state-folder';
+import type { ServedCluster } from '../served-cluster';
+import { Walls } from '../walls/walls';
+import { serveOutsideClusters } from './cluster-paths';
+
+it.each([
+  ['prod', [], null],
+  ['prod', ['staging'], 'clusters/prod/wall.html?wall=provisioned'],
+  ['staging', ['prod'], 'clusters/prod/wall.html?wall=provisioned'],
+  ['staging', [], 'clusters/prod/wall.html?wall=provisioned'],
+])('a wall of prod without the prefix, in a service of %s and %j, moves to %s', async (first, others, location) => {
+  const walls = await Walls.open({ stateFolder: temporaryFolder(), now: Date.now, warn: vi.fn() });
+  onTestFinished(() => walls.close());
+  walls.provision('code', 'prod');
+  const served = (id: string) => ({ id }) as ServedCluster;
+  const request = Object.assign(requestFrom('127.0.0.1'), { url: '/wall.html?wall=provisioned' });
+  const response = new ServerResponse(request).setHeader('Vary', '*');
+  const pages = new Map([['/wall.html', Buffer.from('')]]);
+  serveOutsideClusters({ pages, walls, clusters: [served(first), ...others.map(served)] }, request, response);
+  expect(response.getHeader('Location') ?? null).toBe(location);
+});
