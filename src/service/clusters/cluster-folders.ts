@@ -8,10 +8,11 @@ import * as v from 'valibot';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
 import { lastServers } from '../known-servers';
-import { unlessMissing } from '../state/files';
+import { causeOf, unlessMissing } from '../state/files';
 import { readJsonFile } from '../state/json-file';
 import { replaceFile } from '../state/replace-file';
 import { runningAt } from '../state/state-folder';
+import { readWalls } from '../walls/wall-file';
 import type { ClusterSetup, ClusterSetups } from './read-clusters';
 
 type Warn = (text: string) => void;
@@ -22,6 +23,23 @@ const ownerSchema = v.object({ cluster: v.string() });
 /** In the default folder of a cluster that was served with others: the home of that service. */
 const homeFile = 'home.json';
 const homeSchema = v.object({ folder: v.string() });
+
+/** In a given folder: the id that its cluster without a context was first served under. */
+const idFile = 'cluster-id.json';
+const idSchema = v.object({ id: v.pipe(v.string(), v.regex(/^[^./][^/]*$/)) });
+
+/** A cluster without a context is named after its first server, but its addresses must outlive that server. */
+export async function withKeptId(folder: string, clusters: ClusterSetups, warn: Warn): Promise<ClusterSetups> {
+  const [only] = clusters;
+  if (only.target.hasContext) return clusters;
+  const file = join(folder, idFile);
+  const kept = await readJsonFile(file, idSchema, warn);
+  if (kept !== null) return [{ ...only, id: kept.id }];
+  await replaceFile(file, JSON.stringify({ id: only.id })).catch((error: unknown) =>
+    warn(`Cannot write ${file} (${causeOf(error)}).`),
+  );
+  return clusters;
+}
 
 /** The id of the cluster whose state is at the top of a given folder. The others' is in `clusters/<id>`. */
 export async function ownerOf(
@@ -49,17 +67,31 @@ export async function ownerOf(
   return ok(owner.id);
 }
 
-/** Chooses the home among the clusters' default folders: the one that was the home before, or else the most used. */
+/**
+ * Chooses the home among the clusters' default folders. Walls count most, because nobody is there to sign them in again.
+ * Among folders with walls, the earlier home stays, so that adding a cluster or revoking a wall does not move it.
+ */
 export async function chooseHome(folders: readonly [string, ...string[]], warn: Warn): Promise<string> {
   if (folders.length === 1) return folders[0];
   const ranked = await Promise.all(
-    folders.map(async (folder) => ({
-      folder,
-      wasHome: Number((await notedHome(folder, warn)) === folder),
-      use: (await unlessMissing(readdir(join(folder, 'access'), { recursive: true })))?.length ?? 0,
-    })),
+    folders.map(async (folder) => {
+      const stored = await readWalls(folder, warn);
+      return {
+        folder,
+        hadWalls: Number(stored.length > 0),
+        wasHome: Number((await notedHome(folder, warn)) === folder),
+        walls: stored.filter(({ isRevoked }) => !isRevoked).length,
+        use: (await unlessMissing(readdir(join(folder, 'access'), { recursive: true })))?.length ?? 0,
+      };
+    }),
   );
-  const home = ranked.sort((a, b) => b.wasHome - a.wasHome || b.use - a.use)[0]?.folder ?? folders[0];
+  ranked.sort((a, b) => b.hadWalls - a.hadWalls || b.wasHome - a.wasHome || b.walls - a.walls || b.use - a.use);
+  const home = ranked[0]?.folder ?? folders[0];
+  for (const { folder, walls } of ranked.slice(1).filter((one) => one.walls > 0))
+    warn(
+      `The walls in ${folder} (${String(walls)}) are signed out, because this service uses those in ${home}. ` +
+        `Set them up again, and delete ${join(folder, 'access', 'walls.json')}.`,
+    );
   for (const folder of folders) await replaceFile(join(folder, homeFile), JSON.stringify({ folder: home }));
   return home;
 }

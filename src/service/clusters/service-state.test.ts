@@ -4,6 +4,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { natsHome, valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';
 import { knownServers } from '../known-servers';
+import { safeName } from '../state/safe-name';
+import { Walls } from '../walls/walls';
 import { homeOf } from './cluster-folders';
 import { readClusters } from './read-clusters';
 import { openServiceState, type StateLocation } from './service-state';
@@ -40,6 +42,16 @@ describe('a given state folder', () => {
     expect(await serve('eu')).toEqual({ home: '', eu: '' });
   });
 
+  it('keeps the id of a cluster without a context when its first server changes', async () => {
+    const given = temporaryFolder();
+    for (const server of ['n1:4222,n2:4222', 'n2:4222,n1:4222', 'n3:4222']) {
+      const setups = valueOf(readClusters({ server }, natsHome().env, terminal));
+      const { clusters, close } = valueOf(await openServiceState({ given }, setups, terminal));
+      await close();
+      expect(clusters.map(({ setup, state }) => [setup.id, state.path])).toEqual([[safeName('n1_4222'), given]]);
+    }
+  });
+
   it('is not handed to a cluster that it was not used for, and is released after the refusal', async () => {
     const given = temporaryFolder();
     await run(given, { given }, 'eu');
@@ -67,6 +79,24 @@ describe('default state folders', () => {
     expect(await serve('us')).toEqual({ home: 'us', us: 'us' });
     signIn('us', 5);
     expect(await serve('us', 'eu')).toEqual({ home: 'eu', eu: 'eu', us: 'us' });
+  });
+
+  it('keep the most walls, and say which are left behind', async () => {
+    const { top, serve, signIn } = folders();
+    const addWalls = async (label: string, count: number) => {
+      await serve(label);
+      const walls = await Walls.open({ stateFolder: join(top, label), now: Date.now, warn: terminal.warn });
+      for (let index = 0; index < count; index += 1) walls.create({ name: 'Hall', query: '' }, label, 'ada');
+      await walls.close();
+    };
+    await addWalls('eu', 1);
+    signIn('eu', 3);
+    await addWalls('us', 2);
+    expect(await serve('eu', 'us')).toHaveProperty('home', 'us');
+    expect(terminal.warn).toHaveBeenLastCalledWith(expect.stringContaining(`walls in ${join(top, 'eu')} (1)`));
+    // A home that has walls stays, or each new cluster could sign them out.
+    await addWalls('asia', 3);
+    expect(await serve('asia', 'eu', 'us')).toHaveProperty('home', 'us');
   });
 
   it('each lead "conclave open" to the people of the service that is running', async () => {

@@ -4,7 +4,7 @@ import type { StartFailure } from '../failure';
 import { unusable } from '../state/failures';
 import { openStateFolder, type StateFolder } from '../state/state-folder';
 import { terminalOf, type Terminal } from '../terminal';
-import { chooseHome, ownerOf } from './cluster-folders';
+import { chooseHome, ownerOf, withKeptId } from './cluster-folders';
 import type { ClusterSetup, ClusterSetups } from './read-clusters';
 
 /** Where the state is kept: in one `given` folder, or else in the folder that each cluster would have alone. */
@@ -42,10 +42,11 @@ export async function openServiceState(
     const top = await open(first, 'given' in location ? null : setups[0].label);
     if (!top.ok) return top;
     const { path } = top.value;
-    const owner = 'given' in location ? await ownerOf(path, setups, terminal.warn) : ok(null);
+    const named = 'given' in location ? await withKeptId(path, setups, terminal.warn) : setups;
+    const owner = 'given' in location ? await ownerOf(path, named, terminal.warn) : ok(null);
     if (!owner.ok) return owner;
     const clusters = [];
-    for (const setup of setups) {
+    for (const setup of named) {
       const inGiven = setup.id === owner.value ? path : join(path, 'clusters', setup.id);
       const state = await open('given' in location ? inGiven : location.folderOf(setup.label), setup.label);
       if (!state.ok) return state;

@@ -26,6 +26,8 @@ export interface TargetFlags {
 export interface NatsTarget {
   /** The context's name, or else `host_port` of the first server. Names the default state folder. */
   readonly name: string;
+  /** Always true in a service with several clusters. */
+  readonly hasContext: boolean;
   /** As it was at the start. */
   readonly signIn: {
     readonly urls: readonly string[];
@@ -103,5 +105,6 @@ function targetOf(sources: SettingSources, env: NodeJS.ProcessEnv): Result<NatsT
   if (!access.ok) return access;
   const urls = addresses.map(({ url }) => url);
   const signIn = { urls, credentials: access.value.credentials, inboxPrefix: fields.inbox_prefix || null };
-  return ok({ name, signIn, domain: fields.jetstream_domain || null, notes, addresses, read });
+  const hasContext = sources.context !== null;
+  return ok({ name, hasContext, signIn, domain: fields.jetstream_domain || null, notes, addresses, read });
 }
