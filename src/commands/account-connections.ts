@@ -100,14 +100,24 @@ export class AccountConnections {
     });
   }
 
-  /** Connects with an account's credentials, and confirms with the server that they belong to that account. */
-  async connect(signIn: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>> {
+  /**
+   * Connects with an account's credentials, and confirms with the server that they belong to that account. A connection
+   * that `accepts` rejects is closed before anything can use it.
+   */
+  async connect(
+    signIn: AccountSignIn,
+    signal: AbortSignal,
+    accepts?: (transport: Transport) => Promise<boolean>,
+  ): Promise<Result<AccountConnectionInfo, OpError>> {
     const dialled = await this.#deps.dial(signIn, signal);
     if (!dialled.ok) return err({ code: 'connect', problem: dialled.error });
     const transport = dialled.value;
     const userInfo = await identifyUser(transport, signal);
+    const isRejected = userInfo.ok && (await accepts?.(transport)) === false;
     const checked =
-      this.#closed || signal.aborted ? err({ code: 'aborted' } as const) : this.#checked(signIn, userInfo);
+      isRejected || this.#closed || signal.aborted
+        ? err({ code: 'aborted' } as const)
+        : this.#checked(signIn, userInfo);
     if (!checked.ok) {
       transport.close();
       return checked;

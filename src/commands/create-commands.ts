@@ -44,7 +44,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
   const state: { driver: EvacuationDriver | null; stopped: boolean } = { driver: null, stopped: false };
   return {
-    connectAccount: (credentials, signal) => senders.connect(credentials, signal),
+    connectAccount: (credentials, signal, accepts) => senders.connect(credentials, signal, accepts),
     disconnectAccount: (account) => senders.disconnect(account),
     connections: () => senders.connections(),
     isOwn: (server, cid) => senders.isOwn(server, cid),

@@ -52,7 +52,11 @@ export type CommandFactory = (deps: CommandDeps) => Commands;
 export interface Commands extends CommandPort {
   /** Registers a listener for when the plan's request is sent. Call before running the plan. */
   onSent(plan: ConfirmedPlan, listener: () => void): void;
-  connectAccount(login: AccountSignIn, signal: AbortSignal): Promise<Result<AccountConnectionInfo, OpError>>;
+  connectAccount(
+    login: AccountSignIn,
+    signal: AbortSignal,
+    accepts?: (transport: Transport) => Promise<boolean>,
+  ): Promise<Result<AccountConnectionInfo, OpError>>;
   disconnectAccount(account: AccountId): Promise<void>;
   connections(): readonly AccountConnectionInfo[];
   /** Whether a client is one of the session's connections. */

@@ -89,7 +89,7 @@ describe('a session with several pages', () => {
 
   it.each([
     ['only while a page is visible', null, false],
-    ['at all times if it has an owner', { onSignIn: vi.fn(), onFault: vi.fn() }, true],
+    ['at all times if it has an owner', { onSignIn: vi.fn(), onFault: vi.fn(), onClockSetBack: vi.fn() }, true],
   ])('polls at full rate %s', async (_what, owner, whenAllHidden) => {
     const { holder, session } = await signedIn(owner);
     const setVisible = vi.spyOn(session, 'setVisible');
@@ -131,11 +131,13 @@ describe('a session with several pages', () => {
 });
 
 it('a session starts anew after the clock was set back, so that a server that then fails is noticed', async () => {
-  const { server, holder, session } = await signedIn();
+  const owner = { onSignIn: vi.fn(), onFault: vi.fn(), onClockSetBack: vi.fn() };
+  const { server, holder, session } = await signedIn(owner);
   const realNow = Date.now.bind(Date);
   const now = vi.spyOn(Date, 'now').mockImplementation(() => realNow() - 3_600_000);
   onTestFinished(() => now.mockRestore());
   await vi.waitUntil(() => holder.session !== session && holder.view !== null, patient);
+  expect(owner.onClockSetBack).toHaveBeenCalledOnce();
   nodeOf(server.cluster, 'n2').up = false;
   await vi.waitFor(() => expect(holder.view?.model.summary.unresponsive).toMatchObject([{ server: 'n2' }]), patient);
 }, 90_000);

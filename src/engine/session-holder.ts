@@ -33,6 +33,8 @@ export interface SessionOwner {
   /** The result of each {@link SessionHolder.signIn}. */
   readonly onSignIn: (result: Result<Identity, OpError>) => void;
   readonly onFault: (what: string) => void;
+  /** The session is about to be replaced for that reason. */
+  readonly onClockSetBack: () => void;
 }
 
 /** Holds the session with a cluster for any number of pages. It polls what at least one of them watches. */
@@ -75,7 +77,10 @@ export class SessionHolder {
       (jump) => {
         if (jump === 'ahead') this.#session?.wake();
         // The latest report wins, so everything new would be ignored until the clock has caught up.
-        else if (this.#session) this.signIn({ ...this.#session.request });
+        else if (this.#session) {
+          owner?.onClockSetBack();
+          this.signIn({ ...this.#session.request });
+        }
       },
     );
   }

@@ -1,4 +1,6 @@
+import { leadsToCluster } from '../commands/account-cluster';
 import type { DurationMs } from '../domain/base/time';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { Identity } from '../domain/session/access/identity';
 import type { EngineDeps } from '../engine/deps';
@@ -6,6 +8,8 @@ import type { EngineSession } from '../engine/engine-session';
 import type { InstallationSettings } from '../engine/protocol';
 import { SessionHolder } from '../engine/session-holder';
 import { err, ok, type Result } from '../lib/result';
+import type { Transport } from '../transport/transport';
+import type { StartFailure } from './failure';
 import { explainProblem } from './nats/explain-problem';
 import type { NatsTarget } from './nats/target';
 import type { Terminal } from './terminal';
@@ -14,6 +18,9 @@ import type { Situation } from './webhook/announcer';
 /** Pause after a failed sign-in to the cluster, and to an account (ms). */
 const signInPause: DurationMs = 2000;
 const accountPause: DurationMs = 10_000;
+
+const clockSetBack =
+  "This machine's clock was set back, so Conclave signs in again. An evacuation starts no further moves, and account users that were entered on a page must be entered again.";
 
 export interface ClusterSessionOptions {
   readonly target: NatsTarget;
@@ -37,6 +44,7 @@ export class ClusterSession {
     this.holder = new SessionHolder(engine, {
       onSignIn: (result) => void this.#signedIn(result).catch(this.holder.fault),
       onFault: (what) => options.terminal.warn(`Internal error: ${what}`),
+      onClockSetBack: () => options.terminal.warn(clockSetBack),
     });
   }
 
@@ -59,6 +67,10 @@ export class ClusterSession {
     this.holder.stop();
   }
 
+  get #servers(): readonly ServerModel[] {
+    return [...(this.holder.view?.model.servers.values() ?? [])];
+  }
+
   #signIn(): void {
     const { target, settings } = this.#options;
     if (!this.#isStopped) this.holder.signIn({ ...target.signIn, ...settings });
@@ -75,7 +87,7 @@ export class ClusterSession {
       terminal.say(`Connected to ${status.connectedTo ?? target.name}${user === null ? '' : ` as ${user}`}.`);
       this.#checkDomain();
       await this.#options.onConnected();
-      await Promise.all(accounts.map((account) => this.#signInToAccount(session, account, true)));
+      await Promise.all(accounts.map((account) => this.#signInToAccount(session, account, null)));
       onFirst?.(ok(null));
     } else if (!result.ok && result.error.code === 'connect') {
       const { problem } = result.error;
@@ -90,8 +102,7 @@ export class ClusterSession {
   #checkDomain(): void {
     const { target, terminal } = this.#options;
     if (target.domain === null) return;
-    const servers = [...(this.holder.view?.model.servers.values() ?? [])];
-    if (servers.some(({ domain }) => domain === target.domain))
+    if (this.#servers.some(({ domain }) => domain === target.domain))
       terminal.say(`The JetStream domain ${target.domain} is shown together with any others.`);
     else
       terminal.explain({
@@ -100,17 +111,31 @@ export class ClusterSession {
       });
   }
 
-  /** A failure is no reason to withhold the rest of the cluster, so it is reported once and tried again. */
-  async #signInToAccount(session: EngineSession, account: NatsTarget, isFirst: boolean): Promise<void> {
+  /** A failure is no reason to withhold the rest of the cluster, so it is tried again, and reported when its kind changes. */
+  async #signInToAccount(session: EngineSession, account: NatsTarget, reported: string | null): Promise<void> {
     const { terminal } = this.#options;
     const commands = await session.commands();
-    const result = await commands?.connectAccount({ ...account.signIn, account: null }, new AbortController().signal);
+    const check = { isForeign: false };
+    const accepts = async (transport: Transport) => {
+      check.isForeign = !(await leadsToCluster(transport, (id) => this.#servers.some((server) => server.id === id)));
+      return !check.isForeign;
+    };
+    const signIn = { ...account.signIn, account: null };
+    const result = await commands?.connectAccount(signIn, new AbortController().signal, accepts);
     if (this.holder.session !== session) return;
-    if (result?.ok === true) terminal.say(`Signed in to the account ${result.value.name}.`);
-    else if (result?.error.code === 'connect') {
-      if (isFirst) terminal.explain(explainProblem(result.error.problem, account));
+    const retry = (kind: string, failure: StartFailure) => {
+      if (kind !== reported) terminal.explain(failure);
       this.holder.engine.clock.after(accountPause, () => {
-        this.#signInToAccount(session, account, false).catch(this.holder.fault);
+        this.#signInToAccount(session, account, kind).catch(this.holder.fault);
+      });
+    };
+    if (result?.ok === true) terminal.say(`Signed in to the account ${result.value.name}.`);
+    else if (result?.error.code === 'connect') retry('connect', explainProblem(result.error.problem, account));
+    // Not final: a server that has just started may be unknown yet, and a leaf node may be cut off.
+    else if (check.isForeign) {
+      retry('foreign', {
+        problem: `The account context ${account.name} is not used, because its server does not belong to this cluster.`,
+        next: "Check its URL. For a leaf node, check that it is connected and binds the user's account. Trying again.",
       });
     } else {
       terminal.explain({

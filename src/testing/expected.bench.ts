@@ -35,7 +35,7 @@ async function largeModel() {
       ...{ clusters: memoryKnownClusterStore(), inventory: memoryInventoryStore(), audit: memoryAuditStore() },
       ...{ documents: memoryDocumentStore(), history: null, keys: null, locks: null },
     },
-    { onSignIn: () => undefined, onFault: () => undefined },
+    { onSignIn: () => undefined, onFault: () => undefined, onClockSetBack: () => undefined },
   );
   holder.signIn({ urls: server.urls, credentials: { kind: 'anonymous' }, inboxPrefix: null, accountPrefix: '' });
   await expect.poll(() => holder.view?.model.consumers.size, { timeout: 100_000 }).toBe(2 * streams);

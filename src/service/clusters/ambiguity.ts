@@ -41,8 +41,7 @@ interface LabelledTarget {
 export function ambiguousClusters(clusters: readonly LabelledTarget[]): StartFailure | null {
   for (const [index, { label, target }] of clusters.entries()) {
     const earlier = clusters.slice(0, index);
-    const listeners = new Set(target.addresses.map(({ listener }) => listener));
-    const twin = earlier.find((other) => other.target.addresses.some(({ listener }) => listeners.has(listener)));
+    const twin = earlier.find((other) => shareListener(other.target, target));
     if (twin !== undefined)
       return {
         problem:
@@ -58,4 +57,22 @@ export function ambiguousClusters(clusters: readonly LabelledTarget[]): StartFai
       };
   }
   return null;
+}
+
+/** Why the cluster with this label cannot have this account context: its pages would act on another cluster. */
+export function foreignAccount(
+  account: NatsTarget,
+  label: string,
+  clusters: readonly LabelledTarget[],
+): StartFailure | null {
+  const other = clusters.find((one) => one.label !== label && shareListener(one.target, account));
+  if (other === undefined) return null;
+  return {
+    problem: `The account context "${account.name}" of "${label}" names a server of "${other.label}".`,
+    next: `Write --account-context ${other.label}=CONTEXT for it, or use a context with the servers of "${label}".`,
+  };
+}
+
+function shareListener(a: NatsTarget, b: NatsTarget): boolean {
+  return a.addresses.some(({ listener }) => b.addresses.some((other) => other.listener === listener));
 }

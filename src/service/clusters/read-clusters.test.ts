@@ -62,6 +62,7 @@ describe('several contexts', () => {
     ['--port 1', { NATS_URL: 'nats://other' }, 'NATS_URL cannot be set with several contexts'],
     ['--account-context eu-app', {}, 'each --account-context must say which one it belongs to'],
     ['--account-context asia=eu-app', {}, 'each --account-context must say which one it belongs to'],
+    ['--account-context us=eu-app', {}, 'The account context "eu-app" of "us" names a server of "eu".'],
     ['--config asia=a.json --config b.json', {}, '--config is given twice'],
     [Array(9).fill('--context eu').join(' '), {}, 'at most 10 clusters'],
   ])('are refused with %s and %j', (words, variables, problem) => {

@@ -7,12 +7,12 @@ import { resolveAccountTarget, resolveTarget, type NatsTarget } from '../nats/ta
 import { readSettings } from '../settings';
 import { safeName } from '../state/safe-name';
 import { terminalOf, type Terminal } from '../terminal';
-import { ambiguousClusters, ambiguousOptions } from './ambiguity';
+import { ambiguousClusters, ambiguousOptions, foreignAccount } from './ambiguity';
 import { forCluster, splitLabel } from './labels';
 
 /** What the command line says about one cluster. */
 export interface ClusterSetup {
-  /** Names its path and its state. Derived from the label. */
+  /** Names its path and its state. Derived from the label, unless the state folder has kept an earlier one. */
   readonly id: string;
   /** As given, or else the target's name. */
   readonly label: string;
@@ -54,6 +54,8 @@ export function readClusters(
     for (const { value } of accounts.filter((one) => (one.label ?? label) === label)) {
       const account = resolveAccountTarget(value, env);
       if (!account.ok) return account;
+      const foreign = foreignAccount(account.value, label, named.value);
+      if (foreign !== null) return err(foreign);
       users.push(account.value);
     }
     for (const note of [target, ...users].flatMap(({ notes }) => notes)) warn(note);
