@@ -1,12 +1,16 @@
 import type { AccountId } from '../domain/base/ids';
-import { localMs, type LocalMs } from '../domain/base/time';
+import { localMs, type DurationMs, type LocalMs } from '../domain/base/time';
 import type { UserInfoReply } from '../domain/replies/servers';
 import type { Identity } from '../domain/session/access/identity';
 import { retryOnTimeout } from '../transport/retry-on-timeout';
 import { subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import { accountzReply } from '../wire/accountz';
+import { varzReply } from '../wire/varz';
 import { requestOwnUser } from './own-user';
+
+/** One attempt only, because ACCOUNTZ may have timed out twice already (ms). */
+const varzDeadline: DurationMs = 2000;
 
 /** Why nothing can be shown although sign-in succeeded. A subset of the engine's `ConnectProblemCode`. */
 export type DiscoveryProblem =
@@ -41,21 +45,31 @@ export async function requestSelfInfo(
   if (!user.ok) missing.push('USER.INFO');
   const list = accounts.ok ? accountzReply.read(accounts.value.payload) : null;
   if (!list?.ok) missing.push('ACCOUNTZ');
+  const listed = list?.ok ? list.value.systemAccount : null;
   return {
     user: user.ok ? user.value.user : null,
     at: user.ok ? user.value.at : now(),
-    systemAccount: list?.ok ? list.value.systemAccount : null,
+    systemAccount: listed ?? (user.ok ? await systemAccountFromVarz(transport, signal) : null),
     missing,
   };
 }
 
+async function systemAccountFromVarz(transport: Transport, signal: AbortSignal): Promise<AccountId | null> {
+  const options = { deadlineMs: varzDeadline, signal };
+  const reply = await transport.request(subject('$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'), '', options);
+  const varz = reply.ok ? varzReply.read(reply.value.payload) : null;
+  return varz?.ok ? varz.value.systemAccount : null;
+}
+
 /** What {@link requestSelfInfo} brought, in the words of the screens. */
 export function toIdentity({ user, at, systemAccount, missing }: SelfInfo): Identity {
+  const role = roleOf(user?.account ?? null, systemAccount);
   return {
     user: user?.user ?? null,
     account: user?.account ?? null,
     ...(user && namesOf(user)),
-    role: roleOf(user?.account ?? null, systemAccount),
+    role,
+    ...(role === 'observer' && systemAccount === null && { isRoleAssumed: true }),
     missing,
     expires: user?.expiresIn == null ? null : localMs(at + user.expiresIn),
     permissions: user?.permissions ?? null,
@@ -74,7 +88,7 @@ function namesOf({ user, userName, account, accountName }: UserInfoReply): Pick<
 function roleOf(account: AccountId | null, systemAccount: AccountId | null): Identity['role'] {
   if (account === null) return 'unknown';
   if (systemAccount !== null) return account === systemAccount ? 'system' : 'observer';
-  // Observers do not import ACCOUNTZ. `$SYS` is the default name in configuration mode.
+  // An observer may import neither ACCOUNTZ nor VARZ. `$SYS` is the default name in configuration mode.
   return account === '$SYS' ? 'system' : 'observer';
 }
 

@@ -114,6 +114,18 @@ describe('connecting', () => {
     });
   });
 
+  it.each([
+    ['SYS', ['ACCOUNTZ'], 'system', undefined],
+    ['MON', ['ACCOUNTZ'], 'observer', undefined],
+    ['SYS', ['ACCOUNTZ', 'VARZ'], 'observer', true],
+  ])('takes a user of %s who is denied %j as %s, by assumption: %s', async (account, denied, role, isRoleAssumed) => {
+    const cluster = { ...generateCluster({ servers: 3, streams: 1, accounts: 1, r3Share: 1 }), systemAccount: 'SYS' };
+    const server = await scripted({}, { cluster, account });
+    server.switches.denyPublish = denied.map((what) => `$SYS.REQ.SERVER.PING.${what}`);
+    const answer = await page().call('connect', login(server));
+    expect(answer.ok && [answer.value.role, answer.value.isRoleAssumed]).toEqual([role, isRoleAssumed]);
+  });
+
   it('treats a user of another account who gets responses as an observer, and continues without the denied subjects', async () => {
     const server = await scripted({}, { account: 'MON' });
     server.switches.denySubscribe = ['$JS.EVENT.ADVISORY.>', '$SYS.SERVER.*.LAMEDUCK'];

@@ -68,7 +68,8 @@ export class WallSignIn {
     if (this.#isBusy) return;
     const { health, status, sessionLost } = this.#client.state.getState();
     const { phase } = this.state.getState();
-    const role = sessionLost || status?.link === 'refused' ? undefined : status?.identity?.role;
+    const identity = sessionLost || status?.link === 'refused' ? null : status?.identity;
+    const role = identity?.isRoleAssumed === true ? 'unknown' : identity?.role;
     // A cluster that is just starting may not report the role of a user who is known to be an observer.
     if (role === 'system' || (role === 'unknown' && phase === 'asking')) void this.forget(role);
     else if (role === 'observer' && phase === 'asking') void this.#alone(() => this.#keep());

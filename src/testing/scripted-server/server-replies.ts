@@ -11,6 +11,7 @@ export function varz(cluster: ScriptedCluster, node: ScriptedNode) {
       max_payload: 1_048_576,
       config_load_time: time(node.loaded ?? node.started),
       config_digest: 'sha256:same',
+      system_account: cluster.systemAccount,
     },
   };
 }

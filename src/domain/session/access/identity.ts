@@ -12,6 +12,8 @@ export interface Identity {
   readonly accountName?: string;
   /** `system`: a user of the system account. `observer`: its requests go through imports. */
   readonly role: 'system' | 'observer' | 'unknown';
+  /** The servers did not name the system account, so this observer may be a restricted user of it. */
+  readonly isRoleAssumed?: boolean;
   /** Short names (for example `JSZ`) of the requests that were denied or got no response on connect. */
   readonly missing: readonly string[];
   readonly expires: LocalMs | null;
