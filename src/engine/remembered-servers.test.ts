@@ -1,6 +1,6 @@
 import { setImmediate as settle } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
-import { serverId, serverName } from '../domain/base/ids';
+import { domainName, serverId, serverName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { serverDownId } from '../domain/cluster/diagnosis/subjects';
 import { readTriage, type TriageList } from '../domain/cluster/diagnosis/triage';
@@ -32,10 +32,13 @@ function storage() {
       { host, documents: () => documents, onError: (error) => expect.unreachable(String(error)) },
       { decide },
     );
+    const metas = new Map([['hub', {}]]);
     const see = async (change: Partial<ServerModel> | null, decisions: TriageList = new Map()) => {
       const server = { name: core, id: 'N1', cluster: 'C1', jetstream: false, presence: { kind: 'answering' } };
-      const servers = new Map(change === null ? [] : [[core, { ...server, ...change }]]);
-      known.observe({ servers } as unknown as ClusterModel, decisions);
+      const servers = new Map(
+        change === null ? [] : [[core, { ...server, domain: 'hub', metaRole: 'unknown', ...change }]],
+      );
+      known.observe({ servers, metas } as unknown as ClusterModel, decisions);
       await settle();
     };
     await see(null);
@@ -71,5 +74,26 @@ describe('a server without JetStream', () => {
     const start = storage();
     await (await start()).see(change);
     expect((await start()).expectServers).toHaveBeenCalledWith([]);
+  });
+});
+
+describe('a server that is not remembered', () => {
+  it.each([
+    ['has no name of its own', { id: serverId('core') }],
+    ['is a lone leaf node', { cluster: null }],
+    ['has JetStream in a domain without a meta group', { jetstream: true, domain: domainName('edge') }],
+    ['is not listed by the meta leader', { jetstream: true, metaRole: 'notMember' }],
+  ] as const)('is forgotten once accepted, and news again once back, if it %s', async (_, change) => {
+    const { see, forgetServer, decide } = await storage()();
+    await see({ ...change, presence: gone }, decided('accepted'));
+    expect(forgetServer).toHaveBeenCalledWith(core);
+    await see(change, decided('accepted'));
+    expect(decide).toHaveBeenCalledWith(serverDownId(core), null);
+  });
+
+  it.each(['member', 'unknown'] as const)('stays with JetStream and the meta role %s', async (metaRole) => {
+    const { see, forgetServer } = await storage()();
+    await see({ jetstream: true, metaRole, presence: gone }, decided('accepted'));
+    expect(forgetServer).not.toHaveBeenCalled();
   });
 });

@@ -19,7 +19,7 @@ const namesSchema = v.fallback(v.array(v.pipe(v.string(), v.transform(serverName
 
 /**
  * Remembers the servers without JetStream. No meta group lists them, so one that has vanished would be forgotten at the
- * next start. It stays until somebody accepts its incident.
+ * next start. Any vanished server outside a meta group stays until somebody accepts its incident.
  */
 export class RememberedServers {
   readonly #deps: RememberedServersDeps;
@@ -35,7 +35,7 @@ export class RememberedServers {
   }
 
   /** Call with every model. */
-  observe({ servers }: ClusterModel, decisions: TriageList): void {
+  observe({ servers, metas }: ClusterModel, decisions: TriageList): void {
     const { documents, host, onError } = this.#deps;
     const own = documents();
     if (own === null) return;
@@ -45,16 +45,15 @@ export class RememberedServers {
     for (const server of servers.values()) {
       const { name, presence, jetstream } = server;
       const isAccepted = decisions.get(serverDownId(name))?.kind === 'accepted';
-      if (!names.has(name)) {
-        if (!isInService(presence) || !isWorthKeeping(server)) continue;
-        this.#change(own, name, 'add');
-        // It is back, so its next absence is news again.
-        if (isAccepted) void this.#triage.decide(serverDownId(name), null);
-      } else if (jetstream === true) this.#change(own, name, 'delete');
-      else if (isAccepted && isNotResponding(presence)) {
-        this.#change(own, name, 'delete');
+      if (names.has(name) && jetstream === true) this.#change(own, name, 'delete');
+      else if (!names.has(name) && isInService(presence) && isWorthKeeping(server)) this.#change(own, name, 'add');
+      if (!isAccepted || (!names.has(name) && mayBeMetaPeer(server, metas))) continue;
+      if (isNotResponding(presence)) {
+        if (names.has(name)) this.#change(own, name, 'delete');
         host.forgetServer(name);
       }
+      // It is back, so its next absence is news again.
+      else if (isInService(presence)) void this.#triage.decide(serverDownId(name), null);
     }
   }
 
@@ -76,6 +75,11 @@ export class RememberedServers {
 
 async function readNames(own: ClusterDocuments): Promise<Set<ServerName>> {
   return new Set(v.parse(namesSchema, await own.read(kind)));
+}
+
+/** Without a leader, a meta group does not say who its peers are. */
+function mayBeMetaPeer({ metaRole, jetstream, domain }: ServerModel, metas: ClusterModel['metas']): boolean {
+  return metaRole === 'unknown' ? jetstream !== false && metas.has(domain) : metaRole !== 'notMember';
 }
 
 /** A server without a `server_name` has another name after each start. A lone leaf node reports its name as its cluster. */
