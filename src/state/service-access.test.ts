@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { signInHeaders } from '../domain/session/access/sign-in';
 import {
   accessDenial,
   checkAccess,
@@ -8,12 +9,16 @@ import {
   signOutOfService,
 } from './service-access';
 
-/** Responds with these statuses in turn. `null`: no response. Returns the requests. */
-function serve(...statuses: (number | null)[]): readonly (RequestInit & { url: string })[] {
+const fromProxy = (status: number) => new Response('', { status });
+
+/** Responds with these in turn. A number is a status from the service. `null`: no response. Returns the requests. */
+function serve(...statuses: (Response | number | null)[]): readonly (RequestInit & { url: string })[] {
   const requests: (RequestInit & { url: string })[] = [];
   vi.stubGlobal('fetch', (url: string, init: RequestInit) => {
     const status = statuses[requests.push({ ...init, url }) - 1] ?? null;
-    return status === null ? Promise.reject(new TypeError('failed')) : Promise.resolve(new Response('', { status }));
+    if (status === null) return Promise.reject(new TypeError('failed'));
+    const headers = { [signInHeaders.methods]: 'address' };
+    return Promise.resolve(typeof status === 'number' ? new Response('', { status, headers }) : status);
   });
   return requests;
 }
@@ -33,8 +38,8 @@ describe('a one-time code', () => {
     expect(accessDenial.getState()).toBeNull();
   });
 
-  it.each([null, 404, 502])('is tried again after the response %s', async (status) => {
-    const requests = serve(status, 200);
+  it.each([null, 200, 401, 403, 404, 429, 502])('is tried again after a proxy’s response %s', async (status) => {
+    const requests = serve(status === null ? null : fromProxy(status), 200);
     await signInWithCode('code');
     expect(accessDenial.getState()).toBeNull();
     await redeemCode();
@@ -71,6 +76,12 @@ describe('the check after a lost socket', () => {
   ])('takes the response %s as admitted: %s, denial: %s', async (status, isAdmitted, denial) => {
     serve(status);
     expect([await checkAccess(), accessDenial.getState()]).toEqual([isAdmitted, denial]);
+  });
+
+  it('does not tell a wall that it is signed out when a proxy refuses it', async () => {
+    visit('/wall.html?wall=a1');
+    serve(fromProxy(401));
+    expect([await checkAccess(), accessDenial.getState()]).toEqual([false, null]);
   });
 
   it('ignores a refusal that arrives after a socket has opened', async () => {

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
-import type { TypedProof } from '../domain/session/access/sign-in';
+import { signInHeaders, type TypedProof } from '../domain/session/access/sign-in';
 import { causeOf, noteSignInOffer } from './sign-in-offer';
 import { goneHeader } from '../domain/session/installation/served-clusters';
 
@@ -48,8 +48,8 @@ export function redeemCode(): Promise<void> {
   redeeming = redeeming.then(async () => {
     const code = pendingCode;
     const reply = code === null ? null : await requestSession({ method: 'POST', body: code });
-    // Some proxies respond with 404 while their service is down.
-    if (reply === null || reply.status === 404 || reply.type === 'opaqueredirect') return;
+    // Whatever a proxy says, the service has not judged the code.
+    if (reply === null || !isFromService(reply)) return;
     const { status } = reply;
     if (pendingCode === code) pendingCode = null;
     noteSignInOffer(reply);
@@ -96,7 +96,8 @@ export async function checkAccess(page?: string): Promise<boolean> {
   const { status } = reply;
   if (status !== 200) noteSignInOffer(reply);
   // A wall cannot sign in to a proxy, so it keeps trying as it does for any other obstacle on the way.
-  const isRefused = status === 401 || (causeOf(reply) !== null && ownWall() === null);
+  const isRefused =
+    ownWall() === null ? status === 401 || causeOf(reply) !== null : status === 401 && isFromService(reply);
   if (status === 410) accessDenial.setState('revoked', true);
   // A refusal is out of date if a socket has opened since.
   if (isRefused && admissions === before)
@@ -114,6 +115,10 @@ export async function signOutOfService(): Promise<'noResponse' | 'byProxy' | nul
   noteSignInOffer(reply);
   accessDenial.setState('signedOut', true);
   return null;
+}
+
+function isFromService({ headers }: Response): boolean {
+  return headers.has(signInHeaders.methods);
 }
 
 /** `null`: the service did not respond, or failed. */
