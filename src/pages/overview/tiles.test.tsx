@@ -2,6 +2,7 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
+import type { Trend } from '../../domain/cluster/trends/trend';
 import { clusterRow } from '../../engine/topics';
 import { aCluster } from '../../testing/builders';
 import { loadEnglishMessages } from '../../testing/messages';
@@ -26,4 +27,17 @@ it.each([
   render(<RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />);
   const tile = await screen.findByRole('link', { name: /^Storage/u });
   expect(tile.querySelector('.type-figure')?.textContent).toBe(figure);
+});
+
+it.each([
+  [1, '1 message'],
+  [2, '2 messages'],
+])('%d stored is "%s"', async (latest, note) => {
+  const trend = { lines: { messages: { latest, values: [] } } } as unknown as Trend;
+  const routeTree = createRootRoute({
+    component: () => <Tiles cluster={clusterRow(model, 'C1', null, null, null)} servers={[]} trend={trend} />,
+  });
+  render(<RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />);
+  const tile = await screen.findByRole('link', { name: /^Streams/u });
+  expect(tile.querySelector('.type-small')?.textContent).toBe(note);
 });

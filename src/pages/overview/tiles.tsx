@@ -58,7 +58,10 @@ export function Tiles({ cluster: { summary, link }, servers, trend }: TilesProps
         note={
           messages?.latest == null
             ? null
-            : t('overview:tile.stored', { messages: joinValueAndUnit(formatCountParts(messages.latest)) })
+            : t('overview:tile.stored', {
+                count: messages.latest,
+                messages: joinValueAndUnit(formatCountParts(messages.latest)),
+              })
         }
         value={summary.reading === null ? outOf(available, summary.streams) : unknownText}
         unit={t('overview:tile.available')}

@@ -13,7 +13,7 @@ export default {
     responding: '有响应',
     available: '可用',
     cpu: 'CPU {{percent}}%',
-    stored: '{{messages}} 条消息',
+    stored_other: '{{messages}} 条消息',
     peak: '峰值 {{rate}}/s',
     of: '{{unit}}，共 {{limit}}',
   },
