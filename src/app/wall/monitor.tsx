@@ -12,6 +12,7 @@ import { Recovering } from './recovering';
 import { reloadSafely } from './reload';
 import { Stage } from './stage';
 import { useCondition } from './use-condition';
+import { useFindingsWatchdog } from './use-findings-watchdog';
 import { useNotices } from './use-notices';
 import { useRepeated } from './use-repeated';
 
@@ -26,15 +27,16 @@ export interface MonitorProps {
 }
 
 const takeNewVersion = (signal: AbortSignal) => reloadSafely('newer', signal);
+const startAgain = (signal: AbortSignal) => reloadSafely('any', signal);
 
 /** The wall, or what keeps it from showing a cluster. */
 export function Monitor({ settings, faults, signIn = { isStored: true, problem: null } }: MonitorProps) {
   const { t } = useTranslation();
   const denial = useAccessDenial();
-  const hasModel = useCluster() !== null;
+  const cluster = useCluster();
   const condition = useCondition(signIn.problem);
   const notices = [...useNotices(faults), ...(signIn.isStored === false ? [t('wall-status:notice.notStored')] : [])];
-  const liveness = hasModel ? livenessOf(t, condition) : null;
+  const liveness = cluster === null ? null : livenessOf(t, condition);
 
   const isCalm = useWorstState().mark === 'ok' && liveness?.state === 'live';
   const isIdle = liveness === null || condition.interruption === 'otherVersion' || condition.interruption === 'worker';
@@ -42,6 +44,7 @@ export function Monitor({ settings, faults, signIn = { isStored: true, problem: 
   // A reload would end a sign-in that is not stored.
   const mayReload = signIn.isStored === true;
   useRepeated(mayReload ? pause : null, takeNewVersion);
+  useFindingsWatchdog(mayReload ? cluster : null, liveness, startAgain);
 
   return (
     <Stage>

@@ -19,6 +19,30 @@ function nextStep(t: Translate, interruption: Interruption): string {
   return interruption === 'unknownCluster' ? t('wall-status:next.address') : t('wall-status:next.retry');
 }
 
+/** The problems whose titles name the server's URL, which the service does not tell a wall. */
+const aboutUrl = [
+  'unreachable',
+  'portClosed',
+  'unknownHost',
+  'timedOut',
+  'notClientPort',
+  'tlsNotOffered',
+  'handshakeFirst',
+  'handshakeNotFirst',
+  'unknownCa',
+  'certificateName',
+  'certificateDates',
+  'clientCertificateMissing',
+  'clientCertificateRejected',
+] as const;
+
+export function problemText(t: Translate, { code, cause, url }: ConnectProblem): string {
+  const reason = cause ?? code;
+  const withoutUrl = url === null ? aboutUrl.find((one) => one === reason) : undefined;
+  if (withoutUrl !== undefined) return t(`wall-status:withoutUrl.${withoutUrl}`);
+  return t(`problems:connect.${reason}.title`, { url: literal(url ?? '') });
+}
+
 interface NoDataProps {
   readonly condition: WallCondition;
   readonly problem: ConnectProblem | null;
@@ -34,7 +58,7 @@ export function NoData({ condition: { interruption, data }, problem: own, notice
   const problem = interruption === 'cluster' ? (own ?? reported) : null;
   const lines = [
     reasonText(t, interruption),
-    problem && t(`problems:connect.${problem.cause ?? problem.code}.title`, { url: literal(problem.url ?? '') }),
+    problem && problemText(t, problem),
     data && t('wall-status:lastData', { time: formatMoment(data.asOf) }),
     home === 'worker' && interruption === 'rejected' ? t('wall-status:otherUser') : null,
   ];

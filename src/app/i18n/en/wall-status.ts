@@ -18,6 +18,21 @@ export default {
     cluster_service: 'The service cannot reach the cluster.',
     noResponses: 'No server is responding.',
   },
+  withoutUrl: {
+    unreachable: 'Could not connect to the server',
+    portClosed: 'Nothing listens at the server’s address',
+    unknownHost: 'The server’s host name is unknown',
+    timedOut: 'The server did not respond in time',
+    notClientPort: 'The server’s port is not for NATS clients',
+    tlsNotOffered: 'The server does not offer TLS',
+    handshakeFirst: 'The server expects the TLS handshake first',
+    handshakeNotFirst: 'The server does not accept the TLS handshake first',
+    unknownCa: 'The server’s certificate is not trusted',
+    certificateName: 'The server’s certificate is for another name',
+    certificateDates: 'The server’s certificate is not valid at this time',
+    clientCertificateMissing: 'The server requires a client certificate',
+    clientCertificateRejected: 'The server rejected the client certificate',
+  },
   next: {
     retry: 'Retrying…',
     reload: 'Loading it…',
@@ -73,7 +88,7 @@ export default {
     },
     unknown: {
       title: 'Signed out: this user may be in the system account',
-      body: 'The servers did not report its account. Observers need nats-server 2.10 or newer. For older servers, use the Conclave service.',
+      body: 'The servers did not report its account or the system account. Observers need ACCOUNTZ or VARZ, and nats-server 2.10 or newer. For older servers, use the Conclave service.',
     },
   },
 } as const;

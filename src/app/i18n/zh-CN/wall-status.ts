@@ -17,6 +17,21 @@ export default {
     cluster_service: '服务无法连接集群。',
     noResponses: '所有服务器均无响应。',
   },
+  withoutUrl: {
+    unreachable: '无法连接到服务器',
+    portClosed: '服务器的地址上没有服务在监听',
+    unknownHost: '无法解析服务器的主机名',
+    timedOut: '服务器未及时响应',
+    notClientPort: '服务器的端口不是 NATS 客户端端口',
+    tlsNotOffered: '服务器不支持 TLS',
+    handshakeFirst: '服务器要求先进行 TLS 握手',
+    handshakeNotFirst: '服务器不接受先进行 TLS 握手',
+    unknownCa: '服务器的证书不受信任',
+    certificateName: '服务器的证书属于其他名称',
+    certificateDates: '服务器的证书当前无效',
+    clientCertificateMissing: '服务器要求客户端证书',
+    clientCertificateRejected: '服务器拒绝了客户端证书',
+  },
   next: {
     retry: '正在重试…',
     reload: '正在加载…',
@@ -69,7 +84,7 @@ export default {
     },
     unknown: {
       title: '已退出登录：此用户可能属于系统账户',
-      body: '服务器未报告其账户。观察者需要 nats-server 2.10 或更高版本。对于更早的服务器，请使用 Conclave 服务。',
+      body: '服务器未报告其账户或系统账户。观察者需要 ACCOUNTZ 或 VARZ 权限，以及 nats-server 2.10 或更高版本。对于更早的服务器，请使用 Conclave 服务。',
     },
   },
 } as const;

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { englishTranslator } from '../../testing/messages';
+import { problemText } from './obstacles';
+
+it.each([
+  ['portClosed', null, 'Nothing listens at the server’s address'],
+  ['timedOut', null, 'The server did not respond in time'],
+  ['timedOut', 'nats://n1:4222', 'nats://n1:4222'],
+  ['credentialsNotYetValid', null, 'These credentials are not valid yet'],
+] as const)('the cause %s with the URL %s reads "%s"', async (cause, url, text) => {
+  expect(problemText(await englishTranslator(), { code: 'unreachable', cause, url, detail: null })).toContain(text);
+});
