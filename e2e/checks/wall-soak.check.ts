@@ -22,6 +22,8 @@ function play(server: ScriptedServer, second: number): void {
   streams.forEach((stream, index) => (stream.lastSeq += (second + index) % 7));
   if (second % 10 === 0) server.broadcastStatsz();
   const lagging = streams[turn % streams.length]!;
+  // Its consumer stops for long enough to raise an early warning.
+  for (const stream of streams) if (stream !== lagging || second % cycle > 450) stream.consumedSeq = stream.lastSeq;
   const troubles: Record<number, () => unknown> = {
     100: () => lagging.behind.set(lagging.copies[1]!, 500),
     140: () => lagging.behind.clear(),

@@ -41,7 +41,8 @@ async function openRetry() {
   const empty = listingOf([]);
   const listeners = new Set<() => void>();
   const client = {
-    state: createStore(() => ({ health: 'answering', status: null })),
+    home: 'worker',
+    state: createStore(() => ({ health: 'answering', status: null, person: null })),
     visible: () => undefined,
     subscribe: (_topic: string, _scope: unknown, listener: () => void) => {
       listeners.add(listener);

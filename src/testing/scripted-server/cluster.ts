@@ -50,6 +50,8 @@ export interface ScriptedStream {
   consumers: readonly string[];
   /** Overrides of the default consumer state, by consumer name. */
   readonly consumerStates?: Map<string, ScriptedConsumer>;
+  /** The sequence up to which JSZ reports all its consumers to have acknowledged. Default: 0. */
+  consumedSeq?: number;
   /** Overrides of the default configuration, using the API's field names. */
   config?: Readonly<Record<string, unknown>>;
   /** Unix time in milliseconds. */

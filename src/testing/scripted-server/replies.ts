@@ -238,17 +238,18 @@ export function streamConfig(stream: ScriptedStream) {
 }
 
 function consumerDetail(name: string, stream: ScriptedStream, cluster: ScriptedCluster, node: ScriptedNode) {
+  const { consumedSeq = 0 } = stream;
   return {
     stream_name: stream.name,
     name,
     created: time(1_700_000_000_000),
     config: { durable_name: name, ack_policy: 'explicit', deliver_policy: 'all', num_replicas: 0 },
-    delivered: { consumer_seq: 0, stream_seq: 0 },
-    ack_floor: { consumer_seq: 0, stream_seq: 0 },
+    delivered: { consumer_seq: consumedSeq, stream_seq: consumedSeq },
+    ack_floor: { consumer_seq: consumedSeq, stream_seq: consumedSeq },
     num_ack_pending: 0,
     num_redelivered: 0,
     num_waiting: 0,
-    num_pending: stream.lastSeq,
+    num_pending: stream.lastSeq - consumedSeq,
     cluster: groupOf(stream, cluster, node, 'C'),
   };
 }
