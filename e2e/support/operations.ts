@@ -83,7 +83,11 @@ export async function backUp(page: Visitor, stream: string): Promise<string> {
 type Attempts = Readonly<Record<Exclude<Operation, `watch:${string}`>, () => Promise<Answer>>>;
 
 export async function attemptWatch(page: Visitor, topic: TopicName, { stream }: Targets): Promise<Answer> {
-  const first = await page.watch(topic, { stream, trend: { kind: 'cluster', id: '', range: 'minutes' } });
+  const isOfStream = topic === 'raftLog' || topic === 'failedMessages' || topic === 'consumers';
+  const first = await page.watch(
+    topic,
+    isOfStream ? { stream } : { trend: { kind: 'cluster', id: '', range: 'minutes' } },
+  );
   return first.type === 'unwatched' ? refusalText(first.error) : 'allowed';
 }
 
