@@ -13,6 +13,8 @@ import type { Wire, WireSocket } from './wire';
 
 /** Disables the client library's own PINGs, which end the link without warning. The heartbeat sends them instead. */
 const never = 24 * 3_600_000;
+/** The library gives up this much later than we do (ms). Until then, its timer holds all of an abandoned dial. */
+const libraryGrace = 30_000;
 
 export interface DialContext {
   readonly nats: typeof Nats;
@@ -46,7 +48,7 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
       ignoreClusterUpdates: true,
       noAsyncTraces: true,
       resolve: false,
-      timeout: never,
+      timeout: timeoutMs + libraryGrace,
       pingInterval: never,
       ...(inboxPrefix === null ? {} : { inboxPrefix }),
       ...(authenticator === null ? {} : { authenticator }),
