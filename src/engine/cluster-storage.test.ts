@@ -65,11 +65,14 @@ describe('the stored data of a cluster', () => {
   it('has its own key, which is found again after all servers restart', async () => {
     const stores = browser();
     const [one, other] = [await cluster(1000), await cluster(2000)];
-    const key = await keyIn(await visit(one, stores));
-    const streams = (await visit(one, stores)).watch('streams');
-    await streams.until((rows) => rows.length === 1, 'the stream');
+    const first = await visit(one, stores);
+    const key = await keyIn(first);
+    const second = await visit(one, stores);
+    await second.watch('streams').until((rows) => rows.length === 1, 'the stream');
     expect(await keyIn(await visit(other, stores))).not.toBe(key);
     await expect.poll(async () => (await stores.inventory.load(key)).blocks.size, { timeout: 10_000 }).toBe(1);
+    // No real connection outlives all servers. A page whose connection did would mix old uptimes with new ids.
+    for (const page of [first, second]) page.close();
     for (const name of ['n1', 'n2', 'n3']) restart(one.cluster, name);
     expect(await keyIn(await visit(one, stores))).toBe(key);
   });
