@@ -191,6 +191,8 @@ export interface ClusterRow {
    */
   readonly store: string | null;
   readonly name: string;
+  /** Set if all topics are about this account alone. */
+  readonly tenant?: AccountId;
   readonly now: LocalMs;
   readonly link: ConnectionState;
   readonly metas: readonly MetaGroup[];

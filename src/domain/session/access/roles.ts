@@ -1,11 +1,23 @@
+import type { AccountId } from '../../base/ids';
+import type { Scope } from './scopes';
+
 /** The roles that the service gives to people, each with all rights of the one before it. */
 export const roles = ['viewer', 'operator', 'administrator'] as const;
 export type Role = (typeof roles)[number];
 
-/** Who uses the service. A wall monitor has a role of its own, with fewer rights than a viewer. */
-export interface Person {
-  readonly name: string;
+/** A role, and what narrows it. */
+export interface Rights {
+  /** A wall monitor has a role of its own, with fewer rights than a viewer. */
   readonly role: Role | 'wall';
+  /** Set for a tenant, who learns nothing of other accounts. */
+  readonly account?: AccountId;
+  /** Omitted: all that the role allows. */
+  readonly scopes?: readonly Scope[];
+}
+
+/** Who uses the service. */
+export interface Person extends Rights {
+  readonly name: string;
 }
 
 const wall = [
@@ -50,7 +62,7 @@ export type Operation = (typeof operations)[number];
 const lists: Readonly<Record<Person['role'], readonly Operation[]>> = { wall, viewer, operator, administrator };
 
 /** The one check of a role. */
-export function may({ role }: Pick<Person, 'role'>, operation: Operation): boolean {
+export function may({ role }: Rights, operation: Operation): boolean {
   return lists[role].includes(operation);
 }
 

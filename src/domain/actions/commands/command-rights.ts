@@ -1,0 +1,40 @@
+import { may, type Rights } from '../../session/access/roles';
+import type { Scope } from '../../session/access/scopes';
+import type { CommandKind } from './command';
+
+/** The scope of each action within one account. `null`: it concerns the whole cluster, and is in no scope. */
+const scopeOf: Readonly<Record<CommandKind, Scope | null>> = {
+  streamStepDown: 'stepdown',
+  consumerStepDown: 'stepdown',
+  streamPeerRemove: 'peer-remove',
+  streamCreate: 'stream-create',
+  streamRestore: 'stream-create',
+  consumerCreate: 'stream-create',
+  streamUpdate: 'stream-edit',
+  streamScale: 'stream-edit',
+  consumerUpdate: 'stream-edit',
+  consumerPause: 'stream-edit',
+  consumerReset: 'stream-edit',
+  consumerUnpin: 'stream-edit',
+  streamDelete: 'stream-delete',
+  streamPurge: 'stream-delete',
+  messageDelete: 'stream-delete',
+  consumerDelete: 'stream-delete',
+  streamMove: null,
+  streamCancelMove: null,
+  clientNudge: null,
+  clientClose: null,
+  metaStepDown: null,
+  metaRescue: null,
+  serverReload: null,
+  serverRemove: null,
+  serverEvacuate: null,
+};
+
+/** Whether these rights allow a kind of action. Which account it is for is checked apart. */
+export function mayRun(rights: Rights, kind: CommandKind): boolean {
+  if (!may(rights, 'runCommand')) return false;
+  const scope = scopeOf[kind];
+  if (scope === null) return rights.account === undefined && rights.scopes === undefined;
+  return rights.scopes?.includes(scope) ?? true;
+}

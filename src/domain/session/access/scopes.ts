@@ -1,0 +1,12 @@
+/** What a host lets a frame do. Scopes only take rights away from a role, or from a NATS user. */
+export const scopes = [
+  'read',
+  'messages',
+  'publish',
+  'stepdown',
+  'peer-remove',
+  'stream-create',
+  'stream-edit',
+  'stream-delete',
+] as const;
+export type Scope = (typeof scopes)[number];
