@@ -236,6 +236,8 @@ export interface ConnectRequest extends InstallationSettings {
   readonly urls: readonly string[];
   readonly credentials: Credentials;
   readonly inboxPrefix: string | null;
+  /** A user who cannot see the cluster sees its own account, instead of being refused. */
+  readonly asTenant?: true;
 }
 
 /** Maps each operation to its arguments and result. Both sides take their types from here. */
