@@ -140,11 +140,11 @@ async function askForEverything(role: Person['role'], targets: Targets) {
   const page = await visitAs(role);
   const documented = documentedOperations();
   const answers: Record<string, string> = {};
-  for (const [operation] of documented)
+  for (const { operation } of documented)
     if (operation.startsWith('watch:'))
       answers[operation] = await attemptWatch(page, operation.slice('watch:'.length) as TopicName, targets);
   for (const [operation, attempt] of Object.entries(attempts(page, targets))) answers[operation] = await attempt();
-  const expected = documented.map(([operation, allowed]) => {
+  const expected = documented.map(({ operation, roles: allowed }) => {
     const needed = allowed.find((one) => one !== 'wall');
     return [operation, allowed.includes(role) ? 'allowed' : needed ? `needs ${needed}` : 'notAvailable'];
   });

@@ -1,15 +1,44 @@
 import { readFileSync } from 'node:fs';
-import type { Person } from '../domain/session/access/roles';
+import type { Person, Rights } from '../domain/session/access/roles';
+
+/** The tables of `docs/roles.md`, so that tests compare the product with its manual. */
 
 export const tableRoles = ['wall', 'viewer', 'operator', 'administrator'] as const;
 
-/** The table of operations in the manual: each operation with the roles that have a "Yes". */
-export function documentedOperations(): readonly (readonly [string, readonly Person['role'][]])[] {
-  const manual = readFileSync(new URL('../../docs/roles.md', import.meta.url), 'utf8');
-  return [...manual.matchAll(/^\|[^|]+\| (`[^|]+`) \|((?: (?:Yes|No) \|){4})$/gm)].flatMap(
-    ([, names = '', cells = '']) => {
-      const allowed = tableRoles.filter((_, column) => cells.split('|')[column] === ' Yes ');
-      return names.split(' ').map((name) => [name.slice(1, -1), allowed] as const);
-    },
-  );
+export interface DocumentedOperation {
+  readonly operation: string;
+  readonly roles: readonly Person['role'][];
+  readonly byTenant: boolean;
+  readonly scopes: readonly string[];
+}
+
+const manual = readFileSync(new URL('../../docs/roles.md', import.meta.url), 'utf8');
+const namesIn = (cell = '') => [...cell.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
+
+function rowsUnder(heading: string): readonly (readonly string[])[] {
+  const section = manual.split('\n## ').find((text) => text.startsWith(heading)) ?? '';
+  const lines = section.split('\n').filter((line) => line.startsWith('| '));
+  return lines.slice(2).map((line) => line.slice(2, -2).split(' | '));
+}
+
+export function documentedOperations(): readonly DocumentedOperation[] {
+  return rowsUnder('Operations').flatMap(([, names, ...cells]) => {
+    const roles = tableRoles.filter((_, column) => cells[column] === 'Yes');
+    const narrowed = { byTenant: cells[4] === 'Yes', scopes: namesIn(cells[5]) };
+    return namesIn(names).map((operation) => ({ operation, roles, ...narrowed }));
+  });
+}
+
+/** Each kind of action or job, as if it were an operation of its own. */
+export function documentedKinds(what: 'action' | 'job'): readonly DocumentedOperation[] {
+  const roles = ['operator', 'administrator'] as const;
+  return rowsUnder('Actions and jobs').flatMap(([scope, actions, jobs]) => {
+    const narrowed = { byTenant: scope !== 'None', scopes: namesIn(scope) };
+    return namesIn(what === 'action' ? actions : jobs).map((operation) => ({ operation, roles, ...narrowed }));
+  });
+}
+
+export function manualAllows({ role, account, scopes }: Rights, row: DocumentedOperation): boolean {
+  const isInScope = scopes?.some((scope) => row.scopes.includes(scope)) ?? true;
+  return row.roles.includes(role) && (account === undefined || row.byTenant) && isInScope;
 }

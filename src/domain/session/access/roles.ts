@@ -47,7 +47,10 @@ const operator = [
   ...(['transferFiles', 'testWebhook'] as const),
 ] as const;
 
-const administrator = [...operator, 'connectAccount', 'disconnectAccount', 'recording', 'manageWalls'] as const;
+const administrator = [
+  ...operator,
+  ...(['connectAccount', 'disconnectAccount', 'recording', 'manageWalls', 'issueFrameTokens'] as const),
+] as const;
 
 /** The service's session with the cluster belongs to the service. */
 const nobody = ['connect', 'reconnectSealed', 'seal', 'disconnect', 'settings'] as const;
@@ -61,12 +64,112 @@ export type Operation = (typeof operations)[number];
 
 const lists: Readonly<Record<Person['role'], readonly Operation[]>> = { wall, viewer, operator, administrator };
 
-/** The one check of a role. */
-export function may({ role }: Rights, operation: Operation): boolean {
-  return lists[role].includes(operation);
+/** Who keeps an operation although their role is narrowed. */
+interface Kept {
+  /** A tenant does, for its own account. */
+  readonly byTenant: boolean;
+  /** Any one of them is enough. */
+  readonly inScopes: readonly Scope[];
 }
 
-/** The lowest role that a person needs for an operation. `null`: it is nobody's. */
-export function roleNeededFor(operation: Operation): Role | null {
-  return roles.find((role) => may({ role }, operation)) ?? null;
+const ofAccount = (...inScopes: readonly Scope[]): Kept => ({ byTenant: true, inScopes });
+const ofCluster = (...inScopes: readonly Scope[]): Kept => ({ byTenant: false, inScopes });
+
+const actions = ofAccount('stepdown', 'peer-remove', 'stream-create', 'stream-edit', 'stream-delete');
+const wizards = ofAccount('stream-create', 'stream-edit');
+const jobs = ofAccount('messages', 'publish', 'stream-create');
+
+const kept: Readonly<Record<Operation, Kept>> = {
+  'watch:cluster': ofAccount('read'),
+  'watch:servers': ofAccount('read'),
+  'watch:consumersBehind': ofAccount('read'),
+  'watch:incidents': ofAccount('read'),
+  'watch:activity': ofAccount('read'),
+  'watch:trend': ofAccount('read'),
+  'watch:rowTrends': ofAccount('read'),
+  'watch:lag': ofAccount('read'),
+  'watch:streams': ofAccount('read'),
+  'watch:firstStreams': ofAccount('read'),
+  'watch:consumerList': ofAccount('read'),
+  'watch:consumers': ofAccount('read'),
+  'watch:failedMessages': ofAccount('read'),
+  'watch:lagHistory': ofAccount('read'),
+  'watch:advisoryCoverage': ofAccount('read'),
+  'watch:audit': ofAccount('read'),
+  accountAccess: ofAccount('read'),
+  clients: ofAccount('read'),
+  accounts: ofAccount('read'),
+  'query:consumerDetail': ofAccount('read'),
+
+  'watch:raftLog': ofCluster('read'),
+  'watch:leaderships': ofCluster('read'),
+  'watch:topology': ofCluster('read'),
+  'watch:expectedStatus': ofCluster('read'),
+  'watch:expectedAssets': ofCluster('read'),
+  'watch:incidentRecords': ofCluster('read'),
+  'watch:evacuation': ofCluster('read'),
+  refresh: ofCluster('read'),
+  listClusters: ofCluster('read'),
+  webhookStatus: ofCluster('read'),
+  metrics: ofCluster('read'),
+
+  planCommand: actions,
+  runCommand: actions,
+  'query:streamConfig': wizards,
+  'query:streamConsumers': wizards,
+  'query:accountStreams': wizards,
+  'query:accountLimits': wizards,
+  'query:readBackup': ofAccount('stream-create'),
+  'query:restoreRemains': ofAccount('stream-create'),
+  'query:freeRestoredName': ofAccount('stream-create'),
+
+  'query:message': ofAccount('messages'),
+  'query:messagePage': ofAccount('messages'),
+  'query:sequenceAt': ofAccount('messages'),
+  'query:deleted': ofAccount('messages'),
+  'query:subjects': ofAccount('messages'),
+  'query:keyHistory': ofAccount('messages'),
+  'query:objectList': ofAccount('messages'),
+  'query:orphanedChunks': ofAccount('messages'),
+
+  'query:publish': ofAccount('publish'),
+  'query:fetchNext': ofAccount('publish'),
+  'query:settle': ofAccount('publish'),
+  'query:keyWrite': ofAccount('publish'),
+  'query:objectDelete': ofAccount('publish'),
+  'query:removeOwnerless': ofAccount('publish'),
+
+  'query:startJob': jobs,
+  'query:readJob': jobs,
+  'query:stopJob': jobs,
+  transferFiles: jobs,
+
+  triage: ofAccount(),
+  issueFrameTokens: ofAccount(),
+
+  evacuate: ofCluster(),
+  editExpected: ofCluster(),
+  testWebhook: ofCluster(),
+  // Everybody uses an account's connection, and a sign-in would tell whether a password of another account is right.
+  connectAccount: ofCluster(),
+  disconnectAccount: ofCluster(),
+  recording: ofCluster(),
+  manageWalls: ofCluster(),
+  connect: ofCluster(),
+  reconnectSealed: ofCluster(),
+  seal: ofCluster(),
+  disconnect: ofCluster(),
+  settings: ofCluster(),
+};
+
+/** The one check of a role, an account and scopes. Which account a request names is checked with its arguments. */
+export function may({ role, account, scopes }: Rights, operation: Operation): boolean {
+  const { byTenant, inScopes } = kept[operation];
+  if (!lists[role].includes(operation) || (account !== undefined && !byTenant)) return false;
+  return scopes === undefined || inScopes.some((scope) => scopes.includes(scope));
+}
+
+/** The lowest role that has an operation within this account and these scopes. `null`: no role has. */
+export function roleNeededFor(operation: Operation, within: Omit<Rights, 'role'> = {}): Role | null {
+  return roles.find((role) => may({ ...within, role }, operation)) ?? null;
 }
