@@ -16,7 +16,12 @@ export interface PageProps {
 export function Page({ title, lead, actions, fill = false, children }: PageProps) {
   const [host, slotRef] = useTableHost(false);
   return (
-    <div className={clsx('@container flex flex-col gap-4 p-3 sm:p-5', fill && 'h-full min-h-0')}>
+    <div
+      className={clsx(
+        '@container flex flex-col gap-4 p-3 in-data-[density=compact]:gap-2 sm:not-in-data-[density=compact]:p-5',
+        fill && 'h-full min-h-0 in-data-auto-height:max-h-[calc(100*var(--vh))]',
+      )}
+    >
       <TableHostContext value={host}>
         <header className="flex flex-wrap items-start justify-between gap-x-4 gap-y-2">
           <div className="min-w-0">

@@ -11,14 +11,16 @@ import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';
 import { Brand } from './logo';
-import { hasPhoneTab, navGroups, navItems, phoneTabs, type NavItem } from './nav';
+import { hasPhoneTab, navItems, phoneTabs, type NavItem } from './nav';
 import { useRouteInfo } from './route-info';
 import { SessionPanel } from './session-panel';
+import { useScreens } from './use-screens';
 import { useWorstState } from './use-worst-state';
 
 /** Side navigation for wide screens. In a low window, everything below the brand scrolls. */
 export function Sidebar({ cluster }: { readonly cluster: string }) {
   const { t } = useTranslation();
+  const { groups } = useScreens();
   return (
     <div className="hidden w-52 shrink-0 flex-col border-r border-line md:flex">
       <a href={paths.overview(cluster)} className="flex h-12 shrink-0 items-center border-b border-line px-4 text-text">
@@ -26,7 +28,7 @@ export function Sidebar({ cluster }: { readonly cluster: string }) {
       </a>
       <div className="relative flex min-h-0 flex-1 flex-col overflow-y-auto">
         <ClusterName cluster={cluster} />
-        <NavList label={t('shell:navigation')} cluster={cluster} groups={navGroups} rowClass="h-7" />
+        <NavList label={t('shell:navigation')} cluster={cluster} groups={groups} rowClass="h-7" />
         <SessionPanel className="mt-auto border-t border-line p-3" />
       </div>
     </div>
@@ -112,6 +114,7 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
   const isStale = useStaleness() !== null;
   const row = useCluster();
   const here = useRouteInfo().screen;
+  const { nameOf } = useScreens();
   return (
     <nav aria-label={label} className="divide-y divide-line">
       {groups.map((group) => (
@@ -131,7 +134,7 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
               )}
             >
               <Icon size={15} strokeWidth={1.75} aria-hidden className="shrink-0" />
-              <span className="mr-auto truncate">{t(`shell:nav.${screen}`)}</span>
+              <span className="mr-auto truncate">{nameOf(screen)}</span>
               {screen === 'overview' && <ProblemBadge />}
               {count !== undefined && row !== null && (
                 <span className="type-mono text-text-3">{isStale ? formatCount(null) : count(row)}</span>
@@ -145,7 +148,7 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
 }
 
 /** The worst state and the number of open problems. Nothing while all is well. */
-function ProblemBadge({ className }: { readonly className?: string }) {
+export function ProblemBadge({ className }: { readonly className?: string }) {
   const { t } = useTranslation();
   const { mark: worst, problems } = useWorstState();
   const count = problems === 0 ? null : problems;

@@ -1,7 +1,7 @@
 import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
 import { literal } from '../../widgets/literal';
-import { destinations, type Destination } from './nav';
+import type { OfferedScreens } from './use-screens';
 
 export interface PaletteEntry {
   readonly id: string;
@@ -17,14 +17,14 @@ export interface PaletteEntry {
 /** Lists every navigable page under its literal name. */
 export function paletteEntries(
   cluster: string,
-  screenName: (screen: Destination['screen']) => string,
+  { destinations, nameOf }: OfferedScreens,
   servers: readonly ServerModel[],
   streams: readonly StreamModel[],
 ): readonly PaletteEntry[] {
   return [
     ...destinations.map(({ screen, href }) => ({
       id: `screen ${screen}`,
-      text: screenName(screen),
+      text: nameOf(screen),
       href: href(cluster),
       what: { kind: 'screen' } as const,
     })),

@@ -6,8 +6,8 @@ import { Dialog } from '../../ui/dialog';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useClusterEntries } from '../clusters/use-cluster-entries';
-import { destinations } from './nav';
 import { matchEntries, paletteEntries, type PaletteEntry } from './palette-entries';
+import { useScreens } from './use-screens';
 
 const maxResults = 12;
 
@@ -27,15 +27,16 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const [at, setAt] = useState(0);
   const servers = useServers().rows;
   const streams = useStreams().rows;
+  const screens = useScreens();
   const entries = useMemo(
-    () => paletteEntries(cluster, (screen) => t(`shell:nav.${screen}`), servers, streams),
-    [cluster, t, servers, streams],
+    () => paletteEntries(cluster, screens, servers, streams),
+    [cluster, screens, servers, streams],
   );
   const clusters = useClusterEntries();
   // After the pages, so that Enter in an empty palette never changes the cluster.
   const { shown, more } = useMemo(
-    () => matchEntries(entries.toSpliced(destinations.length, 0, ...clusters), query, maxResults),
-    [entries, clusters, query],
+    () => matchEntries(entries.toSpliced(screens.destinations.length, 0, ...clusters), query, maxResults),
+    [entries, screens, clusters, query],
   );
   const active = Math.min(at, shown.length - 1);
 

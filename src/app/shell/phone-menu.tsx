@@ -1,13 +1,10 @@
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
-import { hasPhoneTab, navGroups } from './nav';
+import { hasPhoneTab } from './nav';
 import { NavList } from './navigation';
 import { SessionPanel } from './session-panel';
-
-const groups = navGroups
-  .map((group) => group.filter(({ screen }) => !hasPhoneTab(screen)))
-  .filter((group) => group.length > 0);
+import { useScreens } from './use-screens';
 
 export interface PhoneMenuProps {
   readonly cluster: string;
@@ -18,6 +15,9 @@ export interface PhoneMenuProps {
 /** Phone drawer with the screens that have no tab, and the controls of the sidebar and the top bar. */
 export function PhoneMenu({ cluster, onClose, onJump }: PhoneMenuProps) {
   const { t } = useTranslation();
+  const groups = useScreens()
+    .groups.map((group) => group.filter(({ screen }) => !hasPhoneTab(screen)))
+    .filter((group) => group.length > 0);
   return (
     <Dialog title={t('shell:more')} closeLabel={t('ui:close')} onClose={onClose} place="drawer">
       <div className="-mx-4 -mt-4 mb-4 border-b border-line">

@@ -27,6 +27,8 @@ type SubScreen =
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
 
+export type ScreenName = Screen | SubScreen;
+
 /** Parses a path such as `/c/C1/streams/APP/ORDERS`. Segments that cannot be decoded are kept as they are. */
 export function parseRoute(pathname: string): RouteInfo {
   const [mark, cluster = null, screen = '', ...rest] = pathname.split('/').slice(1).map(decoded);
@@ -80,14 +82,21 @@ export interface Crumb {
   readonly href: string | null;
 }
 
+interface CrumbOptions {
+  readonly clusterName?: string | null;
+  readonly domain?: string;
+  /** Its only account needs no mention. */
+  readonly isTenant?: boolean;
+}
+
 /**
  * Builds the breadcrumbs of a route; the last one is the current page. Names are made literal here because titles take
  * plain text.
  */
 export function crumbsOf(
   place: RouteInfo,
-  screenName: (screen: Screen | SubScreen) => string,
-  { clusterName = null, domain = '' }: { readonly clusterName?: string | null; readonly domain?: string } = {},
+  screenName: (screen: ScreenName) => string,
+  { clusterName = null, domain = '', isTenant = false }: CrumbOptions = {},
 ): readonly Crumb[] {
   const { cluster, screen, rest, part } = place;
   if (cluster === null) return [];
@@ -97,15 +106,14 @@ export function crumbsOf(
   const [account, name, consumer] = rest;
   if (screen === 'streams' && account !== undefined && name !== undefined) {
     const stream = { domain: domainName(domain), account: accountId(account), name: streamName(name) };
-    crumbs.push(
-      { text: literal(account), href: paths.streams(cluster, { filter: account }) },
-      { text: literal(name), href: paths.stream(cluster, stream) },
-    );
+    if (!isTenant) crumbs.push({ text: literal(account), href: paths.streams(cluster, { filter: account }) });
+    crumbs.push({ text: literal(name), href: paths.stream(cluster, stream) });
     if (consumer !== undefined)
       crumbs.push({ text: literal(consumer), href: paths.consumer(cluster, stream, consumerName(consumer)) });
   } else if ((screen === 'kv' || screen === 'objects') && account !== undefined && name !== undefined) {
     const list = paths.buckets(cluster, screen === 'kv' ? 'keyValue' : 'objects', { account });
-    crumbs.push({ text: literal(account), href: list }, { text: literal(name), href: null });
+    if (!isTenant) crumbs.push({ text: literal(account), href: list });
+    crumbs.push({ text: literal(name), href: null });
   } else if (screen === 'servers') {
     crumbs.push(...rest.map((text) => ({ text: literal(text), href: paths.server(cluster, serverName(text)) })));
   } else {

@@ -2,15 +2,14 @@ import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { Dialog } from '../../ui/dialog';
 import { Kbd } from '../../ui/kbd';
-import { destinations } from './nav';
+import { useScreens } from './use-screens';
 
 /** Lists the keyboard shortcuts. */
 export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTranslation();
+  const { destinations, nameOf } = useScreens();
   const rows: readonly (readonly [keys: readonly string[], text: string])[] = [
-    ...destinations.map(
-      ({ key, screen }) => [['g', key], withLabel(t('shell:shortcuts.go'), t(`shell:nav.${screen}`))] as const,
-    ),
+    ...destinations.map(({ key, screen }) => [['g', key], withLabel(t('shell:shortcuts.go'), nameOf(screen))] as const),
     [['Ctrl', 'K'], t('shell:shortcuts.palette')],
     [['/'], t('shell:shortcuts.filter')],
     [['j', 'k'], t('shell:shortcuts.rows')],

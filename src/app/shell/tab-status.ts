@@ -2,10 +2,12 @@ import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { useContextLabel } from '../../state/served-cluster';
+import { useTenant } from '../../state/use-tenant';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { crumbsOf, useRouteInfo } from './route-info';
+import { useScreens } from './use-screens';
 import { useWorstState } from './use-worst-state';
 
 const titlePrefixes: Readonly<Record<HealthMark, string>> = {
@@ -21,7 +23,7 @@ export function useTabStatus(): void {
   const { t } = useTranslation();
   const shown = useWorstState().mark;
   const label = useContextLabel();
-  const crumbs = crumbsOf(useRouteInfo(), (screen) => t(`shell:nav.${screen}`));
+  const crumbs = crumbsOf(useRouteInfo(), useScreens().nameOf, { isTenant: useTenant() !== null });
   const product = t('shell:product');
   // The label comes first, because a narrow tab shows little else.
   const title = joinFacts([

@@ -1,13 +1,10 @@
-import { useSearch } from '@tanstack/react-router';
-import { Fragment } from 'react';
-import { useClusterLabel, useContextLabel } from '../../state/served-cluster';
-import { useCluster } from '../../state/use-rows';
+import { useContextLabel } from '../../state/served-cluster';
 import { Kbd } from '../../ui/kbd';
 import { useTranslation } from '../../ui/translate';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';
+import { Crumbs } from './crumbs';
 import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
-import { crumbsOf, useRouteInfo } from './route-info';
 
 /** Breadcrumbs, the number of responding servers and the palette button. Without a sidebar, also the cluster switch. */
 export function TopBar({ onJump }: { readonly onJump: () => void }) {
@@ -40,38 +37,5 @@ export function TopBar({ onJump }: { readonly onJump: () => void }) {
         </div>
       </header>
     </>
-  );
-}
-
-function Crumbs() {
-  const { t } = useTranslation();
-  const place = useRouteInfo();
-  const row = useCluster();
-  // Use the cluster's display name, not its URL key.
-  const label = useClusterLabel();
-  const name = row?.key === place.cluster ? label : null;
-  const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
-  const domain = typeof search['domain'] === 'string' ? search['domain'] : '';
-  const crumbs = crumbsOf(place, (screen) => t(`shell:nav.${screen}`), { clusterName: name, domain });
-  return (
-    <nav aria-label={t('shell:breadcrumbs')} className="flex min-w-0 items-center gap-1.5 whitespace-nowrap">
-      {crumbs.map(({ text, href }, index) => {
-        const last = index === crumbs.length - 1;
-        return (
-          <Fragment key={`${String(index)} ${text}`}>
-            {index > 0 && <span className="hidden text-text-3 sm:inline">/</span>}
-            {last || href === null ? (
-              <span aria-current={last ? 'page' : undefined} className="truncate text-text">
-                {text}
-              </span>
-            ) : (
-              <a href={href} className="hidden truncate text-text-2 hover:text-text sm:inline">
-                {text}
-              </a>
-            )}
-          </Fragment>
-        );
-      })}
-    </nav>
   );
 }

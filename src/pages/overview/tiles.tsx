@@ -128,7 +128,7 @@ function Tile({ id, href, label, note, value, unit, line }: TileProps) {
       <span className="px-3 pb-1 text-text-2">
         <span className="type-figure mr-0.5 text-text">{value}</span> {unit}
       </span>
-      <Sparkline values={line?.values ?? []} className="mt-auto h-[clamp(1.75rem,3.6vh,4rem)]" />
+      <Sparkline values={line?.values ?? []} className="mt-auto h-[clamp(1.75rem,3.6*var(--vh),4rem)]" />
     </a>
   );
 }

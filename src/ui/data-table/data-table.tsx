@@ -148,7 +148,11 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         aria-rowcount={shown.length + (hasTotals ? 2 : 1)}
         aria-colcount={layout.line1.length + layout.line2.length}
         onKeyDown={onKeys}
-        className={clsx('relative min-w-0 overflow-auto', fill ? 'h-full min-h-0 flex-1' : 'max-h-[70vh]', className)}
+        className={clsx(
+          'relative min-w-0 overflow-auto',
+          fill ? 'h-full min-h-0 flex-1' : 'max-h-[calc(70*var(--vh))]',
+          className,
+        )}
       >
         <HeaderRow layout={layout} sort={sort} onSort={onSort} />
         <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize(), minWidth: layout.minWidth }}>

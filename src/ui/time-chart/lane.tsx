@@ -37,7 +37,9 @@ export function LaneRow({ lane, axis, markers, bands, cursor }: LaneProps) {
         data-plot=""
         className={clsx(
           'relative',
-          lane.isMain ? 'min-h-[clamp(5.5rem,40vh-15.5rem,21rem)]' : 'min-h-[clamp(3rem,20vh-7.75rem,10.5rem)]',
+          lane.isMain
+            ? 'min-h-[clamp(5.5rem,40*var(--vh)-15.5rem,21rem)]'
+            : 'min-h-[clamp(3rem,20*var(--vh)-7.75rem,10.5rem)]',
         )}
       >
         <Plot lane={lane} axis={axis} markers={markers} bands={bands} drawn={drawn} />

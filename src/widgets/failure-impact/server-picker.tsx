@@ -33,7 +33,7 @@ export function ServerPicker({ servers, chosen, onChoose }: ServerPickerProps) {
       ))}
       <fieldset className="flex flex-col">
         <legend className="type-label mb-1 text-text-3">{t('what-if:servers')}</legend>
-        <div className="max-h-[50vh] overflow-y-auto">
+        <div className="max-h-[calc(50*var(--vh))] overflow-y-auto">
           {servers
             .toSorted((a, b) => compareNames(a.name, b.name))
             .map((server) => (

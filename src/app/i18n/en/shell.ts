@@ -40,6 +40,7 @@ export default {
     walls: 'Walls',
     clients: 'Clients',
     accounts: 'Accounts',
+    account: 'Account',
     access: 'Account access',
     'what-if': 'Failure impact',
     'take-out': 'Decommission',
@@ -96,6 +97,8 @@ export default {
     readOnly: 'Read-only: this page was loaded over HTTP',
     readOnlyBody:
       'Over HTTP, browsers disable locks between tabs (Web Locks), non-exportable keys (Web Crypto) and the clipboard. Serve the page over HTTPS, or set "allowWriting": true in its config.json.',
+    frameInsecure: 'Changes are disabled because this page, or the page around it, was loaded over HTTP.',
+    frameConfig: 'Changes are disabled because the settings of this console are faulty. Tell whoever runs it.',
     unwritten_one: '{{count}} change is not yet saved to this browser’s audit log',
     unwritten_other: '{{count}} changes are not yet saved to this browser’s audit log',
     unread: 'This browser’s audit log cannot be read yet, so earlier changes are unknown',
@@ -158,6 +161,10 @@ export default {
     title: 'Page not found',
     body: 'This page does not exist.',
     action: 'Overview',
+  },
+  notForTenant: {
+    title: 'This page is about the whole cluster',
+    body: 'You are signed in to one account, and see only what belongs to it.',
   },
   noFlow: {
     title: 'Read-only view',

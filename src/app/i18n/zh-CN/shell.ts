@@ -38,6 +38,7 @@ export default {
     walls: '监控大屏',
     clients: '客户端',
     accounts: '账户',
+    account: '账户',
     access: '账户访问',
     'what-if': '故障影响',
     'take-out': '退役',
@@ -92,6 +93,8 @@ export default {
     readOnly: '只读：此页面通过 HTTP 加载',
     readOnlyBody:
       '在 HTTP 下，浏览器会禁用标签页间的锁（Web Locks）、不可导出的密钥（Web Crypto）和剪贴板。请通过 HTTPS 提供此页面，或在其 config.json 中设置 "allowWriting": true。',
+    frameInsecure: '此页面或其宿主页面是通过 HTTP 加载的，因此无法进行变更。',
+    frameConfig: '此控制台的设置有误，因此无法进行变更。请告知其运维人员。',
     unwritten_other: '{{count}} 项变更尚未保存到此浏览器的审计日志',
     unread: '暂时无法读取此浏览器的审计日志，之前的变更未知',
     journalBody:
@@ -149,6 +152,10 @@ export default {
     title: '未找到页面',
     body: '此页面不存在。',
     action: '概览',
+  },
+  notForTenant: {
+    title: '此页面涉及整个集群',
+    body: '你登录的是单个账户，只能看到属于该账户的内容。',
   },
   noFlow: {
     title: '只读视图',

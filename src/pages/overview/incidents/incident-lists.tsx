@@ -12,7 +12,11 @@ export function ProblemList({ problems, ...props }: IncidentRowsProps & { readon
   const unlisted = problems?.unlisted ?? 0;
   return (
     <section aria-label={t('incidents:problems')} className={frame}>
-      <IncidentRows {...props} incidents={incidents} className="@2xl:max-h-[max(14.5rem,26vh)] @2xl:overflow-y-auto" />
+      <IncidentRows
+        {...props}
+        incidents={incidents}
+        className="@2xl:max-h-[max(14.5rem,26*var(--vh))] @2xl:overflow-y-auto"
+      />
       {unlisted > 0 && (
         <p className="border-t border-line px-3 py-1.5 text-text-2">{t('incidents:unlisted', { count: unlisted })}</p>
       )}

@@ -1,0 +1,35 @@
+import { clsx } from 'clsx';
+import { useCluster } from '../../state/use-rows';
+import { useTranslation } from '../../ui/translate';
+import { ProblemBadge } from '../shell/navigation';
+import { useRouteInfo } from '../shell/route-info';
+import { useScreens } from '../shell/use-screens';
+
+/** A row of links, because a host has a sidebar of its own. */
+export function FrameTabs() {
+  const { t } = useTranslation();
+  const cluster = useCluster()?.key ?? '';
+  const here = useRouteInfo().screen;
+  const { groups, nameOf } = useScreens();
+  return (
+    <nav
+      aria-label={t('shell:navigation')}
+      className="flex shrink-0 gap-x-4 overflow-x-auto px-3 shadow-[inset_0_-1px_var(--line)] sm:flex-wrap sm:px-5"
+    >
+      {groups.flat().map(({ screen, href }) => (
+        <a
+          key={screen}
+          href={href(cluster)}
+          aria-current={screen === here ? 'page' : undefined}
+          className={clsx(
+            'flex h-10 shrink-0 items-center gap-2 border-b-2 focus-visible:focus-ring-inset',
+            screen === here ? 'border-accent text-text' : 'border-transparent text-text-2 hover:text-text',
+          )}
+        >
+          {nameOf(screen)}
+          {screen === 'overview' && <ProblemBadge />}
+        </a>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,45 @@
+import { useSearch } from '@tanstack/react-router';
+import { Fragment } from 'react';
+import { useClusterLabel } from '../../state/served-cluster';
+import { useCluster } from '../../state/use-rows';
+import { useTranslation } from '../../ui/translate';
+import { crumbsOf, useRouteInfo } from './route-info';
+import { useScreens } from './use-screens';
+
+/** The path to the current screen. */
+export function Crumbs() {
+  const { t } = useTranslation();
+  const place = useRouteInfo();
+  const row = useCluster();
+  // Use the cluster's display name, not its URL key.
+  const label = useClusterLabel();
+  const name = row?.key === place.cluster ? label : null;
+  const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
+  const domain = typeof search['domain'] === 'string' ? search['domain'] : '';
+  const crumbs = crumbsOf(place, useScreens().nameOf, {
+    clusterName: name,
+    domain,
+    isTenant: row?.tenant !== undefined,
+  });
+  return (
+    <nav aria-label={t('shell:breadcrumbs')} className="flex min-w-0 items-center gap-1.5 whitespace-nowrap">
+      {crumbs.map(({ text, href }, index) => {
+        const last = index === crumbs.length - 1;
+        return (
+          <Fragment key={`${String(index)} ${text}`}>
+            {index > 0 && <span className="hidden text-text-3 sm:inline">/</span>}
+            {last || href === null ? (
+              <span aria-current={last ? 'page' : undefined} className="truncate text-text">
+                {text}
+              </span>
+            ) : (
+              <a href={href} className="hidden truncate text-text-2 hover:text-text sm:inline">
+                {text}
+              </a>
+            )}
+          </Fragment>
+        );
+      })}
+    </nav>
+  );
+}

@@ -1,0 +1,34 @@
+import { useMemo } from 'react';
+import { useFrame } from '../../state/frame';
+import { useTenant } from '../../state/use-tenant';
+import { useTranslation } from '../../ui/translate';
+import { destinations, navGroups, type Destination, type NavItem } from './nav';
+import type { ScreenName } from './route-info';
+
+/** Nothing on these is about one account. */
+const aboutCluster: readonly ScreenName[] = ['meta', 'topology', 'walls', 'access', 'expected'];
+/** A tenant reaches these from the pages that mention a server. */
+const byTheWay: readonly ScreenName[] = ['servers', 'what-if'];
+
+export interface OfferedScreens {
+  readonly groups: readonly (readonly NavItem[])[];
+  readonly destinations: readonly Destination[];
+  readonly nameOf: (screen: ScreenName) => string;
+}
+
+/** The screens that this page offers, and their names. */
+export function useScreens(): OfferedScreens {
+  const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
+  const hasHost = useFrame() !== null;
+  return useMemo(() => {
+    // A wall's preview is a frame, which cannot be nested.
+    const omitted = isTenant ? [...aboutCluster, ...byTheWay] : hasHost ? ['walls'] : [];
+    const isOffered = ({ screen }: Destination) => !omitted.includes(screen);
+    return {
+      groups: navGroups.map((group) => group.filter(isOffered)),
+      destinations: destinations.filter(isOffered),
+      nameOf: (screen) => t(`shell:nav.${isTenant && screen === 'accounts' ? 'account' : screen}`),
+    };
+  }, [t, isTenant, hasHost]);
+}
