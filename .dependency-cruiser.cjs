@@ -12,6 +12,7 @@ const serviceEnglish = `${root}/service/webhook/english\\.ts$`;
 
 const layers = {
   lib: [],
+  sdk: [],
   domain: ['lib'],
   wire: ['domain', 'lib'],
   transport: ['domain', 'lib'],
@@ -43,7 +44,7 @@ const layerRules = Object.entries(layers).map(([layer, allowed]) => ({
 /** Files that a layer may import beyond whole layers. */
 function exceptions(layer) {
   // An entry names the worker that it starts. Rules below say which one.
-  if (layer === 'app') return [`${root}/engine/(protocol|read|full)\\.ts$`];
+  if (layer === 'app') return [`${root}/engine/(protocol|read|full)\\.ts$`, `${root}/sdk/protocol\\.ts$`];
   if (layer === 'state') return [`${root}/engine/(protocol|codec)\\.ts$`];
   if (layer === 'pages' || layer === 'flows') return [`${root}/engine/protocol\\.ts$`];
   if (layer === 'engine') return [commandDeps];
@@ -114,6 +115,12 @@ module.exports = {
       severity: 'error',
       from: { path: serviceEnglish },
       to: { path: '^node_modules/(@types/)?(react|@tanstack|zustand|recharts)|\\.tsx$', reachable: true },
+    },
+    {
+      name: 'sdk-has-no-dependencies',
+      severity: 'error',
+      from: { path: `${root}/sdk/`, pathNot: '\\.test\\.' },
+      to: { path: '^node_modules/' },
     },
     {
       name: 'node-only-in-the-service',

@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { buildName } from './scripts/setup/build.mjs';
 import { licensePlugins } from './scripts/setup/licenses.mjs';
+import { sdkPlugin } from './scripts/setup/sdk.mjs';
 import { documentPolicy } from './src/service/http/headers.mjs';
 
 /**
@@ -30,7 +31,7 @@ const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 export default defineConfig({
   // Relative, so that the files work under any path.
   base: './',
-  plugins: [react(), tailwindcss(), policy, licenses.collect(), licenses.write],
+  plugins: [react(), tailwindcss(), policy, licenses.collect(), licenses.write, sdkPlugin],
   define: {
     __BUILD__: JSON.stringify(buildName()),
   },

@@ -26,6 +26,7 @@ const budgets = {
   clusterStorage: 7,
   commands: 24,
   evacuation: 4,
+  sdk: 5,
 };
 
 const problems = [];
@@ -66,6 +67,7 @@ budget('cluster storage, both engines', startingWith('cluster-storage-'), budget
 budget('commands', startingWith('create-commands-'), budgets.commands);
 // Loaded by the commands chunk on the first evacuation.
 budget('evacuation', startingWith('evacuation-driver-'), budgets.evacuation);
+budget('SDK for hosts', ['conclave-embed.js'], budgets.sdk);
 
 // Only the chart may import the chart library: no screen loads it until a chart is shown.
 const chart = 'src/widgets/lag/lag-chart.tsx';

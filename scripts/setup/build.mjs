@@ -14,6 +14,7 @@ const inputs = [
   'vite.config.ts',
   'vite.service.config.ts',
   'scripts/setup/licenses.mjs',
+  'scripts/setup/sdk.mjs',
   'package.json',
   'package-lock.json',
 ];

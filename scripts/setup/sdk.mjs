@@ -1,0 +1,51 @@
+// @ts-check
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import ts from 'typescript';
+import { build } from 'vite';
+import { root } from './run.mjs';
+
+const name = 'conclave-embed';
+/** The entry is last. */
+const sources = ['protocol', 'mount', name].map((file) => `${root}/src/sdk/${file}.ts`);
+
+/**
+ * Adds the hosts' SDK to a build: one module, its types, and its hash for an `integrity` attribute.
+ * @type {import('vite').Plugin}
+ */
+export const sdkPlugin = {
+  name: 'sdk',
+  apply: 'build',
+  async generateBundle() {
+    const code = await bundle();
+    const files = {
+      [`${name}.js`]: code,
+      [`${name}.js.sri`]: `sha384-${createHash('sha384').update(code).digest('base64')}\n`,
+      [`${name}.d.ts`]: sources.map(declarations).join(''),
+    };
+    for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
+  },
+};
+
+/** A build of its own, so that it shares no chunk with the pages. */
+async function bundle() {
+  const built = await build({
+    configFile: false,
+    logLevel: 'error',
+    publicDir: false,
+    build: {
+      write: false,
+      target: 'es2022',
+      modulePreload: false,
+      rolldownOptions: { input: sources.slice(-1), preserveEntrySignatures: 'strict' },
+    },
+  });
+  if (!('output' in built)) throw new Error('the SDK was not built as one bundle');
+  return built.output[0].code;
+}
+
+/** The declarations of one file, without its references to the others. @param {string} file */
+function declarations(file) {
+  const { outputText } = ts.transpileDeclaration(readFileSync(file, 'utf8'), { fileName: file });
+  return outputText.replaceAll(/^(import|export) [^;=(]* from '\.\/[^']+';\n/gmu, '');
+}
