@@ -23,8 +23,10 @@ import { useDocumentFlows, useFlows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
 import { useMissingRole } from '../state/use-person';
+import { useTenant } from '../state/use-tenant';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
+import { aboutCluster } from './about-cluster';
 import {
   AccessPage,
   AccountPage,
@@ -62,23 +64,23 @@ export function makeRouter(root: () => ReactNode) {
     at('/connect', Home),
     at('/c/$cluster', Home),
     at('/c/$cluster/overview', () => <OverviewPage />),
-    at('/c/$cluster/meta', () => <MetaPage />),
+    at('/c/$cluster/meta', aboutCluster(MetaPage)),
     at('/c/$cluster/servers', () => <ServersPage />),
     at('/c/$cluster/servers/$server', Server),
-    at('/c/$cluster/servers/$server/take-out', Decommission),
-    at('/c/$cluster/rolling-restart', RollingRestart),
+    at('/c/$cluster/servers/$server/take-out', aboutCluster(Decommission)),
+    at('/c/$cluster/rolling-restart', aboutCluster(RollingRestart)),
     at('/c/$cluster/placement', () => <PlacementPage />),
     at('/c/$cluster/clients', () => <ClientsPage />),
-    at('/c/$cluster/accounts', () => <AccountsPage />),
+    at('/c/$cluster/accounts', Accounts),
     at('/c/$cluster/accounts/$account', Account),
-    at('/c/$cluster/access', () => <AccessPage />),
+    at('/c/$cluster/access', aboutCluster(AccessPage)),
     at('/c/$cluster/activity', () => <ActivityPage />),
-    at('/c/$cluster/walls', Walls),
-    at('/c/$cluster/topology', () => <TopologyPage />),
+    at('/c/$cluster/walls', aboutCluster(Walls)),
+    at('/c/$cluster/topology', aboutCluster(TopologyPage)),
     at('/c/$cluster/what-if', () => <FailureImpactPage />),
     at('/c/$cluster/lag', () => <LagPage />),
     at('/c/$cluster/consumers', () => <ConsumersPage />),
-    at('/c/$cluster/expected', () => <ExpectedPage />),
+    at('/c/$cluster/expected', aboutCluster(ExpectedPage)),
     at('/c/$cluster/streams', () => <StreamsPage />),
     at('/c/$cluster/streams/$account/$stream', Stream),
     at('/c/$cluster/streams/$account/$stream/consumers/$consumer', Consumer),
@@ -122,6 +124,12 @@ function Home() {
     if (key !== undefined) location.replace(paths.overview(key));
   }, [key]);
   return null;
+}
+
+/** A tenant has one account, and so no list. */
+function Accounts() {
+  const tenant = useTenant();
+  return tenant === null ? <AccountsPage /> : <AccountPage account={tenant} />;
 }
 
 function Account() {

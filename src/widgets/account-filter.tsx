@@ -1,19 +1,21 @@
+import type { AccountId } from '../domain/base/ids';
 import type { AccountModel } from '../domain/cluster/model/cluster-model';
 import { Select } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 import { literal } from './literal';
 
 interface AccountFilterProps {
-  /** `undefined`: not known yet. */
-  readonly accounts: readonly AccountModel[] | undefined;
+  /** `null`: not known yet. */
+  readonly cluster: { readonly accounts: readonly AccountModel[]; readonly tenant?: AccountId } | null;
   /** An account's ID, or `''` for all. */
   readonly value: string;
   readonly onValue: (account: string) => void;
 }
 
-/** Narrows a list to one of the accounts with JetStream. */
-export function AccountFilter({ accounts = [], value, onValue }: AccountFilterProps) {
+/** Narrows a list to one of the accounts with JetStream. A tenant has no choice. */
+export function AccountFilter({ cluster, value, onValue }: AccountFilterProps) {
   const { t } = useTranslation();
+  if (cluster?.tenant !== undefined) return null;
   return (
     <Select
       label={t('streams:account')}
@@ -21,7 +23,7 @@ export function AccountFilter({ accounts = [], value, onValue }: AccountFilterPr
       value={value}
       options={[
         { value: '', label: t('streams:anyAccount') },
-        ...accounts.map(({ id, name }) => ({ value: String(id), label: literal(name) })),
+        ...(cluster?.accounts ?? []).map(({ id, name }) => ({ value: String(id), label: literal(name) })),
       ]}
       onValue={onValue}
     />

@@ -1,3 +1,4 @@
+import type { AccountId } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
 import { isDegraded, type ProblemCount } from '../domain/cluster/diagnosis/incident';
@@ -19,6 +20,8 @@ export interface OverviewHeadline {
 export interface OverviewHeadlineInput {
   readonly summary: Summary;
   readonly metas: readonly Pick<MetaGroup, 'domain' | 'leadership' | 'quorum'>[];
+  /** A tenant may be unable to see the meta group. */
+  readonly tenant?: AccountId;
   readonly accounts: readonly Pick<AccountModel, 'id' | 'name'>[];
   readonly problems: Omit<ProblemCount, 'unlisted'> | null;
   /** Why the data is stale: our connection or the engine. `null` if it is current. */
@@ -151,8 +154,9 @@ function waiting(t: Translate, { electing }: Summary): readonly string[] {
   return electing === 0 ? [] : [t('overview:sentence.electing', { count: electing })];
 }
 
-function metaGroups(t: Translate, { metas, summary }: OverviewHeadlineInput): readonly string[] {
-  if (metas.length === 0 && summary.alone.length === 0) return [t('overview:sentence.metaNone')];
+function metaGroups(t: Translate, { metas, summary, tenant }: OverviewHeadlineInput): readonly string[] {
+  if (metas.length === 0 && summary.alone.length === 0 && tenant === undefined)
+    return [t('overview:sentence.metaNone')];
   return metas.flatMap(({ domain, leadership: { kind }, quorum: { have, need, of } }) => {
     if (kind === 'led') return [];
     const group = metas.length === 1 ? 'only' : domain === '' ? 'plain' : 'domain';

@@ -46,8 +46,17 @@ export function ServerTable({ name, servers, columns, hrefOf, sort, onSort, empt
   );
 }
 
-/** `report`: each server's contents and API requests, as in the `nats` CLI's report. */
-export function useServerColumns(servers: readonly ServerModel[], view: 'health' | 'report'): readonly ServerColumn[] {
+/** The columns that are counted from the streams, and not reported by the server. */
+const ofStreams = ['leads', 'copies', 'only'];
+
+/**
+ * `report`: each server's contents and API requests, as in the `nats` CLI's report. `tenant`: what it holds of one
+ * account, and nothing of its load.
+ */
+export function useServerColumns(
+  servers: readonly ServerModel[],
+  view: 'health' | 'report' | 'tenant',
+): readonly ServerColumn[] {
   const { t } = useTranslation();
   const common = commonVersion(servers);
   const counted = comparableRateKind(servers);
@@ -55,8 +64,9 @@ export function useServerColumns(servers: readonly ServerModel[], view: 'health'
   return useMemo(() => {
     const named = [nameColumn(t), clusterColumn(t, hasSeveralClusters)];
     if (view === 'report') return [...named, ...reportColumns(t)];
-    const described = [versionColumn(t, common), tagsColumn(t), healthColumn(t)];
-    return [...named, ...described, ...contentColumns(t), ...processColumns(t, counted)];
+    const described = [...named, versionColumn(t, common), tagsColumn(t)];
+    if (view === 'tenant') return [...described, ...contentColumns(t).filter(({ id }) => ofStreams.includes(id))];
+    return [...described, healthColumn(t), ...contentColumns(t), ...processColumns(t, counted)];
   }, [t, common, counted, hasSeveralClusters, view]);
 }
 

@@ -9,6 +9,7 @@ import { useRouteInfo } from './route-info';
 import { useShortcuts } from './shortcuts';
 import { useRouteAnnouncer, useTabStatus } from './tab-status';
 import { TopBar } from './top-bar';
+import { useScreens } from './use-screens';
 
 const Palette = lazy(async () => ({ default: (await import('./palette')).Palette }));
 const PhoneMenu = lazy(async () => ({ default: (await import('./phone-menu')).PhoneMenu }));
@@ -34,7 +35,7 @@ export function ConsoleShell() {
   const onHelp = useCallback(() => {
     setOverlay('help');
   }, []);
-  useShortcuts({ cluster, onPalette, onHelp, typed });
+  useShortcuts({ cluster, destinations: useScreens().destinations, onPalette, onHelp, typed });
   useTabStatus();
   useRouteAnnouncer();
   return (

@@ -25,7 +25,8 @@ export function Content() {
   const { CommandHost = Fragment } = useFlows();
   const cluster = row?.key ?? null;
   const isStale = useStaleness() !== null;
-  const origin = useMemo(() => ({ cluster, isStale }), [cluster, isStale]);
+  const uniform = row?.tenant === undefined ? undefined : 'account';
+  const origin = useMemo(() => ({ cluster, isStale, uniform }), [cluster, isStale, uniform]);
   if (row === null) return <Skeleton label={t('shell:waiting')} lines={8} className="p-5" />;
   if (wanted !== null && wanted !== row.key) return <OtherCluster wanted={wanted} actual={row.key} />;
   return (

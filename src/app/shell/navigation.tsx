@@ -110,7 +110,6 @@ export interface NavListProps {
 
 /** Links to screens, each with its count, and a hairline between groups. */
 export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListProps) {
-  const { t } = useTranslation();
   const isStale = useStaleness() !== null;
   const row = useCluster();
   const here = useRouteInfo().screen;

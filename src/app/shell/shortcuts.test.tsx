@@ -1,12 +1,13 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, renderHook } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { destinations } from './nav';
 import { useShortcuts } from './shortcuts';
 
 const onPalette = vi.fn<() => void>();
 const onHelp = vi.fn<() => void>();
 const typed = { current: '' };
-const listen = () => renderHook(() => useShortcuts({ cluster: 'C1', onPalette, onHelp, typed }));
+const listen = () => renderHook(() => useShortcuts({ cluster: 'C1', destinations, onPalette, onHelp, typed }));
 const press = (key: string, more: object = {}) => fireEvent.keyDown(document.body, { key, ...more });
 const type = (text: string) => {
   for (const key of text) press(key);

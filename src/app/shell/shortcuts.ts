@@ -1,9 +1,10 @@
 import { useEffect } from 'react';
 import { isTyping } from '../../ui/keys';
-import { destinations } from './nav';
+import type { Destination } from './nav';
 
 export interface ShortcutActions {
   readonly cluster: string;
+  readonly destinations: readonly Destination[];
   readonly onPalette: () => void;
   /** Buffers what is typed after Ctrl-K while the palette is still loading. */
   readonly typed: { current: string };
@@ -16,7 +17,7 @@ const chordTimeoutMs = 1200;
 const paletteBufferMs = 3000;
 
 /** Global keyboard shortcuts. None of them changes the cluster. */
-export function useShortcuts({ cluster, onPalette, onHelp, typed }: ShortcutActions): void {
+export function useShortcuts({ cluster, destinations, onPalette, onHelp, typed }: ShortcutActions): void {
   useEffect(() => {
     let pressedG = -Infinity;
     let pressedK = -Infinity;
@@ -49,5 +50,5 @@ export function useShortcuts({ cluster, onPalette, onHelp, typed }: ShortcutActi
     return () => {
       document.removeEventListener('keydown', onKey);
     };
-  }, [cluster, onPalette, onHelp, typed]);
+  }, [cluster, destinations, onPalette, onHelp, typed]);
 }

@@ -8,6 +8,7 @@ import {
 import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
+import { useAccessHref } from '../../state/use-access-href';
 import { useAccountNames } from '../../state/use-account-names';
 import { useClusterKey } from '../../state/use-page-search';
 import { useTrendCharts } from '../../state/use-trend-charts';
@@ -31,6 +32,7 @@ import { QuotaPanel, TrafficPanel } from './limit-panels';
 /** Shows one account: its usage against its limits, and its clients. */
 export function AccountPage({ account: id }: { readonly account: AccountId }) {
   const { t } = useTranslation();
+  const accessHref = useAccessHref()(id);
   const key = useClusterKey();
   const poll = useAccountUsage();
   const nameOf = useAccountNames();
@@ -49,7 +51,6 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
     );
   }
   const { name, jetStream } = account;
-  const accessHref = paths.access(key, { account: id });
   const old = poll.failure === null ? undefined : 'hatched text-text-2';
   return (
     <Page
@@ -67,7 +68,7 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
         jetStream !== null && (
           <>
             <ButtonLink href={paths.streams(key, { account: id })}>{t('accounts:column.streams')}</ButtonLink>
-            <ButtonLink href={accessHref}>{t('accounts:view.access')}</ButtonLink>
+            {accessHref !== null && <ButtonLink href={accessHref}>{t('accounts:view.access')}</ButtonLink>}
           </>
         )
       }

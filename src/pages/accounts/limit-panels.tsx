@@ -19,7 +19,7 @@ import { GaugeBar, inkOf, limitText, type Unit } from './gauge';
 interface QuotaPanelProps {
   readonly quota: Quota;
   /** Where access to the account's API is set up. */
-  readonly accessHref: string;
+  readonly accessHref: string | null;
   readonly className: string | undefined;
 }
 
@@ -37,7 +37,7 @@ export function QuotaPanel({ quota, accessHref, className }: QuotaPanelProps) {
   return (
     <Panel
       title={joinFacts([t('accounts:jetStreamLimits'), ...scope])}
-      right={infoAt === null && <a href={accessHref}>{t('accounts:giveAccess')}</a>}
+      right={infoAt === null && accessHref !== null && <a href={accessHref}>{t('accounts:giveAccess')}</a>}
       className={className}
     >
       <KeyValues

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { auditLines } from '../../domain/actions/audit/entry';
 import { useStatus } from '../../state/use-engine-state';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useMay } from '../../state/use-person';
 import { useAudit, useIsRecognised } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { Page } from '../../ui/page';
@@ -17,11 +18,12 @@ import { IncidentsPanel } from './incidents-panel';
 /** Shows the cluster's incidents, who did what, and the changes made with Conclave. A filter leaves only the events. */
 export function ActivityPage() {
   const { t } = useTranslation();
+  const hasIncidents = useMay('watch:incidentRecords');
   const [search] = usePageSearch(eventSearch);
   const showsAll = !isFiltered(search);
   return (
     <Page title={t('audit:title')} lead={t('audit:lead')} actions={<EventFilters />}>
-      {showsAll && <IncidentsPanel />}
+      {showsAll && hasIncidents && <IncidentsPanel />}
       <EventsPanel />
       {showsAll && <AuditLog />}
     </Page>

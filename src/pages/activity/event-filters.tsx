@@ -13,7 +13,7 @@ import { eventSearch, noThing, thingOf } from './event-search';
 /** The controls that narrow the list of events. */
 export function EventFilters() {
   const { t } = useTranslation();
-  const accounts = useCluster()?.accounts;
+  const cluster = useCluster();
   const [search, set] = usePageSearch(eventSearch);
   const thing = thingOf(search);
   return (
@@ -36,7 +36,7 @@ export function EventFilters() {
         onValue={(kind) => set({ kind })}
       />
       <AccountFilter
-        accounts={accounts}
+        cluster={cluster}
         value={search.account}
         // A stream of the same name in another account is another stream.
         onValue={(account) => set({ ...noThing, server: search.server, account })}

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { isRoutine, maxEntries, type ActivityRow } from '../../domain/actions/audit/activity';
 import { paths } from '../../state/paths';
+import { useAccessHref } from '../../state/use-access-href';
 import { useAccountNames } from '../../state/use-account-names';
 import { useAdvisoryCoverage } from '../../state/use-activity';
 import { useStatus } from '../../state/use-engine-state';
@@ -30,6 +31,7 @@ const rowData = ({ kind, times }: ActivityRow) => ({
 /** Who did what, and what happened to the servers: newest first, with routine events behind a count. */
 export function EventsPanel() {
   const { t } = useTranslation();
+  const accessHref = useAccessHref();
   const cluster = useClusterKey();
   const [search, set] = usePageSearch(eventSearch);
   const { rows, loaded } = useActivity();
@@ -50,7 +52,7 @@ export function EventsPanel() {
     <>
       {missing.length > 0 && (
         <CoverageNotice
-          accounts={missing.map(({ account }) => ({ name: nameOf(account), href: paths.access(cluster, { account }) }))}
+          accounts={missing.map(({ account }) => ({ name: nameOf(account), href: accessHref(account) }))}
         />
       )}
       <Panel

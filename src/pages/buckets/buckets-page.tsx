@@ -64,7 +64,7 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
       actions={
         <>
           <FilterField label={t('bucket-list:filter')} value={filter} onValue={(text) => set({ filter: text })} />
-          <AccountFilter accounts={cluster?.accounts} value={account} onValue={(value) => set({ account: value })} />
+          <AccountFilter cluster={cluster} value={account} onValue={(value) => set({ account: value })} />
           {CreateBucket !== undefined && (
             <ButtonLink href={paths.createBucket(key, kind, { account })}>{t(`bucket-list:${kind}.create`)}</ButtonLink>
           )}

@@ -8,6 +8,7 @@ import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useServers } from '../../state/use-rows';
+import { useTenant } from '../../state/use-tenant';
 import { useClients } from '../../state/use-usage';
 import { Button } from '../../ui/button';
 import { filterRows } from '../../ui/data-table/column';
@@ -44,6 +45,7 @@ const noFilters = { filter: '', account: '', server: '', subject: '' };
 /** Lists the connections of all servers. */
 export function ClientsPage() {
   const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
   const key = useClusterKey();
   const { ClientActions } = useFlows();
   const nameOf = useAccountNames();
@@ -78,13 +80,15 @@ export function ClientsPage() {
         <>
           <FilterField label={t('clients:filter')} value={filter} onValue={(text) => set({ filter: text })} />
           {!isClosed && <SubjectField value={subject} onValue={(text) => set({ subject: text })} />}
-          <Select
-            label={t('clients:column.account')}
-            labelHidden
-            value={account}
-            options={optionsOf(t('clients:anyAccount'), [...accounts, account], nameOf)}
-            onValue={(value) => set({ account: value })}
-          />
+          {!isTenant && (
+            <Select
+              label={t('clients:column.account')}
+              labelHidden
+              value={account}
+              options={optionsOf(t('clients:anyAccount'), [...accounts, account], nameOf)}
+              onValue={(value) => set({ account: value })}
+            />
+          )}
           <Select
             label={t('clients:column.server')}
             labelHidden

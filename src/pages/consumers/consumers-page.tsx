@@ -69,7 +69,7 @@ export function ConsumersPage() {
       actions={
         <>
           <FilterField label={t('trends:consumers.filter')} value={filter} onValue={(text) => set({ filter: text })} />
-          <AccountFilter accounts={cluster?.accounts} value={account} onValue={(value) => set({ account: value })} />
+          <AccountFilter cluster={cluster} value={account} onValue={(value) => set({ account: value })} />
           <Select
             label={t('streams:state')}
             labelHidden

@@ -6,6 +6,7 @@ import { useStaleness } from '../../state/use-engine-state';
 import { useFlows } from '../../state/flows';
 import { useIncidents } from '../../state/use-incidents';
 import { usePageSearch } from '../../state/use-page-search';
+import { useMay } from '../../state/use-person';
 import { useCluster, useServers } from '../../state/use-rows';
 import { defaultRange, useTrendCharts } from '../../state/use-trend-charts';
 import { Page } from '../../ui/page';
@@ -78,8 +79,11 @@ function Overview({ cluster, ...props }: OverviewProps) {
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
   const listed = { ...props, range: range === defaultRange ? '' : range };
+  const hasWebhook = useMay('webhookStatus');
+  // A tenant learns of a meta group's trouble from the verdict.
+  const metas = cluster.tenant === undefined ? cluster.metas : [];
   // Any other meta group is one line above the servers.
-  const troubledMetas = cluster.metas.filter(({ mark }) => mark === 'crit');
+  const troubledMetas = metas.filter(({ mark }) => mark === 'crit');
   return (
     <Page
       title={<Verdict cluster={cluster} />}
@@ -94,7 +98,7 @@ function Overview({ cluster, ...props }: OverviewProps) {
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
       {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
       <ProblemList {...listed} problems={cluster.problems} />
-      <WebhookWarning />
+      {hasWebhook && <WebhookWarning />}
       {troubledMetas.map((meta) => (
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}
@@ -102,11 +106,11 @@ function Overview({ cluster, ...props }: OverviewProps) {
       <ServersPanel
         cluster={cluster}
         servers={servers}
-        metas={cluster.metas.filter((meta) => !troubledMetas.includes(meta))}
+        metas={metas.filter((meta) => !troubledMetas.includes(meta))}
         range={range}
       />
       <QuietLists {...listed} />
-      <WebhookLine />
+      {hasWebhook && <WebhookLine />}
     </Page>
   );
 }

@@ -32,20 +32,21 @@ const shown = ['server', 'cluster', 'tags', 'leads', 'copies', 'storage', 'cpu']
 export function ServersPanel({ cluster, servers, metas, range }: ServersPanelProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
-  const all = useServerColumns(servers.rows, 'health');
-  const trends = useRowTrends('server', range);
+  const isTenant = cluster.tenant !== undefined;
+  const all = useServerColumns(servers.rows, isTenant ? 'tenant' : 'health');
+  const trends = useRowTrends(isTenant ? null : 'server', range);
   const columns = useMemo(
     () =>
       [
         ...all.map((column) =>
-          shown.includes(column.id)
+          isTenant || shown.includes(column.id)
             ? { ...column, ...(column.id === 'tags' && { isHidden: false, priority: 3 as const }) }
             : { ...column, isHidden: true },
         ),
-        ...serverTrendColumns(t, trends, range),
+        ...(isTenant ? [] : serverTrendColumns(t, trends, range)),
         // The tiles have the totals.
       ].map(({ total: _, ...column }) => column),
-    [t, all, trends, range],
+    [t, all, isTenant, trends, range],
   );
   return (
     <Panel

@@ -5,6 +5,7 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServer, useStreams } from '../../state/use-rows';
+import { useTenant } from '../../state/use-tenant';
 import { useTrendCharts } from '../../state/use-trend-charts';
 import { useRowTrends } from '../../state/use-trends';
 import { EmptyState } from '../../ui/empty-state';
@@ -58,14 +59,10 @@ export function ServerPage({ server: name }: { readonly server: ServerName }) {
 
 function Server({ server }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
   const cluster = useClusterKey();
   const { ServerActions } = useFlows();
   const isResponding = server.presence.kind === 'answering';
-  const metas = useCluster()?.metas ?? [];
-  const isAlone =
-    server.domain !== '' && server.totals !== null && !metas.some(({ domain }) => domain === server.domain);
-  const counted = comparableRateKind([server]);
-  const old = isResponding ? undefined : 'hatched text-text-2';
   return (
     <Page
       title={
@@ -94,6 +91,24 @@ function Server({ server }: { readonly server: ServerModel }) {
         </div>
       }
     >
+      {!isTenant && <Workings server={server} />}
+      <Holdings server={server.name} answers={isResponding} />
+      {isResponding && <ServerClients server={server.name} />}
+    </Page>
+  );
+}
+
+/** The server's health, load and storage, which all accounts share. */
+function Workings({ server }: { readonly server: ServerModel }) {
+  const { t } = useTranslation();
+  const isResponding = server.presence.kind === 'answering';
+  const metas = useCluster()?.metas ?? [];
+  const isAlone =
+    server.domain !== '' && server.totals !== null && !metas.some(({ domain }) => domain === server.domain);
+  const counted = comparableRateKind([server]);
+  const old = isResponding ? undefined : 'hatched text-text-2';
+  return (
+    <>
       <HealthReasons server={server} />
       <StatRow
         items={[
@@ -124,9 +139,7 @@ function Server({ server }: { readonly server: ServerModel }) {
           <KeyValues items={loadFacts(t, server)} />
         </Panel>
       </div>
-      <Holdings server={server.name} answers={isResponding} />
-      {isResponding && <ServerClients server={server.name} />}
-    </Page>
+    </>
   );
 }
 

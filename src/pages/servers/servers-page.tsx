@@ -5,6 +5,7 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useServers } from '../../state/use-rows';
+import { useTenant } from '../../state/use-tenant';
 import { useRowTrends } from '../../state/use-trends';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
@@ -19,14 +20,18 @@ const search = v.object({ sort: searchText(''), view: searchChoice(['health', 'r
 
 export function ServersPage() {
   const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
   const key = useClusterKey();
   const cluster = useCluster();
   const servers = useServers();
   const { FleetActions } = useFlows();
   const [{ sort, view }, set] = usePageSearch(search);
-  const reported = useServerColumns(servers.rows, view);
-  const trends = useRowTrends('server');
-  const columns = useMemo(() => [...reported, ...serverTrendColumns(t, trends, 'minutes')], [t, reported, trends]);
+  const reported = useServerColumns(servers.rows, isTenant ? 'tenant' : view);
+  const trends = useRowTrends(isTenant ? null : 'server');
+  const columns = useMemo(
+    () => (isTenant ? reported : [...reported, ...serverTrendColumns(t, trends, 'minutes')]),
+    [t, isTenant, reported, trends],
+  );
   return (
     <Page
       title={t('servers:title')}
@@ -37,18 +42,20 @@ export function ServersPage() {
         </span>
       }
       actions={
-        <>
-          <Segmented
-            label={t('servers:view')}
-            current={view}
-            options={[
-              { id: 'health', label: t('servers:views.health') },
-              { id: 'report', label: t('servers:views.report') },
-            ]}
-            onChoose={(next) => set({ view: next })}
-          />
-          {FleetActions !== undefined && <FleetActions />}
-        </>
+        !isTenant && (
+          <>
+            <Segmented
+              label={t('servers:view')}
+              current={view}
+              options={[
+                { id: 'health', label: t('servers:views.health') },
+                { id: 'report', label: t('servers:views.report') },
+              ]}
+              onChoose={(next) => set({ view: next })}
+            />
+            {FleetActions !== undefined && <FleetActions />}
+          </>
+        )
       }
     >
       <div className="rounded-panel border border-line bg-panel">

@@ -6,8 +6,7 @@ import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import { consumerSettings } from '../../domain/config/consumer/wire';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { OpError } from '../../domain/session/access/errors';
-import { paths } from '../../state/paths';
-import { useClusterKey } from '../../state/use-page-search';
+import { useAccessHref } from '../../state/use-access-href';
 import { ButtonLink } from '../../ui/button';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { formatExact, formatList } from '../../ui/locale';
@@ -177,16 +176,16 @@ function ConfigUnavailable({
   readonly failure: AccountQueryFailure | OpError;
 }) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
   const kind = 'kind' in failure ? failure.kind : null;
   const why = kind === 'noAccess' || kind === 'denied' ? 'access' : kind === 'silent' ? 'silent' : 'other';
   const { account } = streamPlace(consumerPlace(consumer.key).stream);
+  const href = useAccessHref()(account);
   return (
     <Notice
       tone="unknown"
       title={t('consumer:noDetail')}
-      {...(why === 'access'
-        ? { actions: <ButtonLink href={paths.access(cluster, { account })}>{t('consumer:giveAccess')}</ButtonLink> }
+      {...(why === 'access' && href !== null
+        ? { actions: <ButtonLink href={href}>{t('consumer:giveAccess')}</ButtonLink> }
         : {})}
     >
       {t(`consumer:noDetailWhy.${why}`)}

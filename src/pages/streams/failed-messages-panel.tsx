@@ -3,10 +3,9 @@ import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-cover
 import { maxFailedMessages, type FailedMessage } from '../../domain/actions/audit/failed-message';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import { useFlows } from '../../state/flows';
-import { paths } from '../../state/paths';
+import { useAccessHref } from '../../state/use-access-href';
 import { useAccountNames } from '../../state/use-account-names';
 import { useAdvisoryCoverage, useFailedMessages } from '../../state/use-activity';
-import { useClusterKey } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -29,7 +28,7 @@ const rowData = ({ sequence, event }: FailedMessage) => ({
 /** Lists the messages of a consumer that reached `max_deliver` or were terminated, newest first. */
 export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerKey }) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
+  const accessHref = useAccessHref();
   const { FailedMessageDialog } = useFlows();
   const { stream } = consumerPlace(consumer);
   const { account } = streamPlace(stream);
@@ -66,7 +65,7 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
       )}
       <div className="px-3 py-2 text-text-2" data-testid="failed-coverage" data-state={coverage?.state ?? 'unknown'}>
         {coverage?.state === 'missing' ? (
-          <CoverageNotice accounts={[{ name: nameOf(account), href: paths.access(cluster, { account }) }]} />
+          <CoverageNotice accounts={[{ name: nameOf(account), href: accessHref(account) }]} />
         ) : (
           coverageText(t, coverage, rows.length)
         )}

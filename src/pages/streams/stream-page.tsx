@@ -4,6 +4,7 @@ import { conditionOf } from '../../domain/cluster/model/health';
 import { useFlows } from '../../state/flows';
 import { paths, streamHrefs } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { useMay } from '../../state/use-person';
 import { useStream } from '../../state/use-rows';
 import { useTrendCharts } from '../../state/use-trend-charts';
 import { ButtonLink } from '../../ui/button';
@@ -60,6 +61,7 @@ export function StreamPage({ stream: key }: { readonly stream: StreamKey }) {
 
 function Stream({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
+  const hasRaftLog = useMay('watch:raftLog');
   const cluster = useClusterKey();
   const { StreamMessages, UnfinishedRestores } = useFlows();
   return (
@@ -79,7 +81,7 @@ function Stream({ stream }: { readonly stream: StreamModel }) {
         </Panel>
         {stream.replicas.length > 1 && (
           <>
-            <RaftLogPanel stream={stream} />
+            {hasRaftLog && <RaftLogPanel stream={stream} />}
             <LagHistoryPanel stream={stream} />
           </>
         )}

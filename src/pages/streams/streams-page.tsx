@@ -4,6 +4,7 @@ import { conditionOf, conditions } from '../../domain/cluster/model/health';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useMay } from '../../state/use-person';
 import { useCluster, useStreamList } from '../../state/use-rows';
 import { useRowTrends } from '../../state/use-trends';
 import { Button, ButtonLink } from '../../ui/button';
@@ -31,6 +32,7 @@ const search = v.object({
 /** Lists the streams of all accounts. */
 export function StreamsPage() {
   const { t } = useTranslation();
+  const hasExpected = useMay('watch:expectedAssets');
   const key = useClusterKey();
   const cluster = useCluster();
   const { CreateStream, RestoreStream } = useFlows();
@@ -58,17 +60,21 @@ export function StreamsPage() {
       lead={
         <>
           <span>{streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}</span>
-          {' · '}
-          <a href={paths.expected(key)} className="underline">
-            {t('expected:title')}
-          </a>{' '}
+          {hasExpected && (
+            <>
+              {' · '}
+              <a href={paths.expected(key)} className="underline">
+                {t('expected:title')}
+              </a>
+            </>
+          )}{' '}
           <PartialChip cluster={cluster} of={['placement']} />
         </>
       }
       actions={
         <>
           <FilterField label={t('streams:filter')} value={filter} onValue={(text) => set({ filter: text })} />
-          <AccountFilter accounts={cluster?.accounts} value={account} onValue={(value) => set({ account: value })} />
+          <AccountFilter cluster={cluster} value={account} onValue={(value) => set({ account: value })} />
           <Select
             label={t('streams:state')}
             labelHidden
@@ -115,7 +121,9 @@ export function StreamsPage() {
                   }
                 />
               ) : (
-                <EmptyState title={t('streams:none')}>{t('streams:noneBody')}</EmptyState>
+                <EmptyState title={t('streams:none')}>
+                  {t(cluster?.tenant === undefined ? 'streams:noneBody' : 'streams:noneInAccount')}
+                </EmptyState>
               )
             }
           />

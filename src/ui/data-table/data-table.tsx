@@ -1,12 +1,13 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { clsx } from 'clsx';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { use, useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useWidth } from '../use-width';
 import type { Column, RowData, RowTone, Sort } from './column';
 import { useColumnChoice } from './column-choice';
 import { HeaderRow } from './header-row';
 import { BodyRow } from './body-row';
 import { arrange } from './layout';
+import { TableOriginContext } from './table-context';
 import { TableTools } from './table-tools';
 import { TotalsRow } from './totals-row';
 import { useGradualRows } from './use-gradual-rows';
@@ -82,7 +83,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }, [rows, props.columns, sortedBy, direction, order, filter, filterText]);
   const current = useShownRows(selection);
   const { shown = noRows, columns = props.columns } = current ?? {};
-  const layout = useMemo(() => arrange(columns, width, choice), [columns, width, choice]);
+  const { uniform } = use(TableOriginContext);
+  const layout = useMemo(() => arrange(columns, width, choice, uniform), [columns, width, choice, uniform]);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);
   const found = activeKey === null ? -1 : shown.findIndex((row) => rowKey(row) === activeKey);

@@ -26,9 +26,17 @@ const pxPerRem = 16;
  * Rows take two lines below 600 px. The user's choice overrides the defaults at any width, and never moves another
  * column in or out.
  */
-export function arrange<Row>(columns: readonly Column<Row>[], width: number, choice: ColumnChoice): Layout<Row> {
+export function arrange<Row>(
+  columns: readonly Column<Row>[],
+  width: number,
+  choice: ColumnChoice,
+  uniform?: string,
+): Layout<Row> {
   const isNarrow = width > 0 && width < narrow;
-  const defaults = defaultColumns(columns, width);
+  const defaults = defaultColumns(
+    columns.filter(({ id }) => id !== uniform),
+    width,
+  );
   const shown = chosenColumns(columns, defaults, choice);
   const line2 = isNarrow ? shown.filter(({ priority }) => priority === 2) : [];
   const line1 = shown.filter((column) => !line2.includes(column));

@@ -44,6 +44,8 @@ export interface TableOrigin {
   readonly cluster: string | null;
   /** Updates have stopped, so the rows are the last known ones. */
   readonly isStale: boolean;
+  /** The id of a column that is the same in all rows, and so hidden by default. */
+  readonly uniform?: string | undefined;
 }
 
 export const TableOriginContext = createContext<TableOrigin>({ cluster: null, isStale: false });

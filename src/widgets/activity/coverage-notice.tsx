@@ -8,26 +8,27 @@ import { literal, shorten } from '../literal';
 const maxButtons = 3;
 
 interface CoverageNoticeProps {
-  /** The accounts whose advisories do not arrive, each with the address at which to set that up. */
-  readonly accounts: readonly { readonly name: string; readonly href: string }[];
+  /** The accounts whose advisories do not arrive, each with the address at which to set that up, if any. */
+  readonly accounts: readonly { readonly name: string; readonly href: string | null }[];
 }
 
 /** Says that nothing tells who did what in these accounts, and leads to the remedy. */
 export function CoverageNotice({ accounts }: CoverageNoticeProps) {
   const { t } = useTranslation();
   const names = accounts.map(({ name }) => literal(name));
+  const remedies = accounts.flatMap(({ name, href }) => (href === null ? [] : [{ name, href }]));
   return (
     <div data-testid="advisories-missing">
       <Notice
         tone="unknown"
         title={t('activity:coverage.lacking', { accounts: shorten(formatList(names), 200) })}
-        actions={accounts.slice(0, maxButtons).map(({ name, href }) => (
+        actions={remedies.slice(0, maxButtons).map(({ name, href }) => (
           <ButtonLink key={href} href={href} size="small">
             {t('activity:coverage.setUp', { account: shorten(literal(name), 24) })}
           </ButtonLink>
         ))}
       >
-        {t('activity:coverage.lackingBody')}
+        {t(remedies.length > 0 ? 'activity:coverage.lackingBody' : 'activity:coverage.askProvider')}
       </Notice>
     </div>
   );

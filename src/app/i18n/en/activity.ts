@@ -128,6 +128,8 @@ export default {
     missing: 'not received',
     unknown: 'unknown',
     lacking: 'Who did what is unknown in {{accounts}}.',
+    askProvider:
+      'Changes, purges and failed messages are not reported here. Whoever runs the cluster can turn that on.',
     lackingBody:
       'Servers report changes, purges and failed messages only to the account itself. Sign in to it, or export its advisories.',
     setUp: 'Set up {{account}}…',

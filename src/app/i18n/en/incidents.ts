@@ -18,6 +18,10 @@ export default {
     body: 'It was resolved more than five minutes ago, or Conclave has just connected and has not found it yet. Past outages are listed under Activity.',
   },
   guide: { evidence: 'Evidence', impact: 'Impact', steps: 'Do now', avoid: 'Avoid', recovery: 'Recovery' },
+  forProvider: {
+    all: 'Only whoever runs the cluster can repair this. Tell them if it lasts, and do not delete or recreate streams because of it.',
+    some: 'Any step on a server is for whoever runs the cluster.',
+  },
   recovery: {
     cause: 'Cause cleared',
     server: '{{server}} back in service',

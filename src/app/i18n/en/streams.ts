@@ -38,6 +38,7 @@ export default {
   retentions: { limits: 'Limits', interest: 'Interest', workqueue: 'Work Queue' },
   none: 'No streams',
   noneBody: 'The responding servers report no streams in any account.',
+  noneInAccount: 'The responding servers report no streams in this account.',
   noneFiltered: 'No streams match the filter',
   unseen: 'This user cannot see streams of {{accounts}} on servers that are not responding.',
   server: 'Server',

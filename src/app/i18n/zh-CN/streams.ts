@@ -35,6 +35,7 @@ export default {
   retentions: { limits: '限制', interest: '兴趣', workqueue: '工作队列' },
   none: '没有流',
   noneBody: '有响应的服务器未报告任何账户的流。',
+  noneInAccount: '有响应的服务器未报告此账户的任何流。',
   noneFiltered: '没有符合筛选条件的流',
   unseen: '当前用户看不到 {{accounts}} 在无响应服务器上的流。',
   server: '服务器',

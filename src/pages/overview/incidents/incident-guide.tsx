@@ -3,6 +3,7 @@ import { useEffect, useId, useRef, type ReactNode } from 'react';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { useFlows } from '../../../state/flows';
+import { useTenant } from '../../../state/use-tenant';
 import { IconButton } from '../../../ui/button';
 import { formatMoment } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
@@ -72,10 +73,12 @@ export function IncidentGuide({ incident, isLive, onClose }: IncidentGuideProps)
 
 function Sections({ incident, isLive }: { readonly incident: Incident; readonly isLive: boolean }) {
   const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
   const lead = leadFinding(incident);
   const { evidence, risk, steps } = describeFinding(t, lead);
   const others = incident.findings.filter((one) => one !== lead);
   const isOpen = incident.phase === 'open';
+  const isProviders = isTenant && ['server', 'meta', 'cluster'].includes(lead.subjects[0].kind);
   // What must not be done for a critical consequence matters as much as for the cause.
   const warned = [lead, ...others.filter(({ phase, severity }) => phase === 'open' && severity === 'P1')];
   return (
@@ -96,7 +99,12 @@ function Sections({ incident, isLive }: { readonly incident: Incident; readonly 
           )}
         </Section>
       )}
-      {isOpen && (
+      {isOpen && isProviders && (
+        <Section title={t('incidents:guide.steps')}>
+          <p>{t('incidents:forProvider.all')}</p>
+        </Section>
+      )}
+      {isOpen && !isProviders && (
         <>
           <Section title={t('incidents:guide.steps')}>
             <ol className="flex list-decimal flex-col gap-1.5 pl-5 marker:text-text-3">
@@ -104,6 +112,7 @@ function Sections({ incident, isLive }: { readonly incident: Incident; readonly 
                 <li key={step}>{step}</li>
               ))}
             </ol>
+            {isTenant && <p className="text-text-2">{t('incidents:forProvider.some')}</p>}
           </Section>
           <Section title={t('incidents:guide.avoid')}>
             {[...new Set(warned.map((one) => describeFinding(t, one).avoid))].map((avoid) => (
