@@ -22,7 +22,7 @@ audit() {
 }
 
 observers() {
-  if nsc describe account --name SYS --field nats.exports | grep -qF '"$SYS.REQ.ACCOUNT.*.*"'; then
+  if has_export '$SYS.REQ.ACCOUNT.*.*'; then
     echo 'SYS exports $SYS.REQ.ACCOUNT.*.*, which overlaps an export for observers. If no account imports it, run:' >&2
     echo "  nsc delete export --account SYS --subject '\$SYS.REQ.ACCOUNT.*.*'" >&2
     exit 1
@@ -50,16 +50,41 @@ observers() {
   nsc generate creds --account MON --name observer --output-file observer.creds
 }
 
+# A tenant without the service imports its own JSZ. nsc's default export lets each account import its own requests.
+tenant() {
+  own='$SYS.REQ.ACCOUNT.'$(key_of "$1").JSZ
+  if has_export '$SYS.REQ.ACCOUNT.*.*'; then
+    nsc add import --account "$1" --src-account "$(key_of SYS)" --remote-subject "$own" --name "$own" --service
+  else
+    has_export '$SYS.REQ.ACCOUNT.*.JSZ' ||
+      nsc add export --account SYS --subject '$SYS.REQ.ACCOUNT.*.JSZ' --private --service --response-type Stream
+    activate SYS "$1" "$own" "$own"
+  fi
+}
+
 # share FROM TO SUBJECT LOCAL_SUBJECT [OPTIONS OF THE EXPORT]
 # The export is private, because any account of the operator could import a public one.
 share() {
   from=$1 to=$2 subject=$3 local_subject=$4
   shift 4
-  key=$(nsc describe account --name "$to" --field sub | tr -d '"')
-  nsc add export --account "$from" --subject "$subject" --private "$@"
-  nsc generate activation --account "$from" --subject "$subject" --target-account "$key" --output-file "$temp/token"
-  nsc add import --account "$to" --token "$temp/token" --name "$local_subject" --local-subject "$local_subject"
+  has_export "$subject" "$from" || nsc add export --account "$from" --subject "$subject" --private "$@"
+  activate "$from" "$to" "$subject" "$local_subject"
+}
+
+# activate FROM TO SUBJECT LOCAL_SUBJECT
+activate() {
+  nsc generate activation --account "$1" --subject "$3" --target-account "$(key_of "$2")" --output-file "$temp/token"
+  nsc add import --account "$2" --token "$temp/token" --name "$4" --local-subject "$4"
   rm "$temp/token"
+}
+
+# has_export SUBJECT [ACCOUNT]
+has_export() {
+  nsc describe account --name "${2-SYS}" --field nats.exports | grep -qF "\"$1\""
+}
+
+key_of() {
+  nsc describe account --name "$1" --field sub | tr -d '"'
 }
 
 temp=$(mktemp -d)
@@ -68,10 +93,11 @@ trap 'rm -r "$temp"' EXIT
 case "$#:${1-}" in
   1:system-user) system_user ;;
   2:access) access "$2" ;;
+  2:tenant) tenant "$2" ;;
   1:audit) audit ;;
   1:observers) observers ;;
   *)
-    echo 'Usage: sh accounts.sh system-user | access ACCOUNT | audit | observers' >&2
+    echo 'Usage: sh accounts.sh system-user | access ACCOUNT | tenant ACCOUNT | audit | observers' >&2
     exit 2
     ;;
 esac

@@ -28,6 +28,10 @@ import { isAtLeast } from './version.mjs';
 
 const JETSTREAM_ACCOUNTS = ['APP', 'ORDERS'];
 
+/** The one account that imports its own JSZ, so that its users can be tenants without the service. */
+const TENANT = 'ORDERS';
+const TENANT_REQUEST = `$SYS.REQ.ACCOUNT.${TENANT}.JSZ`;
+
 /**
  * Requests that the observer may send. CONNZ and SUBSZ are excluded because they expose other users' addresses and
  * inboxes.
@@ -114,7 +118,9 @@ function systemAccount(admin, hasObserver, isAdministered) {
   const parts = [`users: [ ${user(admin)} ]`];
   if (isAdministered) parts.push(list('imports', JETSTREAM_ACCOUNTS.flatMap(accountImports)));
   if (hasObserver) {
-    parts.push(list('exports', [...OBSERVER_REQUESTS.map(serviceToMon), ...OBSERVER_EVENTS.map(streamToMon)]));
+    const toTenant = `{ service: "${TENANT_REQUEST}", response_type: stream, accounts: [${TENANT}] }`;
+    const toMon = [...OBSERVER_REQUESTS.map(serviceToMon), ...OBSERVER_EVENTS.map(streamToMon)];
+    parts.push(list('exports', [...toMon, toTenant]));
   }
   return block('"$SYS"', parts);
 }
@@ -146,6 +152,8 @@ function jetStreamAccount(name, login, isAdministered, limits = 'enabled') {
         '{ stream: "$JS.EVENT.ADVISORY.>", accounts: ["$SYS"] }',
       ]),
     );
+    if (name === TENANT)
+      parts.push(list('imports', [`{ service: { account: "$SYS", subject: "${TENANT_REQUEST}" } }`]));
   }
   return block(name, parts);
 }
