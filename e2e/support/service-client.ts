@@ -52,8 +52,8 @@ export function knock({ url }: Listener, headers: RequestHeaders, path = '/engin
 }
 
 /** Opens the socket as a page of the given build does. */
-export async function openSocket({ url }: Listener, headers: RequestHeaders, build: string) {
-  const socket = new WebSocket(`${url}/engine?build=${build}`, { headers });
+export async function openSocket({ url }: Listener, headers: RequestHeaders, build: string, protocols: string[] = []) {
+  const socket = new WebSocket(`${url}/engine?build=${build}`, protocols, { headers });
   const codec = new Codec();
   const messages: FromEngine[] = [];
   socket.on('message', (data: Buffer, isBinary) => {

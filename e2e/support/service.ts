@@ -81,6 +81,11 @@ export function sharedService(options: TestServiceOptions): Promise<TestService>
   return service;
 }
 
+/** Runs once the services that are started after this call have stopped. */
+export function afterServices(cleanUp: () => unknown) {
+  cleanUps.push(cleanUp);
+}
+
 export async function stopServices() {
   shared.clear();
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();

@@ -1,5 +1,7 @@
 // @ts-check
 import { createServer } from 'node:http';
+import * as v from 'valibot';
+import { embedSetting } from '../../src/domain/session/installation/embed-setting.mjs';
 import { securityHeaders } from '../../src/service/http/headers.mjs';
 import { end, targetOf } from '../../src/service/http/respond.mjs';
 import { readBuild, sendFile } from '../../src/service/http/static-files.mjs';
@@ -12,20 +14,34 @@ import { demoLogins } from './demo-logins.mjs';
  * @property {string} root folder of the built app
  * @property {number} [port] defaults to a free port
  * @property {readonly string[]} wsOrigins what the page may connect to, such as `ws://127.0.0.1:8080`
- * @property {readonly string[]} [frameAncestors] origins that may frame `embed.html`
+ * @property {object} [config] served as `config.json`, in place of the folder's
  * @property {Demo} [demo] credentials of a demo cluster, served in exchange for its code
  */
+
+const configPath = '/config.json';
+const withEmbed = v.pipe(v.string(), v.trim(), v.parseJson(), v.object({ embed: embedSetting }));
+
+/**
+ * None if the setting has an error, which the console reports.
+ * @param {Buffer | undefined} config
+ */
+function frameOriginsIn(config) {
+  const read = v.safeParse(withEmbed, config?.toString());
+  return read.success ? read.output.embed.origins : [];
+}
 
 /**
  * Serves the built app as a static host would, on 127.0.0.1. A foreign `Host` is rejected to prevent DNS rebinding.
  * @param {PageServerOptions} options
- * @returns {Promise<{ url: string, port: number, close: () => Promise<void>, setWsOrigins: (origins: readonly string[]) => void }>}
- *   `url` has no trailing slash. `setWsOrigins` exists because the servers need the page's origin before they start
+ * @returns {Promise<{ url: string, port: number, close: () => Promise<void>, setWsOrigins: (origins: readonly string[]) => void, setConfig: (config: object) => void }>}
+ *   `url` has no trailing slash. The setters exist because servers and hosts need the page's origin before they start
  */
 export async function servePages(options) {
   let wsOrigins = options.wsOrigins;
   const answerDemo = options.demo === undefined ? undefined : demoLogins(options.demo);
   const files = readBuild(options.root);
+  const setConfig = (/** @type {object} */ config) => void files.set(configPath, Buffer.from(JSON.stringify(config)));
+  if (options.config !== undefined) setConfig(options.config);
 
   // An error while handling a request fails only that request.
   const server = createServer((request, response) => {
@@ -44,8 +60,7 @@ export async function servePages(options) {
     const port = /** @type {import('node:net').AddressInfo} */ (server.address()).port;
     const origins = [`127.0.0.1:${port}`, `localhost:${port}`];
     const path = targetOf(request)?.pathname;
-    const frameAncestors = path === '/embed.html' ? options.frameAncestors : undefined;
-    const headers = securityHeaders({ wsOrigins, ...(frameAncestors && { frameAncestors }) });
+    const headers = securityHeaders({ wsOrigins, frameOrigins: frameOriginsIn(files.get(configPath)) }, path);
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
 
     if (!origins.includes(request.headers.host ?? '')) return end(response, 421, 'This server only serves 127.0.0.1.');
@@ -71,6 +86,7 @@ export async function servePages(options) {
     url: `http://127.0.0.1:${port}`,
     port,
     setWsOrigins: (origins) => void (wsOrigins = origins),
+    setConfig,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

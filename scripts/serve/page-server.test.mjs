@@ -23,7 +23,7 @@ beforeAll(async () => {
   pages = await servePages({
     root: `${folder}/root`,
     wsOrigins: ['ws://127.0.0.1:9'],
-    frameAncestors: ['https://console.example'],
+    config: { embed: { origins: ['https://console.example'] } },
     demo: {
       code,
       credentials: () => ({ name: 'C1', urls: ['ws://127.0.0.1:9'], logins: { admin: { user: 'admin' } } }),

@@ -8,6 +8,8 @@ export interface ServedCluster extends ClusterTag {
   readonly holder: SessionHolder;
   readonly files: ServiceFiles;
   readonly webhook: Webhook | null;
+  /** The origins that may frame its `embed.html`. */
+  readonly frameOrigins: readonly string[];
 }
 
 export type ServedClusters = readonly [ServedCluster, ...ServedCluster[]];

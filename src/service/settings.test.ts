@@ -17,7 +17,10 @@ const refusalOf = (result: Result<unknown, StartFailure>) =>
 
 describe('--config', () => {
   it('is optional', () => {
-    expect(readSettings(undefined, vi.fn())).toEqual({ ok: true, value: { accountPrefix: '{account}.$JS.API' } });
+    expect(readSettings(undefined, vi.fn())).toEqual({
+      ok: true,
+      value: { settings: { accountPrefix: '{account}.$JS.API' }, frameOrigins: [] },
+    });
   });
 
   it('gives the account prefix and the audit target, and warns about what it ignores', () => {
@@ -26,9 +29,12 @@ describe('--config', () => {
     expect(readSettings(file, warn)).toEqual({
       ok: true,
       value: {
-        accountPrefix: 'JS.{account}',
-        audit: { policy: 'required', subject: 'audit.console.{user}' },
-        thresholds: {},
+        settings: {
+          accountPrefix: 'JS.{account}',
+          audit: { policy: 'required', subject: 'audit.console.{user}' },
+          thresholds: {},
+        },
+        frameOrigins: [],
       },
     });
     expect(warn.mock.calls).toEqual([[`${file}: "colour" is ignored.`]]);
@@ -42,6 +48,7 @@ describe('--config', () => {
     ['[]', 'a single JSON object'],
     ['{ "audit": {} }', '"audit.policy" is missing'],
     ['{ "audit": { "policy": "always" } }', '"audit.policy" has a wrong value'],
+    ['{ "embed": { "origins": ["https://*.example.com"] } }', '"embed.origins.0" has a wrong value. Write "embed"'],
     ['{ "audti": { "policy": "required" } }', 'may be a misspelt "audit"'],
   ])('refuses %j', (content, problem) => {
     expect(refusalOf(readSettings(fileWith(content), vi.fn()))).toContain(problem);

@@ -1,5 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { defaults, faultsThatMayHideAudit, readConfig } from '../domain/session/installation/config';
+import {
+  defaults,
+  faultsThatMayHideAudit,
+  readConfig,
+  type InstallationConfig,
+} from '../domain/session/installation/config';
 import type { ConfigFault } from '../domain/session/installation/config-fault';
 import type { InstallationSettings } from '../engine/protocol';
 import { decodeText } from '../lib/unicode-text';
@@ -9,12 +14,29 @@ import type { StartFailure } from './failure';
 /** A shorter code could be guessed. */
 const minCodeLength = 22;
 
+const originsRule =
+  'Write "embed": { "origins": ["https://cloud.example.com"] }. Each origin is exact and in lower case, with no ' +
+  'wildcard, path, final "/" or default port. Plain http is only for localhost and 127.0.0.1.';
+
+/** What the service takes from a cluster's `config.json`. */
+export interface ClusterConfig {
+  readonly settings: InstallationSettings;
+  readonly frameOrigins: readonly string[];
+}
+
 /** Reads `config.json`. A file with errors is refused, because it may require an audit record. */
 export function readSettings(
   file: string | undefined,
   warn: (text: string) => void,
-): Result<InstallationSettings, StartFailure> {
-  if (file === undefined) return ok({ accountPrefix: defaults.accountPrefix });
+): Result<ClusterConfig, StartFailure> {
+  if (file === undefined) return ok({ settings: { accountPrefix: defaults.accountPrefix }, frameOrigins: [] });
+  const config = readConfigFile(file, warn);
+  if (!config.ok) return config;
+  const { accountPrefix, audit, thresholds, embed } = config.value;
+  return ok({ settings: { accountPrefix, audit, thresholds }, frameOrigins: embed.origins });
+}
+
+export function readConfigFile(file: string, warn: (text: string) => void): Result<InstallationConfig, StartFailure> {
   const bytes = read(file, '--config');
   if (!bytes.ok) return bytes;
   const parsed = readConfig(bytes.value);
@@ -22,11 +44,12 @@ export function readSettings(
   if (faults.length > 0)
     return err({
       problem: `${file} is invalid: ${faults.map(describe).join('; ')}.`,
-      next: 'Correct it. The settings are listed in docs/deploy.md.',
+      next: faults.some((fault) => 'part' in fault && fault.part === 'embed')
+        ? originsRule
+        : 'Correct it. The settings are listed in docs/deploy.md.',
     });
   for (const fault of parsed.faults) warn(`${file}: ${describe(fault)}.`);
-  const { accountPrefix, audit, thresholds } = parsed.config;
-  return ok({ accountPrefix, audit, thresholds });
+  return ok(parsed.config);
 }
 
 /** Reads a code that works any number of times: that of an address, or the token for metrics. `null` without a file. */

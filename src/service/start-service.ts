@@ -4,6 +4,8 @@ import { siteOf } from './access/site';
 import { waysForPeople } from './access/ways-in';
 import { openClusters } from './clusters/open-clusters';
 import type { StartFailure } from './failure';
+import { FrameTokens } from './frames/frame-tokens';
+import { frameWay } from './frames/frame-way';
 import { listen } from './http/listen';
 import { PageSockets } from './http/page-sockets';
 import { route } from './http/routes';
@@ -42,15 +44,16 @@ export async function startService(
   const site = siteOf(setup.access, port);
   const { url } = site;
   walls.provision(setup.wallCode, clusters[0].id);
+  const frameTokens = new FrameTokens(Date.now);
   const gate = new Gate(
     site,
-    [wallWay(site, walls), ...waysForPeople(site, stateFolder, setup, terminal)],
+    [frameWay(frameTokens), wallWay(site, walls), ...waysForPeople(site, stateFolder, setup, terminal)],
     setup.metricsToken,
   );
   const sockets = new PageSockets(gate, clusters);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
-    route({ pages: setup.pages, gate, sockets, clusters, walls, metrics }, request, response).catch(
+    route({ pages: setup.pages, gate, sockets, clusters, walls, frameTokens, metrics }, request, response).catch(
       (error: unknown) => {
         if (!request.readableAborted) fault(error);
         response.destroy();

@@ -50,7 +50,7 @@ export async function readInstallation(engine: EngineClient): Promise<void> {
 }
 
 /** Only a missing file means the defaults. Any other failure may hide an audit setting. */
-async function fetchConfig(): Promise<ParsedInstallationConfig> {
+export async function fetchConfig(): Promise<ParsedInstallationConfig> {
   const failed = (fault: ConfigFault): ParsedInstallationConfig => ({ config: defaults, faults: [fault] });
   try {
     const reply = await fetch('config.json', { cache: 'no-store', signal: AbortSignal.timeout(fetchTimeout) });

@@ -8,6 +8,10 @@ import { bearerOf, isSame } from './secrets';
 import type { Site } from './site';
 
 const foreignOrigin: HttpRefusal = { status: 403, text: 'Only the pages of this service may use it.' };
+const unknownProgram: HttpRefusal = {
+  status: 403,
+  text: `${foreignOrigin.text} A program needs a token of --auth-tokens, as "Authorization: Bearer TOKEN".`,
+};
 const notSignedIn: HttpRefusal = { status: 401, text: 'This browser is not signed in.' };
 const notOffered: HttpRefusal = { status: 403, text: 'This service does not offer this way to sign in.' };
 const noMetricsToken: HttpRefusal = {
@@ -31,8 +35,9 @@ export class Gate {
   async admit(request: IncomingMessage, place: Place): Promise<Result<Admission, HttpRefusal>> {
     const ask = (way: WayIn) => way.admit(request, place);
     if (this.site.isFromOwnPage(request)) return (await firstDecision(this.ways, ask)) ?? err(notSignedIn);
-    const ways = isFromBrowser(request) ? [] : this.ways.filter(({ admitsPrograms }) => admitsPrograms);
-    return (await firstDecision(ways, ask)) ?? err(foreignOrigin);
+    if (isFromBrowser(request)) return err(foreignOrigin);
+    const ways = this.ways.filter(({ admitsPrograms }) => admitsPrograms);
+    return (await firstDecision(ways, ask)) ?? err(unknownProgram);
   }
 
   /** Exchanges a proof for a `Set-Cookie` header. `null`: the browser keeps the cookie that it has. */

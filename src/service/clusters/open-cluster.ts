@@ -45,7 +45,7 @@ const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noRep
 
 /** Creates everything that belongs to one cluster. Connects to nothing yet. */
 export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promise<OpenCluster> {
-  const { id, target, accounts, settings } = setup;
+  const { id, target, accounts, settings, frameOrigins } = setup;
   const { state, label, build, terminal } = deps;
   const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
   const clock = systemClock();
@@ -81,7 +81,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       onError: holder.fault,
     });
   return {
-    served: { id, label, holder, files: { awaited: new AwaitedRanges(clock), downloads }, webhook },
+    served: { id, label, holder, files: { awaited: new AwaitedRanges(clock), downloads }, webhook, frameOrigins },
     metrics: () => ({ context: label, view: holder.view, webhook, now: clock.now() }),
     async start() {
       const signedIn = await session.start();

@@ -1,24 +1,22 @@
-import type { InstallationSettings } from '../../engine/protocol';
 import { invariant } from '../../lib/invariant';
 import { err, ok, type Result } from '../../lib/result';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { resolveAccountTarget, resolveTarget, type NatsTarget } from '../nats/target';
-import { readSettings } from '../settings';
+import { readSettings, type ClusterConfig } from '../settings';
 import { safeName } from '../state/safe-name';
 import { terminalOf, type Terminal } from '../terminal';
 import { ambiguousClusters, ambiguousOptions, foreignAccount } from './ambiguity';
 import { forCluster, splitLabel } from './labels';
 
 /** What the command line says about one cluster. */
-export interface ClusterSetup {
+export interface ClusterSetup extends ClusterConfig {
   /** Names its path and its state. Derived from the label, unless the state folder has kept an earlier one. */
   readonly id: string;
   /** As given, or else the target's name. */
   readonly label: string;
   readonly target: NatsTarget;
   readonly accounts: readonly NatsTarget[];
-  readonly settings: InstallationSettings;
 }
 
 /** In the order of the command line. */
@@ -62,7 +60,7 @@ export function readClusters(
     const config = configs.findLast((one) => one.label === label) ?? configs.findLast((one) => one.label === null);
     const settings = readSettings(config?.value, warn);
     if (!settings.ok) return settings;
-    clusters.push({ id: safeName(label), label, target, accounts: users, settings: settings.value });
+    clusters.push({ id: safeName(label), label, target, accounts: users, ...settings.value });
   }
   const [first, ...rest] = clusters;
   invariant(first !== undefined, 'there is a target even without --context');

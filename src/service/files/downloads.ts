@@ -15,7 +15,7 @@ export const reservedBytes = 64 * 1024 * 1024;
 
 /** A finished download. Its content is `head`, followed by the file at `path`. */
 export interface KeptDownload {
-  /** The name of the person who started it. Nobody else can save it. */
+  /** The `holderKey` of the person who started it. Nobody else can save it. */
   readonly owner: string;
   readonly path: string;
   readonly head: Uint8Array;

@@ -1,12 +1,19 @@
 // @ts-check
+/** The only document that can be framed. */
+const framePath = '/embed.html';
+/** The only file that other origins can read. */
+const sdkPath = '/conclave-embed.js';
+
 /**
  * Headers for every response, including errors and especially worker files: a worker does not inherit its page's policy
  * but uses the one it was served with.
- * @param {{ wsOrigins: readonly string[], frameAncestors?: readonly string[] }} options origins such as `ws://127.0.0.1:8080`;
- *   `frameAncestors`: origins that may frame this document; none by default
+ * @param {{ wsOrigins: readonly string[], frameOrigins?: readonly string[] }} options `wsOrigins` such as
+ *   `ws://127.0.0.1:8080`; `frameOrigins` from `embed.origins`
+ * @param {string | null} [path] of the file, from the root of the pages
  * @returns {Record<string, string>}
  */
-export function securityHeaders({ wsOrigins, frameAncestors = [] }) {
+export function securityHeaders({ wsOrigins, frameOrigins = [] }, path = null) {
+  const frameAncestors = path === framePath ? frameOrigins : [];
   const policy = [
     ...directives(wsOrigins),
     `frame-ancestors ${frameAncestors.length === 0 ? "'none'" : frameAncestors.join(' ')}`,
@@ -19,6 +26,8 @@ export function securityHeaders({ wsOrigins, frameAncestors = [] }) {
     'Cross-Origin-Opener-Policy': 'same-origin',
     // This header cannot list origins, so it is omitted when any origin may frame the page.
     ...(frameAncestors.length === 0 ? { 'X-Frame-Options': 'DENY' } : {}),
+    // A page on another origin cannot load a module without it.
+    ...(path === sdkPath ? { 'Access-Control-Allow-Origin': '*' } : {}),
   };
 }
 

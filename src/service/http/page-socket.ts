@@ -4,6 +4,7 @@ import { Codec } from '../../engine/codec';
 import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
 import { servePage, type ServedPage } from '../../engine/serve-page';
 import { sessionOps } from '../../engine/session-ops';
+import { holderKey } from '../access/holder';
 import { PageFiles } from '../files/page-files';
 import { concealFrom } from '../guard/conceal';
 import { pageLimits } from '../guard/limits';
@@ -56,7 +57,7 @@ class SocketPage {
     this.#codec = new Codec(this.#files);
     // The page needs the service's time before it shows any age.
     this.#send({ type: 'beat', seq: 0, at: clock.now(), link: holder.status.link });
-    const service = { person: person.name, openDownload: () => downloads.openDownload(person.name) };
+    const service = { person: person.name, openDownload: () => downloads.openDownload(holderKey(person)) };
     const ops = sessionOps(holder, { closed: this.#closed.signal, service });
     this.#page = servePage(holder, ops, (message) => this.#fromEngine(message));
     socket.on('close', () => this.#stop());

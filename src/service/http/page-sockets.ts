@@ -2,8 +2,10 @@ import { STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { DurationMs } from '../../domain/base/time';
+import { frameProtocol } from '../../domain/session/access/frame-tokens';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { holderKey, rightsKey } from '../access/holder';
 import { pageLimits } from '../guard/limits';
 import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
@@ -68,11 +70,11 @@ export class PageSockets {
     return [...this.#pages.values()].filter(({ admission }) => admission.session === session).length;
   }
 
-  /** Gives the pages of a session its newest admission, since one by a proxy lasts only minutes. */
+  /** Gives the pages of a session its newest admission, since one by a proxy or a frame token lasts only minutes. */
   renew(admission: Admission): void {
     for (const [socket, page] of this.#pages) {
       if (page.admission.session !== admission.session) continue;
-      if (page.admission.person.role === admission.person.role) page.admission = admission;
+      if (rightsKey(page.admission.person) === rightsKey(admission.person)) page.admission = admission;
       else expel(socket, page);
     }
   }
@@ -89,7 +91,8 @@ export class PageSockets {
   }
 
   #hasRoomFor({ person }: Admission): boolean {
-    const own = [...this.#pages.values()].filter(({ admission }) => admission.person.name === person.name);
+    const holder = holderKey(person);
+    const own = [...this.#pages.values()].filter(({ admission }) => holderKey(admission.person) === holder);
     return !this.#isClosed && this.#pages.size < maxPages && own.length < maxPagesOfPerson;
   }
 
@@ -103,9 +106,10 @@ export class PageSockets {
 
   #readmit(): void {
     for (const [socket, page] of this.#pages) {
-      const check = page.admission.isStillValid().catch(() => false);
+      const { admission } = page;
+      const check = admission.isStillValid().catch(() => false);
       void check.then((isValid) => {
-        if (!isValid) expel(socket, page);
+        if (!isValid && page.admission === admission) expel(socket, page);
       });
     }
   }
@@ -113,7 +117,9 @@ export class PageSockets {
 
 function socketServer(maxPayload: number): WebSocketServer {
   const perMessageDeflate = { zlibDeflateOptions: { level: 1 } };
-  return new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, perMessageDeflate });
+  // By default the first is sent back, which may be a token.
+  const handleProtocols = (offered: Set<string>) => offered.has(frameProtocol) && frameProtocol;
+  return new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, perMessageDeflate, handleProtocols });
 }
 
 /** From now on, the page runs nothing. The page asks why, and comes back if it may. */

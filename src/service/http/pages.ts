@@ -15,7 +15,7 @@ export function readPages(folder: string, build: string): Result<ReadonlyMap<str
     return err({ problem: `The pages in ${folder} are from another build than this program.`, next });
   for (const [path, content] of files)
     if (path.endsWith('.html')) files.set(path, Buffer.from(content.toString().replace('<head>', `<head>${marker}`)));
-  // The service applies the settings itself.
+  // The service has its own, from --config.
   files.delete('/config.json');
   return ok(files);
 }

@@ -2,12 +2,12 @@ import type { ServerResponse } from 'node:http';
 import type { HttpRefusal } from '../access/admission';
 import { end } from './respond.mjs';
 
-export function send(response: ServerResponse, type: string, body: string): void {
-  response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(body);
+export function send(response: ServerResponse, type: string, body: string, status = 200): void {
+  response.writeHead(status, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(body);
 }
 
-export function sendJson(response: ServerResponse, body: unknown): void {
-  send(response, 'application/json', JSON.stringify(body));
+export function sendJson(response: ServerResponse, body: unknown, status = 200): void {
+  send(response, 'application/json', JSON.stringify(body), status);
 }
 
 export function refuse(response: ServerResponse, { status, text, headers = {} }: HttpRefusal): void {

@@ -2,9 +2,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { may, roleNeededFor, type Operation } from '../../domain/session/access/roles';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { holderKey } from '../access/holder';
 import { listClusters } from '../clusters/cluster-list';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
+import type { FrameTokens } from '../frames/frame-tokens';
+import { frameTokensPath, serveFrameTokens } from '../frames/tokens-route';
 import { metricsType } from '../metrics';
 import type { ServedClusters } from '../served-cluster';
 import { serveOutsideClusters } from './cluster-paths';
@@ -25,6 +28,7 @@ export interface RouteDeps {
   readonly sockets: PageSockets;
   readonly clusters: ServedClusters;
   readonly walls: Walls;
+  readonly frameTokens: FrameTokens;
   readonly metrics: () => string;
 }
 
@@ -32,9 +36,11 @@ export interface RouteDeps {
 export async function route(deps: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const foreign = deps.gate.site.enter(request);
   const wsOrigins = deps.gate.site.socketOrigins(request);
-  for (const [name, value] of Object.entries(securityHeaders({ wsOrigins }))) response.setHeader(name, value);
   const place = placeOf(request, deps.clusters);
   const path = place.ok ? place.value.target.pathname : null;
+  const frameOrigins = place.ok && foreign === null ? place.value.cluster.frameOrigins : [];
+  for (const [name, value] of Object.entries(securityHeaders({ wsOrigins, frameOrigins }, path)))
+    response.setHeader(name, value);
   // Not the state of the cluster: a supervisor would remove the console just when it is needed. Probes send any host.
   if (path === '/livez' || path === '/readyz') end(response, 200, 'ok');
   // So do scrapers, and a site that borrows this machine's address does not have the token.
@@ -67,10 +73,14 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
     });
   else if (path === '/walls' || path.startsWith('/walls/'))
     await guarded('manageWalls', ({ person }) => serveWalls(deps, call, person));
+  else if (path === frameTokensPath || path.startsWith(`${frameTokensPath}/`))
+    await guarded('issueFrameTokens', (issuer) => serveFrameTokens(deps.frameTokens, call, issuer));
   else if (path.startsWith(`/${filesPath}`))
     await guarded('transferFiles', ({ person }) =>
-      serveFileRequest(cluster.files, person.name, target, request, response),
+      serveFileRequest(cluster.files, holderKey(person), target, request, response),
     );
+  // The service applies the other settings itself. This one is public anyway, in a header.
+  else if (path === '/config.json') sendJson(response, { embed: { origins: cluster.frameOrigins } });
   else sendFile(deps.pages, path, request, response);
 }
 

@@ -4,6 +4,8 @@ import { signInHeaders } from '../../domain/session/access/sign-in';
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal, Proof } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { rightsKey } from '../access/holder';
+import { digest } from '../access/secrets';
 import { parseJson } from '../state/json-file';
 import type { PageSockets } from './page-sockets';
 import type { HttpCall } from './place';
@@ -29,6 +31,7 @@ export async function serveSession(gate: Gate, sockets: PageSockets, call: HttpC
   if (!admitted.ok) refuse(response, admitted.error);
   else if (request.method !== 'DELETE') {
     sockets.renew(admitted.value);
+    response.setHeader(signInHeaders.holder, digest(rightsKey(admitted.value.person)));
     end(response, 200, 'Signed in.');
   } else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
   else {

@@ -19,6 +19,8 @@ export const signInHeaders = {
   reason: 'Conclave-Reason',
   /** Of the person without a role, percent-encoded. */
   name: 'Conclave-Name',
+  /** Of who is signed in. It changes with their name, role, account or scopes. */
+  holder: 'Conclave-Holder',
 } as const;
 
 /** What is typed into the sign-in form. */

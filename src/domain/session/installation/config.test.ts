@@ -7,6 +7,7 @@ const whole: InstallationConfig = {
   audit: { subject: 'audit.{user}', policy: 'required' },
   allowWriting: true,
   thresholds: {},
+  embed: { origins: ['https://cloud.example.com'] },
 };
 const json = JSON.stringify(whole, null, 2);
 const utf8 = (text: string) => new TextEncoder().encode(text);

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { AuditPolicy, AuditTarget } from './audit-target';
 import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
+import { embedSetting } from './embed-setting.mjs';
 import { maybeAudit } from './maybe-audit';
 import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds';
 
@@ -17,6 +18,8 @@ export interface InstallationConfig {
   readonly allowWriting: boolean;
   /** Of the diagnosis rules. */
   readonly thresholds: Thresholds;
+  /** `origins`: of the pages that may show `embed.html` in a frame. */
+  readonly embed: { readonly origins: readonly string[] };
 }
 
 /** The parsed file. Invalid settings are treated as absent. */
@@ -31,6 +34,7 @@ export const defaults: InstallationConfig = {
   audit: null,
   allowWriting: false,
   thresholds: {},
+  embed: { origins: [] },
 };
 
 const server = v.object({ name: v.string(), urls: v.pipe(v.array(v.string()), v.minLength(1)) });
@@ -79,6 +83,7 @@ export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
     audit: setting<AuditTarget | null>('audit', audit, defaults.audit),
     allowWriting: setting('allowWriting', v.boolean(), defaults.allowWriting),
     thresholds: Object.hasOwn(file, 'thresholds') ? readThresholds(file['thresholds'], faults) : {},
+    embed: setting('embed', embedSetting, defaults.embed),
   };
   return { config, faults: [...faults, ...unknownFields(file, listed)] };
 }
@@ -115,6 +120,7 @@ function unknownFields(file: JsonFields, servers: readonly unknown[]): readonly 
     ['', file, defaults],
     ['thresholds.', file['thresholds'], thresholdTable],
     ['audit.', file['audit'], audit.entries],
+    ['embed.', file['embed'], embedSetting.entries],
     ...servers.map((one, at): [string, unknown, object] => [`servers.${String(at)}.`, one, server.entries]),
   ];
   return parts.flatMap(([path, part, known]) =>

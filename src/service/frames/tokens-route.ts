@@ -1,0 +1,79 @@
+import { text } from 'node:stream/consumers';
+import type { Person } from '../../domain/session/access/roles';
+import { err, ok, type Result } from '../../lib/result';
+import type { Admission, HttpRefusal } from '../access/admission';
+import type { HttpCall } from '../http/place';
+import { refuse, sendJson } from '../http/reply';
+import { tokenLimits, type FrameTokens, type IssuedToken } from './frame-tokens';
+import { readTokenRequest } from './token-request';
+
+export const frameTokensPath = '/frame-tokens';
+
+const maxBodyBytes = 4096;
+
+const noSuchRequest: HttpRefusal = {
+  status: 405,
+  text: 'POST /frame-tokens issues a token. DELETE /frame-tokens/ID and DELETE /frame-tokens?name=NAME revoke.',
+};
+const tooLong: HttpRefusal = {
+  status: 413,
+  text: `The body needs a Content-Length of at most ${String(maxBodyBytes)} bytes.`,
+  headers: { Connection: 'close' },
+};
+const otherAccount: HttpRefusal = { status: 403, text: 'You can issue tokens only for your own account.' };
+const invalidQuery: HttpRefusal = {
+  status: 400,
+  text: "Name a token as /frame-tokens/ID, or a person's as /frame-tokens?name=NAME, optionally with &account=ACCOUNT.",
+};
+const tooMany: Readonly<Record<keyof typeof tokenLimits, HttpRefusal>> = {
+  inAll: { status: 503, text: `The service has ${String(tokenLimits.inAll)} valid frame tokens, which is its limit.` },
+  ofPerson: { status: 429, text: `This person has ${String(tokenLimits.ofPerson)} valid tokens, which is the limit.` },
+};
+
+/**
+ * Issues and revokes the tokens of the cluster under whose path it is asked. The issuer is an administrator without
+ * scopes, so only an account can limit what it gives.
+ */
+export async function serveFrameTokens(tokens: FrameTokens, call: HttpCall, issuer: Admission): Promise<void> {
+  const { request, response, target } = call;
+  const isIssue = request.method === 'POST' && target.pathname === frameTokensPath;
+  const result = isIssue ? await issue(tokens, call, issuer) : revoke(tokens, call, issuer.person);
+  if (result.ok) sendJson(response, result.value, isIssue ? 201 : 200);
+  else refuse(response, result.error);
+}
+
+async function issue(
+  tokens: FrameTokens,
+  { request, cluster }: HttpCall,
+  issuer: Admission,
+): Promise<Result<IssuedToken, HttpRefusal>> {
+  if (!(Number(request.headers['content-length']) <= maxBodyBytes)) return err(tooLong);
+  const asked = readTokenRequest(await text(request));
+  if (!asked.ok) return err({ status: 400, text: asked.error });
+  if (!isWithin(issuer.person, asked.value.person)) return err(otherAccount);
+  const issued = tokens.issue({ ...asked.value, cluster: cluster.id, isIssuerValid: issuer.isStillValid });
+  return issued.ok ? issued : err(tooMany[issued.error]);
+}
+
+function revoke(
+  tokens: FrameTokens,
+  { request, target, cluster }: HttpCall,
+  issuer: Person,
+): Result<{ readonly revoked: number }, HttpRefusal> {
+  if (request.method !== 'DELETE') return err(noSuchRequest);
+  const id = target.pathname.slice(frameTokensPath.length + 1);
+  const { name, account, ...others } = Object.fromEntries(target.searchParams);
+  const isValid = id === '' ? name !== undefined && Object.keys(others).length === 0 : target.search === '';
+  if (!isValid) return err(invalidQuery);
+  const isNamed = (person: Person) =>
+    person.name === name?.normalize() && (account === undefined || person.account === account);
+  const revoked = tokens.revoke(
+    cluster.id,
+    (token) => isWithin(issuer, token.person) && (token.id === id || isNamed(token.person)),
+  );
+  return ok({ revoked });
+}
+
+function isWithin(issuer: Person, person: Person): boolean {
+  return issuer.account === undefined || issuer.account === person.account;
+}
