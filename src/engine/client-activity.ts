@@ -47,7 +47,7 @@ export class ClientActivity {
   #own: ReadonlyMap<AccountId, Transport> = new Map();
   /** At the last model: the own connections that have a socket, and the accounts with a paused channel. */
   #ways = new Map<AccountId, Transport | 'paused'>();
-  #coverage: ReadonlyMap<string, AdvisoryCoverage> = new Map();
+  readonly #coverage = new Map<AccountId, AdvisoryCoverage>();
 
   constructor(deps: ClientActivityDeps) {
     const { clock, history, onError } = deps;
@@ -83,10 +83,10 @@ export class ClientActivity {
     if (previous) listPolledChanges({ log: activity.log, failedMessages }, [previous, model], since, isHeard);
   }
 
-  /** Accounts are checked only while this is read. */
-  coverage(): ReadonlyMap<string, AdvisoryCoverage> {
+  /** Of all accounts, or of one. Accounts are checked only while this is read. */
+  coverage(only?: AccountId): ReadonlyMap<string, AdvisoryCoverage> {
     const isLive = this.#model?.link === 'live';
-    const accounts = [...(this.#model?.accounts.values() ?? [])];
+    const accounts = [...(this.#model?.accounts.values() ?? [])].filter(({ id }) => (only ?? id) === id);
     const isPaused = (account: AccountId) => this.#ways.get(account) === 'paused';
     if (isLive)
       this.#check.check(accounts.flatMap(({ id, access }) => (access === 'unknown' || isPaused(id) ? [] : id)));
@@ -94,8 +94,9 @@ export class ClientActivity {
       if (!isLive) return { account, state: 'unknown' };
       return isPaused(account) ? { account, state: 'paused' } : this.#check.of(account);
     };
-    this.#coverage = new Map(accounts.map(({ id }) => [id, keepIdentity(this.#coverage.get(id), rowOf(id))]));
-    return this.#coverage;
+    const rows = new Map(accounts.map(({ id }) => [id, keepIdentity(this.#coverage.get(id), rowOf(id))]));
+    for (const [id, row] of rows) this.#coverage.set(id, row);
+    return rows;
   }
 
   /** With `from`: without a break since then. */

@@ -2,6 +2,7 @@ import { keepIdentity } from '../domain/base/equality';
 import { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
 import { countProblems, type ProblemCount, type TriageRequest } from '../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
+import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../domain/cluster/diagnosis/rules';
 import { extentOf, withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -16,6 +17,8 @@ type DiagnosisViewDeps = RuleSourcesDeps & TriageBookDeps;
 export class DiagnosisView {
   incidents: Incidents = new Map();
   problems: ProblemCount = countProblems([], 0);
+  /** What the rules read last. */
+  sources: RuleSources | null = null;
   readonly expected: ExpectedView;
   readonly #deps: DiagnosisViewDeps;
   readonly #triage: TriageBook;
@@ -44,7 +47,8 @@ export class DiagnosisView {
 
   observe(model: ClusterModel): void {
     this.expected.observe(model);
-    this.#diagnosis.observe({ ...this.#sources.read(model), deviations: this.expected.deviations });
+    this.sources = { ...this.#sources.read(model), deviations: this.expected.deviations };
+    this.#diagnosis.observe(this.sources);
     const { findings, unlisted } = this.#diagnosis;
     const incidents = advanceIncidents(this.incidents, findings, model);
     const decisions = this.#triage.current(incidents, model.now);

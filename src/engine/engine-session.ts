@@ -49,9 +49,9 @@ const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 export class EngineSession {
   readonly #deps: SessionDeps;
   readonly #recording: IntakeRecording;
-  readonly #history: SessionHistory;
+  readonly history: SessionHistory;
   readonly #collector: Collector;
-  readonly #host: ModelHost;
+  readonly host: ModelHost;
   #commands: Commands | null = null;
   #usage: UsageView | null = null;
   #stopped = false;
@@ -71,16 +71,16 @@ export class EngineSession {
     this.#deps = deps;
     this.#recording = new IntakeRecording(engine.maxRecordingBytes);
     this.#exclusively = exclusiveRunner(engine.locks, () => `conclave-change-${this.#row?.key ?? ''}`);
-    this.#host = new ModelHost({
+    this.host = new ModelHost({
       clock: engine.clock,
       onModel: (next, previous) => this.#shown(next, previous),
       onInventory: (inventory) => this.#kept?.keep(inventory),
       onError,
     });
-    this.#history = new SessionHistory({
+    this.history = new SessionHistory({
       since: engine.clock.now(),
       evacuation: () => this.#commands?.evacuation().get(''),
-      onChange: () => this.#host.flush(),
+      onChange: () => this.host.flush(),
       onError,
     });
     this.#collector = new Collector({
@@ -91,9 +91,9 @@ export class EngineSession {
       sink: (observations, urgent) => {
         observations.forEach((observation) => {
           this.#kept?.observe(observation);
-          this.#history.observe(observation);
+          this.history.observe(observation);
         });
-        this.#host.take(observations, urgent);
+        this.host.take(observations, urgent);
         if (observations.some(({ kind }) => kind === 'link')) deps.onStatus();
       },
       onMissing: () => {
@@ -146,9 +146,9 @@ export class EngineSession {
       });
     }
     this.#identity = this.request.readOnly === true ? { ...greeted.value, readOnly: true } : greeted.value;
-    this.#host.flush();
+    this.host.flush();
     // Not earlier, or servers that have not responded yet would be left out. The name is now fixed for the session.
-    this.#name = deploymentName(this.#host.model?.servers.values() ?? []);
+    this.#name = deploymentName(this.host.model?.servers.values() ?? []);
     this.#loadObservers();
     this.#recall();
     this.#deps.onStatus();
@@ -159,7 +159,7 @@ export class EngineSession {
     this.#stopped = true;
     this.#commands?.stop();
     this.#collector.stop();
-    this.#host.stop();
+    this.host.stop();
     this.#kept?.stop();
     this.#deps.transport.close();
   }
@@ -171,7 +171,7 @@ export class EngineSession {
   /** Sets what is on screen and therefore has to be polled. */
   setWatched(watched: WatchedData): void {
     this.#watched = watched;
-    pollWatched(this.#collector, watched, this.#host.model);
+    pollWatched(this.#collector, watched, this.host.model);
   }
 
   refresh(): Promise<void> {
@@ -205,12 +205,12 @@ export class EngineSession {
   }
 
   #pollDeps(): RuleSourcesDeps['polls'] | null {
-    const [model, identity] = [this.#host.model, this.#identity];
+    const [model, identity] = [this.host.model, this.#identity];
     if (model === null || identity === null) return null;
     return {
       transport: this.#deps.transport,
       clock: this.#deps.engine.clock,
-      model: () => this.#host.model ?? model,
+      model: () => this.host.model ?? model,
       rights: () => identity,
       apiRoute: (account, domain) => this.#collector.apiRoute(account, domain),
       isAccountConnection: (server, cid) => this.#commands?.isOwn(server, cid) ?? false,
@@ -246,8 +246,8 @@ export class EngineSession {
         actor: () => actorOf(this.#identity),
         keep: async (entry) => this.#audit?.keep(entry),
       },
-      model: () => this.#host.model,
-      earlierEvacuation: () => this.#history.earlierEvacuation,
+      model: () => this.host.model,
+      earlierEvacuation: () => this.history.earlierEvacuation,
       isReadOnly: () => this.#identity?.role === 'observer',
       apiPrefix: (account, domain) => this.#collector.apiRoute(account, domain)?.prefix ?? null,
       read: async (reading) => {
@@ -255,7 +255,7 @@ export class EngineSession {
           reading.kind === 'meta'
             ? (await this.#collector.freshSummary()).answered
             : await this.#collector.freshAccount(reading.account);
-        this.#host.flush();
+        this.host.flush();
         return answered;
       },
       exclusively: this.#exclusively,
@@ -268,14 +268,14 @@ export class EngineSession {
     if (!commands || !this.#audit) return null;
     const ran = await commands.run(plan, signal, person);
     if (ran.ok) {
-      this.#history.activity.action(plan, ran.value, this.#deps.engine.clock.now(), person);
-      this.#host.flush();
+      this.history.activity.action(plan, ran.value, this.#deps.engine.clock.now(), person);
+      this.host.flush();
     }
     return ran;
   }
 
   #shown(next: ClusterModel, previous: ClusterModel | null): void {
-    this.#history.compare(next, previous);
+    this.history.compare(next, previous);
     const clientActivity = this.#clientActivity?.get() ?? null;
     clientActivity?.see(next, this.#ownConnections);
     const { diagnosis } = this;
@@ -294,9 +294,9 @@ export class EngineSession {
       clientActivity,
       incidents: diagnosis?.incidents ?? null,
       expected: diagnosis?.expected ?? null,
-      topology: () => this.#host.topology(next),
-      raftLog: (stream) => this.#host.raftLog(next, stream),
-      ...this.#history.topics(next),
+      topology: () => this.host.topology(next),
+      raftLog: (stream) => this.host.raftLog(next, stream),
+      ...this.history.topics(next),
     });
   }
 
@@ -307,15 +307,15 @@ export class EngineSession {
 
   #loadObservers(): void {
     const { engine, transport, request, onError } = this.#deps;
-    const deps = { transport, clock: engine.clock, history: this.#history, collector: this.#collector, onError };
-    const lazy = <View>(load: () => Promise<View>) => new Lazy(load, () => this.#host.flush(), onError);
+    const deps = { transport, clock: engine.clock, history: this.history, collector: this.#collector, onError };
+    const lazy = <View>(load: () => Promise<View>) => new Lazy(load, () => this.host.flush(), onError);
     const polls = this.#pollDeps();
     const own = polls && {
       ...deps,
       identity: () => this.#identity,
       usage: () => this.usage(),
       clientActivity: () => this.#clientActivity?.get() ?? null,
-      ...{ polls, request, host: this.#host },
+      ...{ polls, request, host: this.host },
       documents: () => this.#kept?.documents ?? null,
     };
     this.#clientActivity = lazy(async () => new (await import('./client-activity')).ClientActivity(deps));
@@ -324,18 +324,18 @@ export class EngineSession {
 
   #recall(): void {
     const { engine, onOther, onStatus, onError } = this.#deps;
-    const onChange = () => this.#host.flush();
+    const onChange = () => this.host.flush();
     const shared = clusterKey(this.#name ?? '');
     const audit = new Audit({ store: engine.audit, shared, onChange, onError });
-    const recall = (inventory: Inventory) => this.#host.recall(inventory);
+    const recall = (inventory: Inventory) => this.host.recall(inventory);
     this.#audit = audit;
     const onStored = () => {
       onStatus();
       onChange();
     };
-    const deps = { engine, history: this.#history, shared, audit, recall, onChange: onStored, onOther, onError };
+    const deps = { engine, history: this.history, shared, audit, recall, onChange: onStored, onOther, onError };
     const load = async () => new (await import('./cluster-storage')).ClusterStorage(deps);
     this.#storage = new Lazy(load, onChange, onError);
-    this.#host.flush();
+    this.host.flush();
   }
 }

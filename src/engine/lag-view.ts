@@ -11,9 +11,16 @@ const maxChartedReplicas = 5;
 
 /** The cluster's replica lag: its history, and the parts that are on screen. */
 export class LagView {
-  readonly history = new LagHistory();
+  readonly history: LagHistory;
+  readonly #useOf: ((model: ClusterModel) => LagBoard['use']) | undefined;
   readonly #read = new Map<string, { readonly version: string; readonly series: LagSeries }>();
   #board: { readonly model: ClusterModel; readonly board: LagBoard } | null = null;
+
+  /** `useOf`: the memory to report, if not that of the whole history. */
+  constructor(history = new LagHistory(), useOf?: (model: ClusterModel) => LagBoard['use']) {
+    this.history = history;
+    this.#useOf = useOf;
+  }
 
   observe(model: ClusterModel): void {
     this.history.observe(model);
@@ -22,7 +29,7 @@ export class LagView {
   /** Computed on demand, once per model. */
   board(model: ClusterModel): LagBoard {
     if (this.#board?.model === model) return this.#board.board;
-    const fresh = lagBoard(model, this.history);
+    const fresh = lagBoard(model, this.history, this.#useOf?.(model));
     const known = this.#board?.board;
     const rows = known ? fresh.rows.map((row, index) => keepIdentity(known.rows[index], row)) : fresh.rows;
     const board = keepIdentity(known, { ...fresh, rows });

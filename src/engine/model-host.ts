@@ -56,6 +56,10 @@ export class ModelHost {
     return this.#facts;
   }
 
+  get inventory(): Inventory {
+    return this.#state.inventory;
+  }
+
   get model(): ClusterModel | null {
     return this.#state.model;
   }

@@ -10,9 +10,12 @@ export interface ServedPage {
   readonly close: () => void;
 }
 
+/** Where a page gets its rows: the session's holder, or a tenant's part of it. */
+export type PageSource = Pick<SessionHolder, 'join' | 'adjustPolls' | 'fault' | 'polls'>;
+
 /** Serves one page from a session that others may share. `ops`: all that this page may request. */
 export function servePage(
-  holder: SessionHolder,
+  holder: PageSource,
   ops: Partial<OpHandlers>,
   post: (message: FromEngine) => void,
 ): ServedPage {

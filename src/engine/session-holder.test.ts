@@ -63,6 +63,7 @@ describe('a session with several pages', () => {
     second.watch('consumers');
     expect(setWatched).toHaveBeenLastCalledWith({
       streams: [a, b],
+      accounts: [],
       raftLogs: [a],
       consumers: true,
       consumerList: false,
@@ -71,6 +72,7 @@ describe('a session with several pages', () => {
     first.close();
     expect(setWatched).toHaveBeenLastCalledWith({
       streams: [a, b],
+      accounts: [],
       raftLogs: [],
       consumers: true,
       consumerList: false,
@@ -79,6 +81,7 @@ describe('a session with several pages', () => {
     second.close();
     expect(setWatched).toHaveBeenLastCalledWith({
       streams: [],
+      accounts: [],
       raftLogs: [],
       consumers: false,
       consumerList: false,

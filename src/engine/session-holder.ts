@@ -23,7 +23,7 @@ export const idleStatus: EngineStatus = {
 
 /** A page that uses the session. */
 export interface Audience {
-  readonly board: WatchBoard;
+  readonly board: Pick<WatchBoard, 'show' | 'restart' | 'watched'>;
   readonly post: (message: FromEngine) => void;
   isVisible: boolean;
 }
@@ -127,6 +127,7 @@ export class SessionHolder {
     this.#session?.setVisible(this.#owner !== null || pages.some(({ isVisible }) => isVisible));
     this.#session?.setWatched({
       streams: [...new Set(watched.flatMap(({ streams }) => streams))],
+      accounts: watched.flatMap(({ accounts = [] }) => accounts),
       raftLogs: [...new Set(watched.flatMap(({ raftLogs }) => raftLogs))],
       consumers: watched.some(({ consumers }) => consumers),
       consumerList: watched.some(({ consumerList }) => consumerList),

@@ -22,12 +22,12 @@ export interface EngineView {
   readonly model: ClusterModel;
   readonly cluster: ClusterRow;
   readonly activity: ReadonlyMap<string, ActivityRow>;
-  readonly failedMessages: FailedMessages;
+  readonly failedMessages: Pick<FailedMessages, 'of'>;
   /** `null` until its code is loaded. */
-  readonly clientActivity: ClientActivity | null;
+  readonly clientActivity: Pick<ClientActivity, 'coverage'> | null;
   /** `null` until the rules are loaded. */
   readonly incidents: ReadonlyMap<string, Incident> | null;
-  readonly expected: ExpectedView | null;
+  readonly expected: Pick<ExpectedView, 'status' | 'rows'> | null;
   readonly incidentRecords: ReadonlyMap<string, IncidentRecord>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;
@@ -59,6 +59,7 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
     case 'evacuation':
       return view[topic];
     case 'expectedStatus':
+      if (view.cluster.tenant !== undefined) return noRows;
       return view.expected?.status ? atMostOne(view.expected.status) : null;
     case 'expectedAssets':
       return view.expected?.rows() ?? null;

@@ -33,15 +33,24 @@ class Reads<Value> {
 
 /** Rates, storage and backlog over time: their history, and the parts that are on screen. */
 export class TrendView {
-  readonly history = new TrendHistory();
+  readonly history: TrendHistory;
   readonly #trends = new Reads<Trend | null>();
   readonly #rows = new Reads<ReadonlyMap<string, RowTrend>>();
   readonly #consumers = new Reads<ConsumerList>();
   readonly #behind = new Reads<ConsumersBehind>();
 
+  constructor(history = new TrendHistory()) {
+    this.history = history;
+  }
+
   observe(model: ClusterModel): void {
     const replicas = [...model.servers.values()].reduce((sum, { totals }) => sum + (totals?.streams ?? 0), 0);
     this.history.observe(model, { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) });
+    this.forgetUnwatched();
+  }
+
+  /** Call once for each model. */
+  forgetUnwatched(): void {
     for (const reads of [this.#trends, this.#rows, this.#consumers, this.#behind]) reads.dropUnwanted();
   }
 

@@ -1,4 +1,4 @@
-import type { StreamKey } from '../domain/base/ids';
+import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { PatchMessage, TopicFilter, TopicName } from './protocol';
 import { rowsOf, type EngineView } from './topics';
 import { TopicWatch } from './watch';
@@ -37,6 +37,8 @@ const whileHidden: readonly TopicName[] = ['cluster', 'activity'];
 export interface WatchedData {
   /** Their accounts are polled with consumers. */
   readonly streams: readonly StreamKey[];
+  /** These are too. */
+  readonly accounts?: readonly AccountId[];
   /** Every account is polled with consumers. */
   readonly consumers: boolean;
   /** The list of all consumers is on screen. */

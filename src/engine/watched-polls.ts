@@ -9,7 +9,12 @@ export function pollWatched(collector: Collector, watched: WatchedData, model: C
   collector.setConsumerList(watched.consumerList);
   collector.setTopology(watched.topology);
   const rowsOf = (keys: readonly StreamKey[]) => keys.flatMap((key) => model?.streams.get(key) ?? []);
-  const detailed = watched.consumers ? [...(model?.streams.values() ?? [])] : rowsOf(watched.streams);
+  const { consumers, accounts = [] } = watched;
+  const all = consumers || accounts.length > 0 ? [...(model?.streams.values() ?? [])] : [];
+  const detailed = [
+    ...rowsOf(watched.streams),
+    ...all.filter(({ account }) => consumers || accounts.includes(account)),
+  ];
   collector.setDetails(new Set(detailed.map(({ account }) => account)));
   // A server that does not support RAFTZ would not respond.
   const rows = model && supportsRaftz(model) ? rowsOf(watched.raftLogs) : [];

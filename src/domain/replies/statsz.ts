@@ -1,5 +1,5 @@
 import type { Count } from '../base/count';
-import type { DurationMs, ServerMs } from '../base/time';
+import type { ServerMs } from '../base/time';
 import type { JszTotals } from './jsz';
 import type { MetaFacts } from './raft';
 import type { ServerInfo } from './server';
@@ -35,9 +35,4 @@ export interface ServerLoad {
   readonly receivedBytes: Count;
   readonly slowConsumers: Count;
   readonly routes: number;
-}
-
-/** Time since a server started, by its own clock. */
-export function uptime(load: ServerLoad, server: ServerInfo): DurationMs {
-  return server.time - load.started;
 }

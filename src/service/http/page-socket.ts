@@ -2,8 +2,9 @@ import type { WebSocket } from 'ws';
 import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
 import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
-import { servePage, type ServedPage } from '../../engine/serve-page';
+import { servePage, type PageSource, type ServedPage } from '../../engine/serve-page';
 import { sessionOps } from '../../engine/session-ops';
+import { tenantOf } from '../../engine/tenant/tenants';
 import { holderKey } from '../access/holder';
 import { PageFiles } from '../files/page-files';
 import { concealFrom } from '../guard/conceal';
@@ -33,10 +34,15 @@ export function servePageSocket(
 ): ClosePage {
   const { id, label } = cluster;
   const { build, entry } = cluster.holder.engine;
+  const source = person.account === undefined ? cluster.holder : tenantOf(cluster.holder, person.account);
+  if (source === null) {
+    socket.close(1013, 'too many accounts have pages open');
+    return socket.close.bind(socket);
+  }
   // As JSON, so that a page of any build can read it and offer a reload.
   const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: { id, label } };
   socket.send(JSON.stringify(hello));
-  return pageBuild === build ? new SocketPage(socket, cluster, person).close : socket.close.bind(socket);
+  return pageBuild === build ? new SocketPage(socket, cluster, person, source).close : socket.close.bind(socket);
 }
 
 class SocketPage {
@@ -50,6 +56,7 @@ class SocketPage {
     private readonly socket: WebSocket,
     { holder, files: { awaited, downloads } }: ServedCluster,
     private readonly person: Person,
+    source: PageSource,
   ) {
     const { clock } = holder.engine;
     this.#guard = new PageGuard(person, clock);
@@ -59,7 +66,7 @@ class SocketPage {
     this.#send({ type: 'beat', seq: 0, at: clock.now(), link: holder.status.link });
     const service = { person: person.name, openDownload: () => downloads.openDownload(holderKey(person)) };
     const ops = sessionOps(holder, { closed: this.#closed.signal, service });
-    this.#page = servePage(holder, ops, (message) => this.#fromEngine(message));
+    this.#page = servePage(source, ops, (message) => this.#fromEngine(message));
     socket.on('close', () => this.#stop());
     socket.on('message', (data) => {
       if (socket.readyState !== socket.OPEN) return;

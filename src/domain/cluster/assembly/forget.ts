@@ -1,6 +1,5 @@
 import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import { uptime } from '../../replies/statsz';
 import { latestResponses } from '../facts/listing';
 import type { AssemblyContext } from './server-snapshots';
 
@@ -74,12 +73,11 @@ function isAbsentFrom(holder: ServerName, { account, name }: ForgetCandidate, { 
   const snapshot = snapshots.get(holder);
   const statsz = snapshot?.facts?.statsz[0];
   if (!snapshot?.responding || !snapshot.facts || !statsz) return false;
-  const started = statsz.stamp.time - uptime(statsz.reply.load, statsz.reply.server);
   const answers = latestResponses(snapshot.facts, account, name);
   return (
     answers.length === 2 &&
     answers.every(
-      ({ stamp, named }) => !named && stamp.id === statsz.stamp.id && stamp.time - started > startupGracePeriod,
+      ({ stamp, named }) => !named && stamp.id === statsz.stamp.id && stamp.time - statsz.started > startupGracePeriod,
     )
   );
 }

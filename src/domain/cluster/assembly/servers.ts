@@ -1,9 +1,7 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
 import { keepIdentity } from '../../base/equality';
 import type { DomainName, ServerName } from '../../base/ids';
-import { localMs } from '../../base/time';
-import { uptime } from '../../replies/statsz';
-import type { Alarms, ServerFacts } from '../facts/facts';
+import { upSinceOf, type Alarms, type ServerFacts } from '../facts/facts';
 import type { HealthMark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/cluster-model';
 import { isUnhealthy } from '../model/health';
 import { isInLameDuck } from '../model/presence';
@@ -54,11 +52,11 @@ function serverModel(
     lastSeen,
     responseTime: responseTimeOf(snapshot, rounds),
     jetstream: info?.jetstream ?? null,
-    load: statsz?.reply.load ?? null,
-    loadAt: statsz?.stamp.at ?? null,
+    load: statsz?.load ?? null,
+    loadAt: statsz?.load ? statsz.stamp.at : null,
     messageRate: messageRate(snapshot),
-    started: statsz?.reply.load.started ?? null,
-    upSince: statsz === null ? null : localMs(statsz.stamp.at - uptime(statsz.reply.load, statsz.reply.server)),
+    started: statsz?.started ?? null,
+    upSince: statsz && upSinceOf(statsz),
     totals: facts?.totals?.value ?? null,
     totalsAt: facts?.totals?.stamp.at ?? null,
     ...alarmsOf(facts, alarms),
@@ -104,13 +102,13 @@ function replicaCountsOf({ facts, responding }: ServerSnapshot, own: ServerTally
 /** Measured between the last two STATSZ of the same run. */
 function messageRate({ facts }: ServerSnapshot): MessageRate | null {
   const [latest, before] = facts?.statsz ?? [];
-  if (!latest || !before || latest.stamp.id !== before.stamp.id) return null;
+  if (!latest?.load || !before?.load || latest.stamp.id !== before.stamp.id) return null;
   const span = latest.stamp.time - before.stamp.time;
   const rateOf = (now: Count | null, then: Count | null) => {
     const received = now === null || then === null ? -1 : subtract(now, then);
     return span > 0 && compare(received, 0) >= 0 ? (approximate(received) * 1000) / span : null;
   };
-  const [now, then] = [latest.reply.load, before.reply.load];
+  const [now, then] = [latest.load, before.load];
   const all = rateOf(now.receivedMessages, then.receivedMessages);
   return all === null ? null : { all, clients: rateOf(now.clientMessages, then.clientMessages) };
 }

@@ -103,7 +103,7 @@ function clockShiftOf({ stamp, snapshot }: StreamRecord): DurationMs {
 /** By the leader's own clock. An R1 stream has had its leader since the server started. */
 function ledFor(leader: StreamRecord | null): DurationMs | null {
   if (leader === null) return null;
-  const since = leader.detail.group?.leaderSince ?? leader.snapshot.facts?.statsz[0]?.reply.load.started ?? null;
+  const since = leader.detail.group?.leaderSince ?? leader.snapshot.facts?.statsz[0]?.started ?? null;
   return since === null ? null : leader.stamp.time - since;
 }
 

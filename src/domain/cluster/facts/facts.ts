@@ -19,7 +19,7 @@ import type {
 import type { MetaFacts } from '../../replies/raft';
 import type { ServerInfo } from '../../replies/server';
 import type { HealthzReply } from '../../replies/servers';
-import type { StatszReply } from '../../replies/statsz';
+import type { ServerLoad } from '../../replies/statsz';
 import { noLinks, type LinkReports } from './link-reports';
 import type { AccountListing } from './listing';
 import { noRaftReports, type RaftReports } from './raft-reports';
@@ -70,7 +70,7 @@ export interface ServerFacts {
   readonly answeredAt: LocalMs | null;
   readonly departure: { readonly at: LocalMs; readonly how: Departure; readonly stamp: Stamp } | null;
   /** The latest two, newest first: a rate needs two. */
-  readonly statsz: readonly { readonly stamp: Stamp; readonly reply: StatszReply }[];
+  readonly statsz: readonly RunReport[];
   readonly totals: { readonly stamp: Stamp; readonly value: JszTotals } | null;
   /** Its self-reported health. */
   readonly health: { readonly stamp: Stamp; readonly value: HealthzReply } | null;
@@ -85,6 +85,14 @@ export interface ServerFacts {
   /** The latest two full placement replies, newest first. An account that they omit has no replica here. */
   readonly full: readonly { readonly stamp: Stamp }[];
   readonly accounts: ReadonlyMap<AccountId, AccountListing>;
+}
+
+/** What is kept of a STATSZ. */
+export interface RunReport {
+  readonly stamp: Stamp;
+  readonly started: ServerMs;
+  /** `null` in a tenant's facts. */
+  readonly load: ServerLoad | null;
 }
 
 export interface AccountFacts {
@@ -152,6 +160,11 @@ export function lastSeenAt(server: ServerFacts): LocalMs | null {
   const { receivedAt, answeredAt } = server;
   if (receivedAt === null || answeredAt === null) return receivedAt ?? answeredAt;
   return receivedAt > answeredAt ? receivedAt : answeredAt;
+}
+
+/** When a server started, by the browser's clock. */
+export function upSinceOf({ stamp, started }: RunReport): LocalMs {
+  return localMs(stamp.at - (stamp.time - started));
 }
 
 export function domainOf(server: ServerFacts): DomainName {

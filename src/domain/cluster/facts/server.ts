@@ -13,7 +13,8 @@ import { isNewer, newestTwo, stampOf } from './stamp';
 export function foldStatsz(server: ServerFacts, reply: StatszReply, at: LocalMs): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const meta = reply.meta !== null && isNewer(stamp, server.meta?.stamp) ? { stamp, value: reply.meta } : server.meta;
-  return { ...markSeen(server, reply.server, at), statsz: newestTwo(server.statsz, { stamp, reply }), meta };
+  const statsz = newestTwo(server.statsz, { stamp, started: reply.load.started, load: reply.load });
+  return { ...markSeen(server, reply.server, at), statsz, meta };
 }
 
 /** Folds in a JSZ reply. `full`: the request covered every account with its streams. */

@@ -9,7 +9,7 @@ import type { LagBoard, LagRow } from './lag-model';
 export const maxLagRows = 200;
 
 /** Builds the lag board from a model. Pure, apart from reading the history. */
-export function lagBoard(model: ClusterModel, history: LagHistory): LagBoard {
+export function lagBoard(model: ClusterModel, history: LagHistory, use = history.use): LagBoard {
   const rows: LagRow[] = [];
   let replicaCount = 0;
   let behind = 0;
@@ -27,7 +27,7 @@ export function lagBoard(model: ClusterModel, history: LagHistory): LagBoard {
     }
   }
   const worst = rows.sort(worstFirst);
-  const { use, startedAt } = history;
+  const { startedAt } = history;
   const more = Math.max(0, worst.length - maxLagRows);
   return { rows: worst.slice(0, maxLagRows), behind, unknown, more, replicaCount, use, startedAt };
 }

@@ -42,6 +42,14 @@ export class SeriesStore {
     return { kept: this.#kept, dropped: this.#dropped, bytes: this.#bytes, budget: this.#budget };
   }
 
+  /** The share of these streams in {@link use}. */
+  useOf(streams: Iterable<StreamKey>): LagMemoryUsage {
+    const entries = [...streams].flatMap((stream) => [...(this.#streams.get(stream)?.values() ?? [])]);
+    const kept = entries.filter((entry) => typeof entry !== 'number');
+    const bytes = kept.reduce((sum, series) => sum + series.bytes, 0);
+    return { kept: kept.length, dropped: entries.length - kept.length, bytes, budget: this.#budget };
+  }
+
   /** `null`: evicted; `undefined`: there never was one. */
   get(stream: StreamKey, server: ServerName): LagSeriesBuffer | null | undefined {
     const entry = this.#streams.get(stream)?.get(server);

@@ -1,7 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
-import { uptime } from '../../replies/statsz';
-import type { ClusterFacts, ServerFacts } from '../facts/facts';
+import { upSinceOf, type ClusterFacts, type ServerFacts } from '../facts/facts';
 import { contactStatus } from '../raft/replica-status';
 
 /** A server that has just started is flagged offline until its first broadcast arrives (ms). */
@@ -30,5 +29,5 @@ export function peerReports({ servers }: ClusterFacts): PeerReports {
 export function isCountedOffline({ name, statsz: [latest] }: ServerFacts, reports: PeerReports): boolean {
   const report = reports.get(name);
   if (report?.offline !== true || latest === undefined) return false;
-  return report.at - (latest.stamp.at - uptime(latest.reply.load, latest.reply.server)) > startupGrace;
+  return report.at - upSinceOf(latest) > startupGrace;
 }

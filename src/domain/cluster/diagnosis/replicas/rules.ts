@@ -12,6 +12,11 @@ import { streamAvailability } from './stream-availability';
 import { streamOffline } from './stream-offline';
 
 export function replicaRules(): readonly ScheduledRule[] {
+  return [...assetRules(), ...[leadersUneven, haAssets].map(slowly)];
+}
+
+/** The rules that judge each stream or consumer by itself, whatever else its servers hold. */
+export function assetRules(): readonly ScheduledRule[] {
   return [
     everyPoll(streamAvailability()),
     ...[
@@ -23,8 +28,6 @@ export function replicaRules(): readonly ScheduledRule[] {
       replicaBehind(),
       reconfigurationStuck(),
       leaderUnstable(),
-      leadersUneven,
-      haAssets,
     ].map(slowly),
     ...[replicasDisagree(), placementProblems()].map(twiceAMinute),
   ];

@@ -1,0 +1,45 @@
+import type { ClusterModel } from '../model/cluster-model';
+import { accountLimits } from './accounts/account-limits';
+import { accountStorage } from './accounts/account-storage';
+import { accountJwtExpiry, userJwtExpiry } from './accounts/jwt-expiry';
+import { clusterUnreachable } from './conclave/cluster-unreachable';
+import { ruleFailed } from './conclave/rule-failed';
+import { evenDisconnected, everyPoll, slowly, type FindingRule, type ScheduledRule } from './finding-rule';
+import { metaLeaderless } from './meta/meta-leaderless';
+import { metaNoQuorum } from './meta/meta-no-quorum';
+import { assetRules } from './replicas/rules';
+import { serverDown } from './servers/server-down';
+import { serverDownId } from './subjects';
+import { workRules } from './work/rules';
+
+/**
+ * The rules for a model of one account, with empty memories: its streams, consumers and limits, and the outages that it
+ * suffers from. None of them needs the servers' load, totals, settings, health or links.
+ */
+export function createTenantRules(): readonly ScheduledRule[] {
+  return [
+    ...[ownServerDown(), metaNoQuorum, metaLeaderless].map(everyPoll),
+    ...assetRules(),
+    ...workRules(),
+    ...[accountStorage(), accountLimits(), accountJwtExpiry(), userJwtExpiry(), ruleFailed].map(slowly),
+    evenDisconnected(clusterUnreachable()),
+  ];
+}
+
+/** A server that has nothing of the account is not the tenant's problem. */
+function ownServerDown(): FindingRule {
+  const rule = serverDown();
+  return (input) => {
+    const results = rule(input);
+    if (results.length === 0 || needsEveryServer(input.model)) return results;
+    const unused = [...input.model.servers.values()].filter(({ replicaCount }) => replicaCount === 0);
+    const ids = new Set(unused.map(({ name }) => serverDownId(name)));
+    return results.filter((result) => !ids.has(result.kind === 'bad' ? result.candidate.id : result.id));
+  };
+}
+
+/** Whether any server may matter: a stream is known only by its name, or a meta group lacks votes. */
+function needsEveryServer({ streams, metas }: ClusterModel): boolean {
+  for (const { replicas } of streams.values()) if (replicas.length === 0) return true;
+  return [...metas.values()].some(({ leadership }) => leadership.kind === 'noQuorum');
+}

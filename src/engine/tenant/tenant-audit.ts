@@ -1,0 +1,27 @@
+import type { AuditEntry } from '../../domain/actions/audit/entry';
+import { subjectOf } from '../../domain/actions/commands/subject';
+import type { AccountId } from '../../domain/base/ids';
+import { groupedOnce } from '../../lib/grouped-once';
+
+type Entries = ReadonlyMap<string, AuditEntry>;
+
+/** An entry that may be of another cluster is no tenant's. */
+const entriesOf = groupedOnce(
+  (all: Entries) => all.values(),
+  ({ command, clusterUncertain }) => (clusterUncertain ? null : subjectOf(command).account),
+);
+
+/** An unchanged entry keeps its identity. */
+const shown = new WeakMap<AuditEntry, AuditEntry>();
+
+/** The actions on one account's streams and consumers, without who asked for them and which user sent them. */
+export function tenantAudit(all: Entries, account: AccountId): Entries {
+  return new Map(entriesOf(all, account).map((entry) => [entry.id, tenantEntry(entry)]));
+}
+
+function tenantEntry(source: AuditEntry): AuditEntry {
+  const { id, at, command, request, before, end } = source;
+  const entry = shown.get(source) ?? { id, at, actor: { user: null, account: null }, command, request, before, end };
+  shown.set(source, entry);
+  return entry;
+}

@@ -1,0 +1,125 @@
+import { streamPlace, type AccountId } from '../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { EngineStatus, FromEngine } from '../protocol';
+import type { PageSource } from '../serve-page';
+import type { Audience, SessionHolder } from '../session-holder';
+import { SharedPolls } from '../shared-polls';
+import type { EngineView } from '../topics';
+import type { WatchedData } from '../watch-board';
+import { tenantStatus } from './tenant-status';
+import { TenantView } from './tenant-view';
+
+/** An account's model outlives its last page by this long, so that findings survive a reload or a short absence (ms). */
+export const tenantLinger: DurationMs = 10 * 60_000;
+
+/** Serves all pages of one account from one view. To the session's holder, it is a single page. */
+export class Tenant implements PageSource {
+  readonly account: AccountId;
+  /** Its own, so that its pages never get the response to a request of someone else. */
+  readonly polls: PageSource['polls'];
+  readonly fault: PageSource['fault'];
+  readonly #holder: SessionHolder;
+  readonly #pages = new Set<Audience>();
+  readonly #leave: () => void;
+  readonly #onClosed: () => void;
+  #maker: TenantView | null = null;
+  #view: EngineView | null = null;
+  #usedAt: LocalMs;
+
+  constructor(holder: SessionHolder, account: AccountId, onClosed: () => void) {
+    this.account = account;
+    this.polls = new SharedPolls(holder.engine.clock);
+    this.fault = holder.fault;
+    this.#holder = holder;
+    this.#onClosed = onClosed;
+    this.#usedAt = holder.engine.clock.now();
+    this.#leave = holder.join({
+      board: { show: (whole) => this.#show(whole), restart: () => this.#restart(), watched: () => this.#watched() },
+      post: (message) => this.#post(message),
+      isVisible: true,
+    });
+  }
+
+  /** The account's model and topics. `null` until the first model of the session. */
+  get view(): EngineView | null {
+    return this.#view;
+  }
+
+  get status(): EngineStatus {
+    return tenantStatus(this.#holder.status, this.account);
+  }
+
+  get isIdle(): boolean {
+    return this.#pages.size === 0;
+  }
+
+  join(page: Audience): () => void {
+    this.#pages.add(page);
+    if (this.#view) page.board.show(this.#view);
+    page.post({ type: 'status', status: this.status });
+    return () => {
+      this.#pages.delete(page);
+      this.#usedAt = this.#holder.engine.clock.now();
+      this.adjustPolls();
+    };
+  }
+
+  adjustPolls(): void {
+    this.#holder.adjustPolls();
+  }
+
+  /** Only while it has no pages. */
+  close(): void {
+    this.#leave();
+    this.#onClosed();
+  }
+
+  #show(whole: EngineView): void {
+    const { session } = this.#holder;
+    if (session === null) return;
+    const { host, history, diagnosis } = session;
+    const lag = history.lag.get()?.history ?? null;
+    const sources = { facts: host.facts, inventory: host.inventory, lag, rules: diagnosis?.sources ?? null };
+    this.#guarded(() => {
+      const view = (this.#maker ??= new TenantView(this.account, this.fault)).next(whole, sources);
+      this.#view = view;
+      for (const { board } of this.#pages) this.#guarded(() => board.show(view));
+    });
+  }
+
+  /** An error must not keep the view from other pages. */
+  #guarded(step: () => void): void {
+    try {
+      step();
+    } catch (error) {
+      this.fault(error);
+    }
+  }
+
+  #restart(): void {
+    this.#maker = null;
+    this.#view = null;
+    for (const { board } of this.#pages) board.restart();
+  }
+
+  /** Its pages have nothing polled but its own account. */
+  #watched(): WatchedData {
+    const watched = [...this.#pages].map(({ board }) => board.watched());
+    return {
+      streams: watched.flatMap(({ streams }) => streams).filter((key) => streamPlace(key).account === this.account),
+      accounts: watched.some(({ consumers }) => consumers) ? [this.account] : [],
+      consumers: false,
+      consumerList: watched.some(({ consumerList }) => consumerList),
+      raftLogs: [],
+      topology: false,
+    };
+  }
+
+  /** A fault may quote anything, so only beats and the status are passed on. */
+  #post(message: FromEngine): void {
+    if (message.type === 'beat' && this.isIdle && Math.abs(message.at - this.#usedAt) >= tenantLinger) this.close();
+    if (message.type !== 'beat' && message.type !== 'status') return;
+    const own = message.type === 'beat' ? message : { ...message, status: tenantStatus(message.status, this.account) };
+    for (const { post } of this.#pages) post(own);
+  }
+}
