@@ -1,5 +1,7 @@
-import { createContext, useContext, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
+import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
+import type { CommandKind } from '../domain/actions/commands/command';
+import { mayRun } from '../domain/actions/commands/command-rights';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { Incident } from '../domain/cluster/diagnosis/incident';
@@ -7,7 +9,11 @@ import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { BucketKind } from '../domain/base/bucket-names';
 import type { AccountReachability } from '../domain/session/access/account-route';
+import { may, type Operation } from '../domain/session/access/roles';
+import type { Lack, Need } from './page-rights';
+import { trust } from './trust';
 import { useIsReadOnly } from './use-engine-state';
+import { useLack, useRights } from './use-person';
 
 /** The actions that a document offers. A read-only document offers none, so pages render no controls. */
 export interface Flows {
@@ -68,6 +74,54 @@ export interface Flows {
   readonly WebhookTest?: ComponentType;
 }
 
+const asks =
+  (...operations: readonly Operation[]): Need =>
+  (rights) =>
+    operations.some((operation) => may(rights, operation));
+const runs =
+  (kind: CommandKind): Need =>
+  (rights) =>
+    mayRun(rights, kind);
+
+/** A group of controls is offered if any of them may be. Each of its controls then asks for itself. */
+const needs: Readonly<Record<keyof Flows, Need>> = {
+  CommandHost: asks('runCommand'),
+  StreamActions: asks('runCommand', 'query:message', 'query:publish'),
+  ReplicaActions: asks('runCommand'),
+  ConsumerActions: asks('runCommand', 'query:fetchNext'),
+  ConsumerControls: asks('runCommand', 'query:fetchNext'),
+  UnpinAction: runs('consumerUnpin'),
+  MetaActions: runs('metaStepDown'),
+  ServerActions: runs('serverReload'),
+  ClientActions: runs('clientClose'),
+  // The plan rests on the load of the servers.
+  BalanceActions: (rights) => rights.account === undefined && mayRun(rights, 'streamStepDown'),
+  FleetActions: asks('evacuate'),
+  DecommissionScreen: asks('evacuate'),
+  RestartScreen: asks('evacuate'),
+  AccountActions: asks('connectAccount'),
+  TriageActions: asks('triage'),
+  SaveExpected: asks('editExpected'),
+  ExpectedAssetActions: asks('editExpected'),
+  StreamPublish: asks('query:publish'),
+  ConsumerFetch: asks('query:fetchNext'),
+  ConsumerFetchScreen: asks('query:fetchNext'),
+  FailedMessageDialog: asks('query:message'),
+  KeyValueBucket: asks('query:keyHistory'),
+  ObjectStore: asks('query:objectList'),
+  StreamMessages: asks('query:message'),
+  StreamSubjects: asks('query:subjects'),
+  RestoreStream: runs('streamRestore'),
+  UnfinishedRestores: runs('streamRestore'),
+  CreateStream: runs('streamCreate'),
+  CreateBucket: runs('streamCreate'),
+  EditStream: runs('streamUpdate'),
+  CreateConsumer: runs('consumerCreate'),
+  EditConsumer: runs('consumerUpdate'),
+  WallsScreen: asks('manageWalls'),
+  WebhookTest: asks('testWebhook'),
+};
+
 const none: Flows = {};
 const FlowsContext = createContext<Flows>(none);
 
@@ -76,10 +130,20 @@ export function FlowsProvider({ flows, children }: { readonly flows: Flows; read
   return <FlowsContext value={flows}>{children}</FlowsContext>;
 }
 
-/** A read-only user gets no controls in any document, and their code is not loaded. */
+/** The flows that this page's rights allow. A read-only NATS user gets none. The code of the others is not loaded. */
 export function useFlows(): Flows {
   const flows = useContext(FlowsContext);
-  return useIsReadOnly() ? none : flows;
+  const rights = useRights();
+  const isReadOnly = useIsReadOnly();
+  return useMemo(() => {
+    if (rights === null || isReadOnly) return none;
+    return Object.fromEntries(Object.entries(flows).filter(([name]) => needs[trust<keyof Flows>(name)](rights)));
+  }, [flows, rights, isReadOnly]);
+}
+
+/** Why a flow is not offered. `null`: the document or the NATS user is read-only, or it is offered. */
+export function useFlowLack(name: keyof Flows): Lack | null {
+  return useLack(needs[name]);
 }
 
 /** For controls that need no rights in the cluster, which a read-only user gets too. */

@@ -1,6 +1,5 @@
 import { useStore } from 'zustand';
 import { isReadOnlyUser } from '../domain/session/access/rights';
-import { may } from '../domain/session/access/roles';
 import type { EngineStatus } from '../engine/protocol';
 import type { EngineState } from './engine-client';
 import { useEngine } from './engine-context';
@@ -15,10 +14,9 @@ export function useEngineState(): EngineState {
   return useStore(useEngine().state);
 }
 
-/** Whether this person, this user or this page is known to be read-only. False until the identity is known. */
+/** Whether the NATS user or the installation is known to be read-only. False until the identity is known. */
 export function useIsReadOnly(): boolean {
-  return useStore(useEngine().state, ({ status, person }) => {
-    if (person !== null && !may(person, 'runCommand')) return true;
+  return useStore(useEngine().state, ({ status }) => {
     const identity = status?.identity ?? null;
     return identity !== null && (identity.readOnly === true || isReadOnlyUser(identity));
   });

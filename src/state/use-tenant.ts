@@ -1,7 +1,7 @@
 import type { AccountId } from '../domain/base/ids';
-import { useCluster } from './use-rows';
+import { useSelected } from './use-topic';
 
 /** The one account that this page sees. `null`: it sees the whole cluster, or nothing yet. */
 export function useTenant(): AccountId | null {
-  return useCluster()?.tenant ?? null;
+  return useSelected('cluster', {}, ({ rows }) => rows[0]?.tenant ?? null);
 }

@@ -26,6 +26,7 @@ import findingsMeta from './zh-CN/findings-meta';
 import findingsReplicas from './zh-CN/findings-replicas';
 import findingsServers from './zh-CN/findings-servers';
 import findingsWork from './zh-CN/findings-work';
+import guard from './zh-CN/guard';
 import incidents from './zh-CN/incidents';
 import lag from './zh-CN/lag';
 import leaders from './zh-CN/leaders';
@@ -37,6 +38,7 @@ import overview from './zh-CN/overview';
 import placement from './zh-CN/placement';
 import problems from './zh-CN/problems';
 import restore from './zh-CN/restore';
+import rights from './zh-CN/rights';
 import servers from './zh-CN/servers';
 import service from './zh-CN/service';
 import shell from './zh-CN/shell';
@@ -83,6 +85,7 @@ export const chinese = {
   'findings-replicas': findingsReplicas,
   'findings-servers': findingsServers,
   'findings-work': findingsWork,
+  guard,
   incidents,
   lag,
   leaders,
@@ -94,6 +97,7 @@ export const chinese = {
   placement,
   problems,
   restore,
+  rights,
   servers,
   service,
   shell,

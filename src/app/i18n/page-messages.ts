@@ -20,6 +20,7 @@ import findingsMeta from './en/findings-meta';
 import findingsReplicas from './en/findings-replicas';
 import findingsServers from './en/findings-servers';
 import findingsWork from './en/findings-work';
+import guard from './en/guard';
 import incidents from './en/incidents';
 import lag from './en/lag';
 import leaders from './en/leaders';
@@ -61,6 +62,7 @@ export const pageMessages = {
   'findings-replicas': findingsReplicas,
   'findings-servers': findingsServers,
   'findings-work': findingsWork,
+  guard,
   incidents,
   lag,
   leaders,
