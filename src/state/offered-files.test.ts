@@ -4,7 +4,7 @@ import { OfferedFiles } from './offered-files';
 it('a file is kept until the service releases it, and a later read is reported as failed', async () => {
   let files!: OfferedFiles;
   const posted = new Promise((resolve) => {
-    files = new OfferedFiles('http://127.0.0.1/', resolve, new AbortController().signal);
+    files = new OfferedFiles(resolve, new AbortController().signal);
   });
   const range = files.rangeOf(new Blob(['abcdef']))!;
   expect(await files.fileAt({ ...range, start: 2, end: 4 }).text()).toBe('cd');

@@ -1,5 +1,6 @@
 import type { FileReferences } from '../engine/codec';
 import type { FileMessage, FileRange, UnreadableMessage } from '../engine/protocol';
+import { askService } from './service-request';
 
 /** The files that this page has mentioned on one socket. Each is kept until the service releases it. */
 export class OfferedFiles implements FileReferences {
@@ -8,7 +9,6 @@ export class OfferedFiles implements FileReferences {
 
   /** `closed`: aborted when the socket closes. */
   constructor(
-    private readonly base: string,
     private readonly post: (message: UnreadableMessage) => void,
     private readonly closed: AbortSignal,
   ) {}
@@ -36,7 +36,7 @@ export class OfferedFiles implements FileReferences {
 
   async #send(range: FileRange, address: string): Promise<void> {
     const request = { method: 'PUT', body: this.fileAt(range), signal: this.closed };
-    const response = await fetch(new URL(address, this.base), request);
+    const response = await askService(address, request);
     if (!response.ok) throw new Error('refused');
   }
 }

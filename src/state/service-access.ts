@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { DurationMs } from '../domain/base/time';
 import { signInHeaders, type TypedProof } from '../domain/session/access/sign-in';
+import { askService, ownWall, presentation, type ServiceRequest } from './service-request';
 import { causeOf, noteSignInOffer } from './sign-in-offer';
 import { goneHeader } from '../domain/session/installation/served-clusters';
 
@@ -23,11 +24,6 @@ let pendingCode: string | null = null;
 let redeeming = Promise.resolve();
 /** Counts the sockets that opened. */
 let admissions = 0;
-
-/** The id of the wall that this page is. Its requests name it, and are then judged by that wall's cookie alone. */
-export function ownWall(): string | null {
-  return location.pathname.endsWith('/wall.html') ? new URLSearchParams(location.search).get('wall') : null;
-}
 
 export function useAccessDenial(): AccessDenial | null {
   return useStore(accessDenial);
@@ -91,7 +87,7 @@ export function noteAdmitted(): void {
  */
 export async function checkAccess(page?: string): Promise<boolean> {
   const before = admissions;
-  const reply = await requestSession({}, page);
+  const reply = await requestSession(page === undefined ? {} : { query: { page } });
   if (reply === null) return false;
   const { status } = reply;
   if (status !== 200) noteSignInOffer(reply);
@@ -117,18 +113,14 @@ export async function signOutOfService(): Promise<'noResponse' | 'byProxy' | nul
   return null;
 }
 
-function isFromService({ headers }: Response): boolean {
+export function isFromService({ headers }: Response): boolean {
   return headers.has(signInHeaders.methods);
 }
 
 /** `null`: the service did not respond, or failed. */
-async function requestSession(init: RequestInit, page?: string): Promise<Response | null> {
-  // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
-  const options: RequestInit = { ...init, cache: 'no-store', referrerPolicy: 'same-origin', redirect: 'manual' };
-  const wall = ownWall();
-  const query = new URLSearchParams({ ...(wall === null ? {} : { wall }), ...(page === undefined ? {} : { page }) });
-  const path = `session?${query.toString()}`.replace(/\?$/, '');
-  const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(responseTimeout) }).catch(() => null);
+export async function requestSession(request: ServiceRequest, shown = presentation()): Promise<Response | null> {
+  const signal = AbortSignal.timeout(responseTimeout);
+  const reply = await askService('session', { ...request, redirect: 'manual', signal }, shown).catch(() => null);
   clusterGone.setState(reply?.headers.has(goneHeader) ?? false, true);
   return reply === null || (reply.status >= 500 && causeOf(reply) === null) ? null : reply;
 }

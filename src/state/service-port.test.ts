@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { cookieAccess } from './cookie-access';
 import { accessDenial } from './service-access';
 import { serviceSpawner } from './service-port';
 
@@ -21,7 +22,7 @@ it('an open page passes the proxy again and again, and closes its socket only wh
   vi.stubGlobal('fetch', (url: string) =>
     Promise.resolve(new Response('', { status: statuses[asked.push(url) - 1] ?? 500 })),
   );
-  const port = serviceSpawner('build')({ message: () => undefined, error: () => undefined });
+  const port = serviceSpawner('build', cookieAccess())({ message: () => undefined, error: () => undefined });
   await vi.advanceTimersByTimeAsync(0);
   const [socket] = sockets;
   socket?.dispatchEvent(new Event('open'));

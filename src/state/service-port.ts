@@ -1,29 +1,25 @@
-import type { DurationMs } from '../domain/base/time';
 import { Codec } from '../engine/codec';
 import type { FileMessage, FromEngine, ToEngine, UnreadableMessage } from '../engine/protocol';
-import { randomId } from '../lib/random-id';
 import type { SpawnEngine } from './engine-port';
 import { OfferedFiles } from './offered-files';
 import { acceptCluster } from './served-cluster';
-import { accessDenial, checkAccess, noteAdmitted, ownWall, redeemCode } from './service-access';
+import { presentation } from './service-request';
 import { trust } from './trust';
 
-/** How often a wall renews its cookie, which each check of its access does (ms). */
-const renewEvery: DurationMs = 24 * 3_600_000;
-/** How often a person's page passes through a proxy, which checks a socket only when it opens (ms). */
-const readmitEvery: DurationMs = 45_000;
+/** Keeps a page admitted by the service, and finds out why it is not. */
+export interface ServiceAccess {
+  /** Names the page, so that a later request can renew the admission of its socket. */
+  readonly page: string;
+  /** Resolves when the page has what it presents. */
+  readonly ready: () => Promise<void>;
+  /** Whether a socket would open. Browsers do not reveal why one did not, or was closed. */
+  readonly check: () => Promise<boolean>;
+  /** Called when a socket has opened. */
+  readonly whileOpen: (closed: AbortSignal, close: () => void) => void;
+}
 
 /** Reaches the engine in the service that served this page. Each call opens one WebSocket. */
-export function serviceSpawner(build: string): SpawnEngine {
-  const url = new URL(`engine?build=${encodeURIComponent(build)}`, document.baseURI);
-  url.protocol = url.protocol.replace('http', 'ws');
-  const wall = ownWall();
-  if (wall !== null) {
-    url.searchParams.set('wall', wall);
-    setInterval(() => void checkAccess(), renewEvery);
-  }
-  const page = randomId();
-  url.searchParams.set('page', page);
+export function serviceSpawner(build: string, access: ServiceAccess): SpawnEngine {
   let hasFailed = false;
   return (listener) => {
     const closed = new AbortController();
@@ -37,23 +33,14 @@ export function serviceSpawner(build: string): SpawnEngine {
       if (unsent === null) socket?.send(bytes);
       else unsent.push(bytes);
     };
-    const files = new OfferedFiles(document.baseURI, post, signal);
+    const files = new OfferedFiles(post, signal);
     const codec: Codec = new Codec(files);
 
-    let readmission: ReturnType<typeof setInterval> | undefined;
-    const readmit = async () => {
-      if (!(await checkAccess(page)) && accessDenial.getState() !== null) socket?.close();
-    };
-    const onOpen = () => {
-      noteAdmitted();
-      if (wall === null) readmission = setInterval(() => void readmit(), readmitEvery);
-      else void checkAccess();
-    };
     const close = () => {
       closed.abort();
-      clearInterval(readmission);
       socket?.close();
     };
+    const onOpen = () => access.whileOpen(signal, () => socket?.close());
     const onMessage = ({ data }: MessageEvent<string | ArrayBuffer>) => {
       const message = trust<FromEngine | FileMessage>(
         typeof data === 'string' ? JSON.parse(data) : codec.decode(new Uint8Array(data)),
@@ -72,14 +59,14 @@ export function serviceSpawner(build: string): SpawnEngine {
     const onClose = () => {
       hasFailed = true;
       // First find out why, so that a refusal never shows as a service that is not responding.
-      void checkAccess().then(() => listener.error());
+      void access.check().then(() => listener.error());
     };
-    void redeemCode().then(async () => {
+    void access.ready().then(async () => {
       // Browsers delay a WebSocket by seconds after many have failed, so plain requests wait for the service instead.
-      const mayOpen = !hasFailed || (await checkAccess());
+      const mayOpen = !hasFailed || signal.aborted || (await access.check());
       if (!mayOpen) listener.error();
       if (!mayOpen || signal.aborted) return;
-      socket = new WebSocket(url);
+      socket = openSocket(build, access.page);
       socket.binaryType = 'arraybuffer';
       socket.addEventListener('open', onOpen, { signal });
       socket.addEventListener('message', onMessage, { signal });
@@ -88,4 +75,11 @@ export function serviceSpawner(build: string): SpawnEngine {
 
     return { post, close };
   };
+}
+
+function openSocket(build: string, page: string): WebSocket {
+  const { query, protocols } = presentation();
+  const url = new URL(`engine?${new URLSearchParams({ build, ...query, page }).toString()}`, document.baseURI);
+  url.protocol = url.protocol.replace('http', 'ws');
+  return new WebSocket(url, [...protocols]);
 }

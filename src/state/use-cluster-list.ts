@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { deepEqual } from '../domain/base/equality';
 import type { DurationMs } from '../domain/base/time';
 import { listedClusterSchema, type ListedCluster } from '../domain/session/installation/served-clusters';
+import { askService } from './service-request';
 
 const every: DurationMs = 2000;
 /** A list that has not been confirmed for this long says nothing about the clusters' states (ms). */
@@ -47,8 +48,7 @@ function poll(): void {
   if (latest.clusters.length > 0 && Math.abs(Date.now() - confirmedAt) > maxAge) show(null);
   if (isAsking) return;
   isAsking = true;
-  // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
-  void fetch('clusters', { cache: 'no-store', referrerPolicy: 'same-origin', signal: AbortSignal.timeout(maxAge) })
+  void askService('clusters', { signal: AbortSignal.timeout(maxAge) })
     .then(async (reply) => v.parse(v.array(listedClusterSchema), await reply.json()))
     .catch(() => null)
     .then((clusters) => {

@@ -11,6 +11,7 @@ import {
 import { err, ok, type Result } from '../lib/result';
 import { queries } from './queries';
 import { useEngineState } from './use-engine-state';
+import { askService } from './service-request';
 
 const every: DurationMs = 2000;
 const timeout: DurationMs = 5000;
@@ -70,10 +71,8 @@ async function request<T>(
   draft?: WallDraft,
 ): Promise<Result<T, WallsFailure>> {
   const body = draft === undefined ? null : JSON.stringify(draft);
-  // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
-  const options = { method, body, cache: 'no-store', referrerPolicy: 'same-origin' } as const;
   try {
-    const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(timeout) });
+    const reply = await askService(path, { method, body, signal: AbortSignal.timeout(timeout) });
     if (reply.ok) return ok(v.parse(schema, await reply.json()));
     return err(failures[reply.status] ?? (reply.status < 500 ? 'refused' : 'noResponse'));
   } catch {

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { DurationMs } from '../domain/base/time';
 import { webhookStatusSchema, type WebhookStatus } from '../domain/session/installation/webhook-status';
 import { engineHome } from './engine-home';
+import { askService } from './service-request';
 
 const every: DurationMs = 5000;
 
@@ -20,9 +21,7 @@ export function useWebhook(): WebhookState | null {
 
 /** Updates the state. POST has the service send a test message first. */
 export async function requestWebhook(method: 'GET' | 'POST', timeout: DurationMs): Promise<WebhookState> {
-  // Under the page's own policy, `no-referrer`, some browsers send the origin "null".
-  const options = { method, cache: 'no-store', referrerPolicy: 'same-origin' } as const;
-  const state = await fetch('webhook', { ...options, signal: AbortSignal.timeout(timeout) })
+  const state = await askService('webhook', { method, signal: AbortSignal.timeout(timeout) })
     .then(async (reply) => v.parse(v.nullable(webhookStatusSchema), await reply.json()) ?? ('none' as const))
     .catch(() => 'unknown' as const);
   latest = state;

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
+import { cookieAccess } from '../../state/cookie-access';
 import { EngineClient } from '../../state/engine-client';
 import { servedCluster } from '../../state/served-cluster';
 import { accessDenial, clusterGone, signInWithCode } from '../../state/service-access';
-import { serviceSpawner } from '../../state/service-port';
+import { serviceSpawner, type ServiceAccess } from '../../state/service-port';
 import { setPageSubject } from '../../ui/page-subject';
 import { setMessageContext } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
@@ -28,8 +29,8 @@ export function prepareForService(): ReactNode {
 }
 
 /** Joins the service's session. */
-export function joinService(build: string): EngineClient {
-  const client = new EngineClient(serviceSpawner(build), build, 'service');
+export function joinService(build: string, access: ServiceAccess = cookieAccess()): EngineClient {
+  const client = new EngineClient(serviceSpawner(build, access), build, 'service');
   client.state.subscribe(({ clockOffset }) => setClockOffset(clockOffset));
   accessDenial.subscribe((denial) => {
     if (denial !== null) client.forgetSession();

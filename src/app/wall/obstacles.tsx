@@ -1,7 +1,8 @@
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import { WallMessage } from '../../pages/wall/wall-message';
 import { useEngine } from '../../state/engine-context';
-import { ownWall, type AccessDenial } from '../../state/service-access';
+import type { AccessDenial } from '../../state/service-access';
+import { ownWall } from '../../state/service-request';
 import { useStatus } from '../../state/use-engine-state';
 import { formatMoment, joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { EngineClient } from '../../state/engine-client';
 import { engineHome } from '../../state/engine-home';
 import { readInstallation } from '../../state/installation';
-import { ownWall } from '../../state/service-access';
+import { ownWall } from '../../state/service-request';
 import { workerSpawner } from '../../state/spawn-worker';
 import { WallSignIn } from '../../state/wall-sign-in';
 import { setTimeZone } from '../../ui/locale';

@@ -10,7 +10,7 @@ import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { useSaveOnce, type SavedOnce } from '../../ui/use-save-once';
+import { useSaveOnce, type SavedOnce } from './use-save-once';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { describeBackupFault, describeQueryFailure } from './failure-text';

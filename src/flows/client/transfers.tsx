@@ -6,7 +6,7 @@ import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
-import { useSaveOnce } from '../../ui/use-save-once';
+import { useSaveOnce } from './use-save-once';
 import { formatBytes } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { describeQueryFailure } from './failure-text';

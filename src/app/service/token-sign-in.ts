@@ -1,0 +1,24 @@
+import { FrameAccess } from '../../state/frame-access';
+import type { TokenRefusal, TokenSignIn } from '../../state/token-sign-in';
+import { joinService } from './start';
+
+/** Joins the service's session as a frame. No socket opens before the first token. */
+export function serviceTokenSignIn(build: string): TokenSignIn {
+  const listeners: ((why: TokenRefusal) => void)[] = [];
+  const access = new FrameAccess((why) => {
+    client.forgetSession();
+    for (const listener of listeners) listener(why);
+  });
+  const client = joinService(build, access);
+  return {
+    client,
+    publicKey: () => Promise.resolve(null),
+    take: (token) => access.take(token),
+    onLost: (listener) => void listeners.push(listener),
+    signOut() {
+      access.signOut();
+      client.forgetSession();
+      return Promise.resolve();
+    },
+  };
+}

@@ -1,0 +1,46 @@
+import { useEffect, useState } from 'react';
+import type { DownloadLink, FinishedFile } from '../../domain/base/files';
+import { askService, canFollowLinks } from '../../state/service-request';
+import { saveFile, saveFromLink } from '../../ui/save-file';
+
+/** Whether each file could be saved, so that returning to a screen does not save it again. */
+const attempts = new WeakMap<FinishedFile, Promise<boolean>>();
+
+export interface SavedOnce {
+  /** The last attempt failed, because the service no longer has the file. */
+  readonly isExpired: boolean;
+  readonly saveAgain: () => void;
+}
+
+/** Saves a file through the browser once, as soon as it is available. */
+export function useSaveOnce(content: FinishedFile | null, name: string): SavedOnce {
+  const [expired, setExpired] = useState<FinishedFile | null>(null);
+  useEffect(() => {
+    if (content === null) return;
+    const attempt = attempts.get(content) ?? save(content, name);
+    attempts.set(content, attempt);
+    void attempt.then((isSaved) => setExpired(isSaved ? null : content));
+  }, [content, name]);
+  return {
+    isExpired: content !== null && content === expired,
+    saveAgain: () => {
+      if (content !== null) void save(content, name).then((isSaved) => setExpired(isSaved ? null : content));
+    },
+  };
+}
+
+async function save(content: FinishedFile, name: string): Promise<boolean> {
+  if ('address' in content) return saveDownload(content, name).catch(() => false);
+  saveFile(content, name);
+  return true;
+}
+
+/** A link reports no failure, so this asks first. A frame has no cookie for a link, and fetches the file itself. */
+async function saveDownload({ address }: DownloadLink, name: string): Promise<boolean> {
+  const byLink = canFollowLinks();
+  const reply = await askService(address, byLink ? { query: { check: '' } } : {});
+  if (!reply.ok) return false;
+  if (byLink) saveFromLink(address, name);
+  else saveFile(await reply.blob(), name);
+  return true;
+}
