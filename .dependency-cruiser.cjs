@@ -135,10 +135,22 @@ module.exports = {
       to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
     },
     {
-      name: 'flows-only-in-the-console',
+      name: 'flows-only-through-their-entry',
       severity: 'error',
-      from: { path: `${root}/`, pathNot: `${root}/(flows/|app/entries/console\\.tsx$)` },
+      from: { path: `${root}/`, pathNot: `${root}/(flows/|app/entries/flows\\.tsx$)` },
       to: { path: `${root}/flows/` },
+    },
+    {
+      name: 'writing-only-in-console-and-frame',
+      severity: 'error',
+      from: { path: `${root}/`, pathNot: `${root}/app/entries/(console|embed)\\.tsx$|\\.test\\.` },
+      to: { path: `${root}/app/entries/flows\\.tsx$` },
+    },
+    {
+      name: 'frame-loads-writing-lazily',
+      severity: 'error',
+      from: { path: `${root}/app/entries/embed\\.tsx$` },
+      to: { path: `${root}/app/entries/flows\\.tsx$`, dynamic: false },
     },
     {
       name: 'workers-only-by-their-documents',
@@ -147,9 +159,9 @@ module.exports = {
       to: { path: `${root}/engine/read\\.ts$` },
     },
     {
-      name: 'full-engine-only-in-the-console',
+      name: 'full-engine-only-with-the-flows',
       severity: 'error',
-      from: { path: `${root}/`, pathNot: `${root}/app/entries/console\\.tsx$|\\.test\\.` },
+      from: { path: `${root}/`, pathNot: `${root}/app/entries/flows\\.tsx$|\\.test\\.` },
       to: { path: `${root}/engine/full\\.ts$` },
     },
     {

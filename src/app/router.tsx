@@ -5,6 +5,7 @@ import {
   createRouter,
   useParams,
   useSearch,
+  type RouterHistory,
 } from '@tanstack/react-router';
 import { useEffect, type ReactNode } from 'react';
 import {
@@ -55,7 +56,7 @@ import {
  * All three documents share these routes. Search parameters stay plain strings so that URLs can be written by hand;
  * each screen validates its own.
  */
-export function makeRouter(root: () => ReactNode) {
+export function makeRouter(root: () => ReactNode, history: RouterHistory = createHashHistory()) {
   const rootRoute = createRootRoute({ component: root, notFoundComponent: NotFound });
   const at = (path: string, component: () => ReactNode) =>
     createRoute({ getParentRoute: () => rootRoute, path, component });
@@ -102,7 +103,7 @@ export function makeRouter(root: () => ReactNode) {
   ]);
   return createRouter({
     routeTree,
-    history: createHashHistory(),
+    history,
     parseSearch: (text) => Object.fromEntries(new URLSearchParams(text)),
     stringifySearch: searchText,
   });

@@ -1,3 +1,5 @@
+import { sha256 } from './sha256';
+
 /** Storage for small preferences. Never for secrets. */
 export interface PreferenceStorage {
   get(key: string): string | null;
@@ -10,7 +12,7 @@ export interface PreferenceStorage {
  * sandboxes without their own origin.
  */
 export function withMemoryFallback(open: () => Storage): PreferenceStorage {
-  const memory = new Map<string, string>();
+  const memory = inMemory();
   const attempt = <T>(act: (storage: Storage) => T, instead: () => T): T => {
     try {
       return act(open());
@@ -22,14 +24,14 @@ export function withMemoryFallback(open: () => Storage): PreferenceStorage {
     get: (key) =>
       attempt(
         (storage) => storage.getItem(key),
-        () => memory.get(key) ?? null,
+        () => memory.get(key),
       ),
     set: (key, value) => {
       attempt(
         (storage) => {
           storage.setItem(key, value);
         },
-        () => void memory.set(key, value),
+        () => memory.set(key, value),
       );
     },
     remove: (key) => {
@@ -37,13 +39,61 @@ export function withMemoryFallback(open: () => Storage): PreferenceStorage {
         (storage) => {
           storage.removeItem(key);
         },
-        () => void memory.delete(key),
+        () => memory.remove(key),
       );
     },
   };
 }
 
+const browser = { lasting: withMemoryFallback(() => localStorage), tab: withMemoryFallback(() => sessionStorage) };
+let places: Readonly<Record<keyof typeof browser, PreferenceStorage>> = browser;
+let ownPrefix: string | null = null;
+
 /** Kept until the browser's data is cleared. */
-export const preferences = withMemoryFallback(() => localStorage);
+export const preferences = within(() => places.lasting, '');
 /** Kept for this tab. */
-export const tabStorage = withMemoryFallback(() => sessionStorage);
+export const tabStorage = within(() => places.tab, '');
+
+/**
+ * For a frame, whose storage is shared by everyone who uses its host in this browser. From now on, preferences are
+ * those of one holder, and whatever is kept for the tab, such as drafts, ends with the document. `null`: so do preferences.
+ */
+export function confineStorage(holder: string | null): void {
+  const hash = holder === null ? null : btoa(String.fromCharCode(...sha256(holder).slice(0, 12)));
+  ownPrefix = hash === null ? null : `conclave.frame.${hash}.`;
+  places = { lasting: ownPrefix === null ? inMemory() : within(() => browser.lasting, ownPrefix), tab: inMemory() };
+}
+
+/** Removes all that was kept since {@link confineStorage}, and the holder's earlier preferences. */
+export function forgetConfined(): void {
+  const prefix = ownPrefix;
+  confineStorage(null);
+  if (prefix === null || isStorageBlocked()) return;
+  for (const key of Object.keys(localStorage)) if (key.startsWith(prefix)) localStorage.removeItem(key);
+}
+
+export function isStorageBlocked(): boolean {
+  try {
+    localStorage.getItem('conclave');
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+function within(storage: () => PreferenceStorage, prefix: string): PreferenceStorage {
+  return {
+    get: (key) => storage().get(prefix + key),
+    set: (key, value) => storage().set(prefix + key, value),
+    remove: (key) => storage().remove(prefix + key),
+  };
+}
+
+function inMemory(): PreferenceStorage {
+  const memory = new Map<string, string>();
+  return {
+    get: (key) => memory.get(key) ?? null,
+    set: (key, value) => void memory.set(key, value),
+    remove: (key) => void memory.delete(key),
+  };
+}

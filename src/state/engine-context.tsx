@@ -4,18 +4,25 @@ import type { EngineClient } from './engine-client';
 
 const EngineContext = createContext<EngineClient | null>(null);
 
+interface EngineProviderProps {
+  readonly client: EngineClient;
+  /** `false`: the page is a frame that its host has hidden. */
+  readonly isShown?: boolean;
+  readonly children: ReactNode;
+}
+
 /** Provides the engine to the hooks below it, and notifies the engine when the page is hidden. */
-export function EngineProvider({ client, children }: { readonly client: EngineClient; readonly children: ReactNode }) {
+export function EngineProvider({ client, isShown = true, children }: EngineProviderProps) {
   useEffect(() => {
     const tell = () => {
-      client.visible(document.visibilityState === 'visible');
+      client.visible(isShown && document.visibilityState === 'visible');
     };
     tell();
     document.addEventListener('visibilitychange', tell);
     return () => {
       document.removeEventListener('visibilitychange', tell);
     };
-  }, [client]);
+  }, [client, isShown]);
   return <EngineContext value={client}>{children}</EngineContext>;
 }
 

@@ -125,7 +125,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
 const none: Flows = {};
 const FlowsContext = createContext<Flows>(none);
 
-/** Used only by the console's entry point. Nothing else may import a flow. */
+/** Its flows come from `app/entries/flows.tsx`. Nothing else may import a flow. */
 export function FlowsProvider({ flows, children }: { readonly flows: Flows; readonly children: ReactNode }) {
   return <FlowsContext value={flows}>{children}</FlowsContext>;
 }

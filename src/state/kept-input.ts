@@ -35,6 +35,10 @@ export function keepInput(name: string, value: unknown): void {
   inputs.set(name, value);
 }
 
+export function forgetInput(): void {
+  inputs.clear();
+}
+
 /** The kept value, or `undefined` if there is none that fits the schema. */
 export function keptInput<Value>(name: string, schema: v.GenericSchema<unknown, Value>): Value | undefined {
   const parsed = v.safeParse(schema, inputs.get(name));

@@ -3,6 +3,7 @@ import type { Command, Outcome, Plan } from '../domain/actions/commands/command'
 import type { OpError } from '../domain/session/access/errors';
 import { ok, type Result } from '../lib/result';
 import { useEngine } from './engine-context';
+import { announceAction } from './own-actions';
 import { queries } from './queries';
 
 /**
@@ -39,12 +40,16 @@ export function useCommand(): CommandCalls {
   const engine = useEngine();
   return {
     plan: (command, signal) => engine.request('planCommand', command, signal),
-    run: async (plan, signal, onSent) => {
-      const answer = await engine.request('runCommand', plan, signal, { onSent });
-      if (!answer.ok && answer.error.code === 'engineLost') {
-        return ok({ kind: 'notVerified', reason: 'connectionLost' });
-      }
-      return answer;
+    run: (plan, signal, onSent) => {
+      const ending = engine.request('runCommand', plan, signal, { onSent }).then(lostAsUnverified);
+      announceAction(plan.command, ending);
+      return ending;
     },
   };
+}
+
+function lostAsUnverified(answer: Result<Outcome, OpError>): Result<Outcome, OpError> {
+  return !answer.ok && answer.error.code === 'engineLost'
+    ? ok({ kind: 'notVerified', reason: 'connectionLost' })
+    : answer;
 }

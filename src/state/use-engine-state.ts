@@ -29,8 +29,10 @@ export function useIsReadOnly(): boolean {
 export type Staleness = 'engine' | 'link';
 
 export function useStaleness(): Staleness | null {
-  return useStore(useEngine().state, (state) => {
-    if (state.health !== 'answering' || state.sessionLost || state.wrongBuild) return 'engine';
-    return state.status?.link === 'live' ? null : 'link';
-  });
+  return useStore(useEngine().state, stalenessOf);
+}
+
+export function stalenessOf(state: EngineState): Staleness | null {
+  if (state.health !== 'answering' || state.sessionLost || state.wrongBuild) return 'engine';
+  return state.status?.link === 'live' ? null : 'link';
 }

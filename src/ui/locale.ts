@@ -43,37 +43,44 @@ const conventions: Readonly<Record<Language, Conventions>> = {
   },
 };
 
-const clockFields = { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' } as const;
-
 /** Formatters are expensive to create, so each change of language or time zone creates them once. */
-function localeOf(language: Language, timeZone: string | undefined) {
+function localeOf(language: Language, timeZone: string | undefined, hour12: boolean) {
   const { tag } = conventions[language];
+  const minuteFields = { hour: '2-digit', minute: '2-digit', hourCycle: hour12 ? 'h12' : 'h23', timeZone } as const;
   const decimals = (digits: number) =>
     new Intl.NumberFormat(tag, { minimumFractionDigits: digits, maximumFractionDigits: digits });
   return {
     language,
     timeZone,
+    hour12,
     ...conventions[language],
     number: new Intl.NumberFormat(tag),
     decimals: [decimals(0), decimals(1), decimals(2)] as const,
     lists: { and: new Intl.ListFormat(tag), or: new Intl.ListFormat(tag, { type: 'disjunction' }) },
-    clock: new Intl.DateTimeFormat(tag, { ...clockFields, timeZone }),
+    minute: new Intl.DateTimeFormat(tag, minuteFields),
+    clock: new Intl.DateTimeFormat(tag, { ...minuteFields, second: '2-digit' }),
+    exactClock: new Intl.DateTimeFormat(tag, { ...minuteFields, second: '2-digit', hourCycle: 'h23' }),
     // Dates are ISO 8601 in every language, so that they sort and match server logs.
     day: new Intl.DateTimeFormat('en-CA', { year: 'numeric', month: '2-digit', day: '2-digit', timeZone }),
     zone: new Intl.DateTimeFormat('en', { timeZoneName: 'short', timeZone }),
   };
 }
 
-let locale = localeOf('en', undefined);
+let locale = localeOf('en', undefined, false);
 
 /** Switches the conventions. `app/i18n` calls this together with the switch of the messages. */
 export function setLocale(language: Language): void {
-  locale = localeOf(language, locale.timeZone);
+  locale = localeOf(language, locale.timeZone, locale.hour12);
 }
 
 /** Sets the time zone of all dates and times, by its IANA name. `null`: the browser's. */
 export function setTimeZone(timeZone: string | null): void {
-  locale = localeOf(locale.language, timeZone ?? undefined);
+  locale = localeOf(locale.language, timeZone ?? undefined, locale.hour12);
+}
+
+/** Sets whether times of day have am and pm. Exact times never do, so that they match server logs. */
+export function setHour12(hour12: boolean): void {
+  locale = localeOf(locale.language, locale.timeZone, hour12);
 }
 
 export function currentLanguage(): Language {
@@ -131,6 +138,11 @@ export function formatClock(ms: number): string {
   return locale.clock.format(ms);
 }
 
+/** Time of day without seconds: `01:03`. */
+export function formatMinute(ms: number): string {
+  return locale.minute.format(ms);
+}
+
 /** `2026-11-21`. */
 export function formatDay(ms: number): string {
   return locale.day.format(ms);
@@ -144,5 +156,5 @@ export function formatMoment(ms: number): string {
 /** With milliseconds and time zone, for tooltips and the clipboard: `2026-11-21 01:03:46.912 UTC`. */
 export function formatExact(ms: number): string {
   const zone = locale.zone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
-  return `${formatMoment(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
+  return `${formatDay(ms)} ${locale.exactClock.format(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
 }

@@ -1,100 +1,11 @@
-import { lazy, type ReactNode } from 'react';
-import engineUrl from '../../engine/full.ts?worker&url';
-import { DecommissionScreen, FleetActions, RestartScreen } from '../../flows/checklists/screens';
-import {
-  ConsumerFetch,
-  ConsumerFetchScreen,
-  FailedMessageDialog,
-  KeyValueBucket,
-  ObjectStore,
-  StreamPublish,
-  UnfinishedRestores,
-} from '../../flows/client/screens';
-import { CommandHost } from '../../flows/command-host';
-import {
-  AccountActions,
-  BalanceActions,
-  ClientActions,
-  ConsumerActions,
-  ConsumerControls,
-  ExpectedAssetActions,
-  MetaActions,
-  ReplicaActions,
-  SaveExpected,
-  ServerActions,
-  StreamActions,
-  TriageActions,
-  UnpinAction,
-  WebhookTest,
-} from '../../flows/controls';
-import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import { FlowsProvider } from '../../state/flows';
-import { loadPageMessages, loadWizardMessages } from '../i18n/start';
 import { ConsoleShell } from '../shell/console-shell';
 import { start } from '../start';
-
-/** Lazily loads a wizard together with its translations. */
-function wizard<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
-  return lazy(async () => {
-    const [component] = await Promise.all([load(), loadPageMessages(), loadWizardMessages()]);
-    return { default: component };
-  });
-}
-
-const CreateStream = wizard(async () => (await import('../../flows/wizard/stream/create-stream')).CreateStream);
-const RestoreStream = wizard(async () => (await import('../../flows/restore/restore-screen')).RestoreScreen);
-const CreateBucket = wizard(async () => (await import('../../flows/wizard/bucket/create-bucket')).CreateBucket);
-const EditStream = wizard(async () => (await import('../../flows/wizard/stream/edit-stream')).EditStream);
-const CreateConsumer = wizard(async () => (await import('../../flows/wizard/consumer/create-consumer')).CreateConsumer);
-const EditConsumer = wizard(async () => (await import('../../flows/wizard/consumer/edit-consumer')).EditConsumer);
-const WallsScreen = wizard(async () => {
-  const [{ WallsScreen: Screen }, { WallFrame }] = await Promise.all([
-    import('../../flows/walls/walls-screen'),
-    import('../wall-preview/wall-frame'),
-  ]);
-  return () => <Screen Frame={WallFrame} />;
-});
+import { writing } from './flows';
 
 await start(
-  engineUrl,
-  <FlowsProvider
-    flows={{
-      AccountActions,
-      BalanceActions,
-      CommandHost,
-      ConsumerActions,
-      CreateBucket,
-      CreateConsumer,
-      CreateStream,
-      EditConsumer,
-      EditStream,
-      ExpectedAssetActions,
-      SaveExpected,
-      ConsumerControls,
-      ReplicaActions,
-      FleetActions,
-      ConsumerFetch,
-      ConsumerFetchScreen,
-      FailedMessageDialog,
-      KeyValueBucket,
-      ObjectStore,
-      MetaActions,
-      RestartScreen,
-      RestoreStream,
-      ServerActions,
-      ClientActions,
-      StreamActions,
-      DecommissionScreen,
-      StreamPublish,
-      StreamMessages,
-      StreamSubjects,
-      UnfinishedRestores,
-      TriageActions,
-      UnpinAction,
-      WallsScreen,
-      WebhookTest,
-    }}
-  >
+  writing.engineUrl,
+  <FlowsProvider flows={writing.flows}>
     <ConsoleShell />
   </FlowsProvider>,
 );

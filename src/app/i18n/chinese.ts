@@ -17,6 +17,7 @@ import consumer from './zh-CN/consumer';
 import consumerFields from './zh-CN/consumer-fields';
 import consumerRules from './zh-CN/consumer-rules';
 import effects from './zh-CN/effects';
+import embed from './zh-CN/embed';
 import evacuate from './zh-CN/evacuate';
 import expected from './zh-CN/expected';
 import findingsAccounts from './zh-CN/findings-accounts';
@@ -76,6 +77,7 @@ export const chinese = {
   'consumer-fields': consumerFields,
   'consumer-rules': consumerRules,
   effects,
+  embed,
   evacuate,
   expected,
   'findings-accounts': findingsAccounts,

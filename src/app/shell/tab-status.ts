@@ -74,7 +74,8 @@ export function useRouteAnnouncer(): void {
     if (first) return;
     announcer.textContent = document.title;
     main?.toggleAttribute('data-quiet', !byKey.current);
-    main?.focus({ preventScroll: true });
+    // A frame that follows its host's navigation leaves the focus there.
+    if (parent === window || document.hasFocus()) main?.focus({ preventScroll: true });
     main?.scrollTo({ top: 0 });
   }, [pathname]);
 }

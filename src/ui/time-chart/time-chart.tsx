@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { formatClock, joinFacts, withLabel } from '../locale';
+import { formatClock, formatMinute, joinFacts, withLabel } from '../locale';
 import { useWidth } from '../use-width';
 import { percent, shareOf, type Lane, type Marker, type Period, type TimeAxis } from './chart';
 import { timeTicks } from './geometry';
@@ -110,7 +110,7 @@ function TimeLabels({ axis, width, cursor }: { axis: TimeAxis; width: number; cu
             className="absolute top-1.25 -translate-x-1/2 text-text-3"
             style={{ left: percent(shareOf(axis, at)) }}
           >
-            {formatClock(at).slice(0, hasSeconds ? 8 : 5)}
+            {hasSeconds ? formatClock(at) : formatMinute(at)}
           </span>
         ))}
       {pointed !== null && (

@@ -4,7 +4,7 @@ import type { LagRow } from '../../domain/cluster/lag/lag-model';
 import { compareNames } from '../../lib/compare-names';
 import type { Column, Sort } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
-import { formatClock, formatExact } from '../../ui/locale';
+import { formatMinute, formatExact } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { Crown } from '../crown';
@@ -152,7 +152,7 @@ function Peak({ peak, kept }: Pick<LagRow, 'peak' | 'kept'>) {
   if (peak === null) return unknownText;
   return (
     <span title={formatExact(peak.at)}>
-      {formatCount(peak.messages)} <span className="text-text-3">{formatClock(peak.at).slice(0, 5)}</span>
+      {formatCount(peak.messages)} <span className="text-text-3">{formatMinute(peak.at)}</span>
     </span>
   );
 }

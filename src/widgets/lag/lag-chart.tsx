@@ -1,6 +1,6 @@
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
 import type { SampleWindow } from '../../domain/cluster/lag/sample';
-import { formatClock } from '../../ui/locale';
+import { formatClock, formatMinute } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
 import type { ChartRow } from './chart-rows';
@@ -35,7 +35,7 @@ export function LagChart({ rows, lines, window, ticks, top, width }: LagChartPro
         domain={[window.from, window.to]}
         ticks={[...ticks]}
         height={plot.bottom}
-        tickFormatter={(at: number) => formatClock(at).slice(0, 5)}
+        tickFormatter={(at: number) => formatMinute(at)}
         tick={tick}
         axisLine={{ stroke: 'var(--line-strong)' }}
         tickLine={false}

@@ -1,0 +1,32 @@
+import { worstState } from '../../domain/cluster/diagnosis/worst-state';
+import type { ClusterRow } from '../../engine/protocol';
+import type { Status } from '../../sdk/protocol';
+import type { EngineState } from '../../state/engine-client';
+import { stalenessOf } from '../../state/use-engine-state';
+import type { Send } from './host-link';
+import type { TokenState } from './token-keeper';
+
+export type FrameStatus = Omit<Status, 'sinceMs'>;
+
+/** `worst` is `unknown` whenever the data is not live. */
+export function statusOf(token: TokenState, engine: EngineState, cluster: ClusterRow | null): FrameStatus {
+  if (!token.isSignedIn) {
+    const why = token.failed ?? token.lost;
+    return { state: why === null ? 'connecting' : why === 'unreachable' ? 'offline' : 'auth' };
+  }
+  if (cluster === null) return { state: 'connecting' };
+  if (stalenessOf(engine) === null) return { state: 'live', cluster: cluster.name, worst: worstState(cluster).mark };
+  const isCutOff = engine.health === 'restarting' || engine.health === 'stopped' || engine.status?.link === 'closed';
+  return { state: isCutOff ? 'offline' : 'stale', cluster: cluster.name, worst: 'unknown' };
+}
+
+/** Returns a function that sends a status if it differs from the last. */
+export function statusReporter(send: Send): (status: FrameStatus) => void {
+  let last: Status | null = null;
+  return (status) => {
+    const { state, cluster, worst } = status;
+    if (last?.state === state && last.cluster === cluster && last.worst === worst) return;
+    last = { ...status, sinceMs: last?.state === state ? last.sinceMs : Date.now() };
+    send('status', last);
+  };
+}

@@ -1,0 +1,16 @@
+import type { Locale } from '../../sdk/protocol';
+import { setHour12, setTimeZone } from '../../ui/locale';
+import { preferredLanguage } from '../i18n/language';
+import { showLanguage } from '../i18n/start';
+
+let last: Promise<unknown> = Promise.resolve();
+
+/** In order, because a language that has to be loaded would otherwise overtake the next one. Nothing is stored. */
+export function applyHostLocale({ lang, timeZone, hour12 = false }: Locale): Promise<unknown> {
+  last = last.then(() => {
+    setTimeZone(timeZone ?? null);
+    setHour12(hour12);
+    return showLanguage(preferredLanguage([lang]));
+  });
+  return last;
+}
