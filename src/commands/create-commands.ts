@@ -11,6 +11,7 @@ import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
+import { tenantPipelines } from './tenant-pipeline';
 
 /** Account connections, in addition to the main connection. */
 type AccountPort = {
@@ -40,7 +41,8 @@ const none: ReadonlyMap<string, EvacuationRun> = new Map();
 /** The entry point for everything that changes a cluster. Only the full engine includes this code. */
 export function createCommands(given: CommandDeps): CommandPort & Sending & AccountPort & Evacuations {
   const senders = new AccountConnections(given);
-  const deps = { ...given, senders };
+  const whole = { ...given, senders };
+  const pipelineOf = tenantPipelines(whole);
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
   const state: { driver: EvacuationDriver | null; stopped: boolean } = { driver: null, stopped: false };
   return {
@@ -51,7 +53,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     // Loaded on the first query, because most sessions only view the model.
     accountQuery: async (request, signal, page) =>
       (await import('./account/run-query')).runAccountQuery(
-        actingFor(deps, page.service?.person),
+        actingFor(pipelineOf(page.service?.tenant), page.service?.person),
         request,
         signal,
         page,
@@ -61,23 +63,24 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
       state.driver?.stop();
       senders.stop();
     },
-    plan: (command) => planNow(deps, command),
+    plan: (command, tenant) => planNow(pipelineOf(tenant), command),
     onSent: (plan, listener) => void listeners.set(plan, listener),
     // Loaded on the first evacuation, because few sessions run one.
     evacuate: async (request, person) => {
       const loaded = await import('./evacuation-driver');
       if (state.stopped) return { kind: 'linkNotLive' };
-      state.driver ??= new loaded.EvacuationDriver(deps);
+      state.driver ??= new loaded.EvacuationDriver(whole);
       const refusal = await state.driver.ask(request, person);
       // This read rebuilds the model, so the page sees the result immediately.
-      void deps.read({ kind: 'meta' });
+      void whole.read({ kind: 'meta' });
       return refusal;
     },
     evacuation: () => state.driver?.rows ?? none,
-    run: async (confirmed, signal, person) => {
+    run: async (confirmed, signal, person, tenant) => {
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
       const { command } = confirmed;
+      const deps = pipelineOf(tenant);
       const plan = await planNow(deps, command);
       const isExclusive = changesPeers(command, plan.effect);
       return runAudited(actingFor(deps, person), plan, async (record) => {

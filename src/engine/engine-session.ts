@@ -2,8 +2,7 @@ import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
 import { unreadStreams } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
-import type { ConfirmedPlan, Outcome } from '../domain/actions/commands/command';
-import type { RefusalReason } from '../domain/actions/commands/refusal';
+import type { ActingTenant, ConfirmedPlan } from '../domain/actions/commands/command';
 import type { AccountId } from '../domain/base/ids';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -263,10 +262,10 @@ export class EngineSession {
   }
 
   /** Runs a plan, audited before and after. `null`: this engine is read-only. */
-  async run(plan: ConfirmedPlan, signal: AbortSignal, person?: string): Promise<Result<Outcome, RefusalReason> | null> {
+  async run(plan: ConfirmedPlan, signal: AbortSignal, person?: string, tenant?: ActingTenant) {
     const commands = await this.commands();
     if (!commands || !this.#audit) return null;
-    const ran = await commands.run(plan, signal, person);
+    const ran = await commands.run(plan, signal, person, tenant);
     if (ran.ok) {
       this.history.activity.action(plan, ran.value, this.#deps.engine.clock.now(), person);
       this.host.flush();

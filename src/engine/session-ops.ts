@@ -18,7 +18,7 @@ function editorOf(
 
 /** The operations within a session. Call once for each page. */
 export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHandlers, SignInOp> {
-  const person = page.service?.person;
+  const { person, tenant } = page.service ?? {};
   const commands = () => holder.session?.commands();
   return {
     refresh: async () => {
@@ -43,11 +43,11 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
     },
     planCommand: async (command) => {
       const port = await commands();
-      return port ? ok(await port.plan(command)) : notAvailable;
+      return port ? ok(await port.plan(command, tenant)) : notAvailable;
     },
     runCommand: async (plan, signal, sent) => {
       (await commands())?.onSent(plan, sent);
-      const ran = await holder.session?.run(plan, signal, person);
+      const ran = await holder.session?.run(plan, signal, person, tenant);
       if (!ran) return notAvailable;
       return ran.ok ? ran : err({ code: 'refused', reason: ran.error });
     },

@@ -1,6 +1,7 @@
 import type * as Nats from 'nats.ws';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
 import type { Clock } from '../domain/base/clock';
+import { conclaveClientName } from '../domain/cluster/model/client-list';
 import type { Credentials } from '../domain/session/access/credentials';
 import { err, ok } from '../lib/result';
 import { classifyProblem, type LinkEnding } from './connection-problem';
@@ -43,7 +44,7 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
     const dialTimeout = startDialTimeout(clock, timeoutMs, signal);
     const options = {
       servers: [url],
-      name: 'conclave',
+      name: conclaveClientName,
       reconnect: false,
       ignoreClusterUpdates: true,
       noAsyncTraces: true,

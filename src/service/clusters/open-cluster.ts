@@ -8,6 +8,7 @@ import { ClusterSession } from '../cluster-session';
 import type { StartFailure } from '../failure';
 import { AwaitedRanges } from '../files/awaited-ranges';
 import { Downloads } from '../files/downloads';
+import { TenantGuard } from '../guard/tenant-guard';
 import { knownServers } from '../known-servers';
 import type { MetricsInput } from '../metrics';
 import { explainProblem } from '../nats/explain-problem';
@@ -81,7 +82,11 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       onError: holder.fault,
     });
   return {
-    served: { id, label, holder, files: { awaited: new AwaitedRanges(clock), downloads }, webhook, frameOrigins },
+    served: {
+      ...{ id, label, holder, webhook, frameOrigins },
+      files: { awaited: new AwaitedRanges(clock), downloads },
+      tenantGuard: new TenantGuard(clock),
+    },
     metrics: () => ({ context: label, view: holder.view, webhook, now: clock.now() }),
     async start() {
       const signedIn = await session.start();

@@ -8,6 +8,7 @@ import {
   type PeerTarget,
   type PlanBasis,
 } from '../../domain/actions/commands/command';
+import { mayRun } from '../../domain/actions/commands/command-rights';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { clusterName, peerId } from '../../domain/base/ids';
 import {
@@ -25,9 +26,10 @@ import {
   text,
   whole,
 } from './fields';
-import { maxConfigLength } from './limits';
+import { limitsOf, maxConfigLength } from './limits';
+import { limited } from './reading';
 
-const config = v.pipe(v.string(), v.maxLength(maxConfigLength));
+const config = limited(v.string(), (rights, { length }) => length <= limitsOf(rights).configLength, 'malformed');
 const present = v.exactOptional(config);
 const preferred = v.nullable(server);
 const names = v.pipe(
@@ -36,7 +38,7 @@ const names = v.pipe(
 );
 
 /** A command is stored in the audit log and shown to everyone, so it must be exactly what its type says. */
-export const command = byKind<Command>({
+const anyCommand = byKind<Command>({
   metaStepDown: {
     domain,
     preferred,
@@ -76,6 +78,8 @@ export const command = byKind<Command>({
   consumerReset: { consumer, sequence: v.nullable(count) },
   consumerUnpin: { consumer, group: text },
 });
+
+export const command = limited(anyCommand, (rights, { kind }) => mayRun(rights, kind));
 
 export const confirmedPlan = shape<ConfirmedPlan>({
   command,

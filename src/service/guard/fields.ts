@@ -1,10 +1,18 @@
 import * as v from 'valibot';
-import { accountId, domainName, serverName, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
+import {
+  accountId,
+  consumerPlace,
+  domainName,
+  serverName,
+  streamPlace,
+  type ConsumerKey,
+  type StreamKey,
+} from '../../domain/base/ids';
 import { localMs, serverMs } from '../../domain/base/time';
+import { isToken } from '../../domain/base/token';
+import type { Rights } from '../../domain/session/access/roles';
 import { maxTextLength } from './limits';
-
-/** Turns what a page sent into a `T`. */
-export type Reader<T> = v.GenericSchema<unknown, T>;
+import { limited, type Reader } from './reading';
 
 /** A reader for every field, the optional ones included, so that a new field cannot be dropped unnoticed. */
 export type FieldReaders<T> = { readonly [Field in keyof T]-?: Reader<T[Field]> };
@@ -34,12 +42,26 @@ export const text = v.pipe(v.string(), v.maxLength(maxTextLength));
 export const named = <Name>(brand: (text: string) => Name): Reader<Name> => v.pipe(text, v.transform(brand));
 
 export const server = named(serverName);
-export const account = named(accountId);
-export const domain = named(domainName);
 
-/** A key that names nothing is no more than a name that does not exist. */
-export const stream = v.custom<StreamKey>((key) => v.is(text, key));
-export const consumer = v.custom<ConsumerKey>((key) => v.is(text, key));
+/** A domain becomes part of subjects and of keys, where a separator in it would move the other parts. */
+const isDomain = (name: string) => name === '' || isToken(name);
+
+/** Whether a stream's key is within the asker's account. A key that names nothing is like a name that does not exist. */
+export function isOwnStream({ account: own }: Rights, key: StreamKey): boolean {
+  const place = streamPlace(key);
+  return own === undefined || (place.account === own && isDomain(place.domain));
+}
+
+export const anyStream = v.custom<StreamKey>((key) => v.is(text, key));
+
+// No other reader gives these types, so every field that names an account, now or later, is held to the asker's.
+export const account = limited(named(accountId), ({ account: own }, id) => own === undefined || id === own);
+export const domain = limited(named(domainName), (_, name) => isDomain(name), 'malformed');
+export const stream = limited(anyStream, isOwnStream);
+export const consumer = limited(
+  v.custom<ConsumerKey>((key) => v.is(text, key)),
+  (rights, key) => isOwnStream(rights, consumerPlace(key).stream),
+);
 
 export const finite = v.pipe(v.number(), v.finite());
 export const whole = v.pipe(v.number(), v.safeInteger());

@@ -1,5 +1,5 @@
 import type { DurationMs } from '../../domain/base/time';
-import type { Person } from '../../domain/session/access/roles';
+import type { Rights } from '../../domain/session/access/roles';
 
 const KiB = 1024;
 const MiB = 1024 * KiB;
@@ -17,6 +17,8 @@ export interface PageLimits {
   readonly messageValues: number;
   /** Sent to the page and not read by it yet. */
   readonly unreadBytes: number;
+  /** Of a configuration, which the audit log stores (characters). */
+  readonly configLength: number;
   readonly watches: number;
   readonly runningRequests: number;
   /** Each request may poll the cluster. */
@@ -25,10 +27,15 @@ export interface PageLimits {
   readonly watchRate: Rate;
 }
 
+/** Of names, subjects and filters (characters). */
+export const maxTextLength = 16 * KiB;
+export const maxConfigLength = MiB;
+
 const looking: PageLimits = {
   messageBytes: 64 * KiB,
   messageValues: 100,
   unreadBytes: 64 * MiB,
+  configLength: 0,
   watches: 100,
   runningRequests: 16,
   requestRate: { burst: 40, perSecond: 4 },
@@ -40,23 +47,37 @@ const acting: PageLimits = {
   messageBytes: 65 * MiB,
   messageValues: 500_000,
   unreadBytes: 256 * MiB,
+  configLength: maxConfigLength,
   watches: 500,
   runningRequests: 1000,
   requestRate: { burst: 5000, perSecond: 1000 },
   watchRate: { burst: 2000, perSecond: 200 },
 };
 
-export const pageLimits: Readonly<Record<Person['role'], PageLimits>> = {
-  wall: looking,
-  viewer: looking,
-  operator: acting,
-  administrator: acting,
+/** Enough for a message of 8 MiB, the most that servers accept without a warning. */
+const actingInAccount: PageLimits = {
+  ...looking,
+  messageBytes: 9 * MiB,
+  messageValues: 50_000,
+  configLength: 64 * KiB,
+  runningRequests: 200,
+  requestRate: { burst: 1000, perSecond: 50 },
 };
 
-/** Of names, subjects and filters (characters). */
-export const maxTextLength = 16 * KiB;
-/** Of a configuration, which the audit log stores (characters). */
-export const maxConfigLength = MiB;
+export function limitsOf({ role, account }: Rights): PageLimits {
+  if (role === 'wall' || role === 'viewer') return looking;
+  return account === undefined ? acting : actingInAccount;
+}
+
+/** What all pages of one account's tenants may take together, because a tenant can open more pages. */
+export const tenantLimits = {
+  pages: 100,
+  requestRate: { burst: 2000, perSecond: 200 },
+  /** Of the requests that are stored, or that outlast their response. */
+  lastingRate: { burst: 200, perSecond: 0.5 },
+  /** All tenants together have every account's usage polled at most this often (ms). */
+  accountsEvery: 2000,
+} as const;
 
 /** The intervals at which a page may repeat a read (ms). */
 export const repeatEvery: Readonly<Record<'least' | 'most', DurationMs>> = { least: 1000, most: 60_000 };

@@ -3,15 +3,16 @@ import type { StreamKey } from '../../domain/base/ids';
 import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import type { Person } from '../../domain/session/access/roles';
 import { fakeClock } from '../../testing/fakes/fake-clock';
-import { pageLimits } from './limits';
+import { limitsOf } from './limits';
 import { PageGuard } from './page-guard';
+import { TenantGuard } from './tenant-guard';
 
 const stream = '\nAPP\nS';
-const { runningRequests, requestRate, watchRate, watches } = pageLimits.viewer;
+const { runningRequests, requestRate, watchRate, watches } = limitsOf({ role: 'viewer' });
 
 function page(role: Person['role']) {
   const clock = fakeClock();
-  const guard = new PageGuard({ name: 'ann', role }, clock);
+  const guard = new PageGuard({ name: 'ann', role }, clock, new TenantGuard(clock));
   let id = 0;
   /** The request as the engine gets it, or the code of the refusal. */
   const ask = (op: string, args: unknown = null, every?: number) => {

@@ -4,9 +4,12 @@ import { may, roleNeededFor, type Operation, type Person } from '../../domain/se
 import type { FromEngine, RequestMessage, ToEngine, TopicFilter } from '../../engine/protocol';
 import { err, ok, type Result } from '../../lib/result';
 import { Allowance } from './allowance';
-import { pageLimits, repeatEvery, type PageLimits } from './limits';
+import { isOwnStream } from './fields';
+import { limitsOf, repeatEvery, type PageLimits } from './limits';
 import type { PageMessage } from './page-message';
 import { askedIn } from './read-request';
+import { readAs } from './reading';
+import type { TenantGuard } from './tenant-guard';
 
 type Asking = Exclude<PageMessage, { readonly type: 'unreadable' }>;
 
@@ -27,8 +30,9 @@ export class PageGuard {
   constructor(
     private readonly person: Person,
     clock: Pick<Clock, 'now'>,
+    private readonly tenants: Pick<TenantGuard, 'take'>,
   ) {
-    this.#limits = pageLimits[person.role];
+    this.#limits = limitsOf(person);
     this.#requestRate = new Allowance(this.#limits.requestRate, clock);
     this.#watchRate = new Allowance(this.#limits.watchRate, clock);
   }
@@ -39,9 +43,7 @@ export class PageGuard {
     if (!this.#watchRate.take()) return { kind: 'close', reason: 'too many messages' };
     if (message.type === 'unwatch') this.#watches.delete(message.id);
     if (message.type !== 'watch') return { kind: 'pass', message };
-    const error =
-      this.#refusalOf(`watch:${message.topic}`) ??
-      (isAboutAssets(message.filter) ? this.#refusalOf('watch:streams') : null);
+    const error = this.#refusalOf(`watch:${message.topic}`) ?? this.#filterRefusal(message.filter);
     if (error !== null) return { kind: 'refuse', response: { type: 'unwatched', watch: message.id, error } };
     if (this.#watches.add(message.id).size > this.#limits.watches) return { kind: 'close', reason: 'too many watches' };
     return { kind: 'pass', message };
@@ -68,17 +70,25 @@ export class PageGuard {
     if (refusal !== null) return err(refusal);
     if (this.#running.size >= this.#limits.runningRequests || !this.#requestRate.take())
       return err({ code: 'tooMany' });
-    const read = asked.readArgs();
-    if (!read.success) return err({ code: 'malformed' });
-    const request = { type: 'req', id, op: asked.op, args: read.output } as const;
+    const read = readAs(this.person, asked.args, args);
+    if (!read.ok) return err({ code: read.error });
+    const { account } = this.person;
+    if (account !== undefined && !this.tenants.take(account, asked.operation)) return err({ code: 'tooMany' });
+    const request = { type: 'req', id, op: asked.op, args: read.value } as const;
     if (every === undefined || !asked.isShared) return ok(request);
     return ok({ ...request, every: Math.min(Math.max(every, repeatEvery.least), repeatEvery.most) });
   }
 
   #refusalOf(operation: Operation): OpError | null {
     if (may(this.person, operation)) return null;
-    const role = roleNeededFor(operation);
+    const role = roleNeededFor(operation, this.person);
     return role === null ? { code: 'notAvailable' } : { code: 'forbidden', role };
+  }
+
+  /** A tenant's topics have no rows of another account anyway, but a stream in a filter has its account polled. */
+  #filterRefusal(filter: TopicFilter): OpError | null {
+    if (filter.stream !== undefined && !isOwnStream(this.person, filter.stream)) return { code: 'notAvailable' };
+    return isAboutAssets(filter) ? this.#refusalOf('watch:streams') : null;
   }
 }
 

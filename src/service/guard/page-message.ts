@@ -3,11 +3,11 @@ import { trendKinds, trendRanges, type TrendQuery } from '../../domain/cluster/t
 import { operations } from '../../domain/session/access/roles';
 import type { Codec } from '../../engine/codec';
 import type { TopicFilter, TopicName } from '../../engine/protocol';
-import { shape, stream, text, whole as id } from './fields';
+import { anyStream, shape, text, whole as id } from './fields';
 import { hasAtMostValues } from './value-count';
 
 const filter = shape<TopicFilter>({
-  stream: v.exactOptional(stream),
+  stream: v.exactOptional(anyStream),
   trend: v.exactOptional(shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.picklist(trendRanges) })),
 });
 

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { BackupArgs, ChosenFile, RestoreArgs } from '../../domain/account/backup/backup';
 import type { JobRequest, KeyWriteArgs } from '../../domain/account/queries/client-queries';
 import { maxFetchBatch, maxFetchWaitSeconds, type AckResponse } from '../../domain/account/queries/consume';
+import { mayStart } from '../../domain/account/queries/job-rights';
 import type { MessageAt } from '../../domain/account/queries/messages';
 import { maxPublishCount, type Publication, type PublishManyArgs } from '../../domain/account/queries/publish';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
@@ -23,7 +24,8 @@ import {
   upTo,
   whole,
 } from './fields';
-import type { FieldReaders, Reader } from './fields';
+import type { FieldReaders } from './fields';
+import { limited, type Reader } from './reading';
 
 type Args<Name extends AccountQueryName> = AccountQueries[Name]['args'];
 type JobArgs<Kind extends JobRequest['kind']> = Extract<JobRequest, { readonly kind: Kind }>['args'];
@@ -40,10 +42,17 @@ const restore = v.pipe(
   v.guard((one): one is Extract<Command, { kind: 'streamRestore' }> => one.kind === 'streamRestore'),
 );
 
-const job = byKind<JobRequest>({
+/** A message to the servers' own subjects is a request, which would pass by scopes and the audit log. */
+const published = limited(
+  text,
+  ({ account: own, scopes }, subject) =>
+    (own === undefined && scopes === undefined) || !/(^|\.)\$(JS|JSC|SYS|NRG)(\.|$)/.test(subject),
+);
+
+const anyJob = byKind<JobRequest>({
   publishMany: {
     args: shape<PublishManyArgs>({
-      ...{ stream, subject: text, body: v.string(), headers, id: v.nullable(v.string()) },
+      ...{ stream, subject: published, body: v.string(), headers, id: v.nullable(v.string()) },
       ...{ from: whole, count: upTo(maxPublishCount), every: finite },
     }),
   },
@@ -53,6 +62,8 @@ const job = byKind<JobRequest>({
   backup: { args: shape<BackupArgs>({ stream, consumers: v.boolean(), check: v.boolean() }) },
   restore: { args: shape<RestoreArgs>({ plan: confirmedPlan, files }) },
 });
+
+const job = limited(anyJob, (rights, { kind }) => mayStart(rights, kind));
 
 interface QueryRule<Value> {
   readonly args: Reader<Value>;
@@ -89,7 +100,7 @@ export const queryRules: { readonly [Name in AccountQueryName]: QueryRule<Args<N
   publish: own<Args<'publish'>>({
     stream,
     publication: shape<Publication>({
-      ...{ subject: text, body: bytes, headers, id: v.nullable(v.string()) },
+      ...{ subject: published, body: bytes, headers, id: v.nullable(v.string()) },
       ...{ lastSequence: v.nullable(count), lastSubjectSequence: v.nullable(count) },
       ttl: v.nullable(v.union([finite, v.literal('never')])),
     }),

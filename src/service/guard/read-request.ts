@@ -11,8 +11,9 @@ import type { OpName, Ops } from '../../engine/protocol';
 import type { SignInOp } from '../../engine/sign-in-ops';
 import { isRecord } from '../../lib/is-record';
 import { command, confirmedPlan } from './command-reader';
-import { account, byKind, domain, localTime, named, server, shape, stream, text, type Reader } from './fields';
+import { account, byKind, domain, localTime, named, server, shape, stream, text } from './fields';
 import { queryRules } from './query-readers';
+import type { Reader } from './reading';
 
 type PlainOp = Exclude<OpName, 'accountQuery'>;
 
@@ -57,26 +58,18 @@ export interface AskedRequest {
   readonly operation: Operation;
   /** Pages that repeat it may share one request. */
   readonly isShared: boolean;
-  readonly readArgs: () => v.SafeParseResult<v.GenericSchema>;
+  readonly args: Reader<unknown>;
 }
 
 /** `null`: there is no such operation or account query. */
 export function askedIn(op: string, args: unknown): AskedRequest | null {
-  if (isKeyOf(argsOf, op))
-    return {
-      op,
-      operation: op,
-      isShared: sharedOps.includes(op),
-      readArgs: () => v.safeParse(argsOf[op], args, early),
-    };
+  if (isKeyOf(argsOf, op)) return { op, operation: op, isShared: sharedOps.includes(op), args: argsOf[op] };
   const name = isRecord(args) ? args['name'] : null;
   if (op !== 'accountQuery' || !isKeyOf(queryRules, name)) return null;
   const rule = queryRules[name];
   const query = v.object({ name: v.literal(name), args: rule.args });
-  return { op, operation: `query:${name}`, isShared: rule.isShared, readArgs: () => v.safeParse(query, args, early) };
+  return { op, operation: `query:${name}`, isShared: rule.isShared, args: query };
 }
-
-const early = { abortEarly: true };
 
 function isKeyOf<Table extends object>(table: Table, key: unknown): key is keyof Table & string {
   return typeof key === 'string' && Object.hasOwn(table, key);

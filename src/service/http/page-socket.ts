@@ -2,13 +2,14 @@ import type { WebSocket } from 'ws';
 import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
 import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
-import { servePage, type PageSource, type ServedPage } from '../../engine/serve-page';
+import { servePage, type ServedPage } from '../../engine/serve-page';
 import { sessionOps } from '../../engine/session-ops';
+import type { Tenant } from '../../engine/tenant/tenant';
 import { tenantOf } from '../../engine/tenant/tenants';
 import { holderKey } from '../access/holder';
 import { PageFiles } from '../files/page-files';
 import { concealFrom } from '../guard/conceal';
-import { pageLimits } from '../guard/limits';
+import { limitsOf } from '../guard/limits';
 import { PageGuard } from '../guard/page-guard';
 import { readPageMessage, type PageMessage } from '../guard/page-message';
 import type { ServedCluster } from '../served-cluster';
@@ -34,15 +35,15 @@ export function servePageSocket(
 ): ClosePage {
   const { id, label } = cluster;
   const { build, entry } = cluster.holder.engine;
-  const source = person.account === undefined ? cluster.holder : tenantOf(cluster.holder, person.account);
-  if (source === null) {
+  const tenant = person.account === undefined ? undefined : tenantOf(cluster.holder, person.account);
+  if (tenant === null) {
     socket.close(1013, 'too many accounts have pages open');
     return socket.close.bind(socket);
   }
   // As JSON, so that a page of any build can read it and offer a reload.
   const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: { id, label } };
   socket.send(JSON.stringify(hello));
-  return pageBuild === build ? new SocketPage(socket, cluster, person, source).close : socket.close.bind(socket);
+  return pageBuild === build ? new SocketPage(socket, cluster, person, tenant).close : socket.close.bind(socket);
 }
 
 class SocketPage {
@@ -54,23 +55,28 @@ class SocketPage {
 
   constructor(
     private readonly socket: WebSocket,
-    { holder, files: { awaited, downloads } }: ServedCluster,
+    { holder, tenantGuard, files: { awaited, downloads } }: ServedCluster,
     private readonly person: Person,
-    source: PageSource,
+    tenant: Tenant | undefined,
   ) {
     const { clock } = holder.engine;
-    this.#guard = new PageGuard(person, clock);
+    this.#guard = new PageGuard(person, clock, tenantGuard);
     this.#files = new PageFiles(awaited, clock, (message) => this.#send(message));
     this.#codec = new Codec(this.#files);
     // The page needs the service's time before it shows any age.
     this.#send({ type: 'beat', seq: 0, at: clock.now(), link: holder.status.link });
-    const service = { person: person.name, openDownload: () => downloads.openDownload(holderKey(person)) };
-    const ops = sessionOps(holder, { closed: this.#closed.signal, service });
-    this.#page = servePage(source, ops, (message) => this.#fromEngine(message));
+    const service = {
+      person: person.name,
+      ...(tenant && { tenant: { account: tenant.account, model: () => tenant.view?.model ?? null } }),
+      openDownload: () => downloads.openDownload(holderKey(person)),
+    };
+    const all = sessionOps(holder, { closed: this.#closed.signal, service });
+    const ops = tenant ? tenantGuard.opsOf(tenant.account, all) : all;
+    this.#page = servePage(tenant ?? holder, ops, (message) => this.#fromEngine(message));
     socket.on('close', () => this.#stop());
     socket.on('message', (data) => {
       if (socket.readyState !== socket.OPEN) return;
-      const message = readPageMessage(this.#codec, data, pageLimits[person.role].messageValues);
+      const message = readPageMessage(this.#codec, data, limitsOf(person).messageValues);
       if (message === null) this.close(1007, 'not a message of this build');
       else this.#fromPage(message);
     });
@@ -110,7 +116,7 @@ class SocketPage {
     const isRepeated = message.type === 'beat' || message.type === 'status';
     if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
     // A page that asks and never reads would fill the service's memory.
-    if (socket.bufferedAmount > pageLimits[this.person.role].unreadBytes) socket.terminate();
+    if (socket.bufferedAmount > limitsOf(this.person).unreadBytes) socket.terminate();
     else socket.send(this.#codec.encode(message));
   }
 }

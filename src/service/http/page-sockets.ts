@@ -6,7 +6,7 @@ import { frameProtocol } from '../../domain/session/access/frame-tokens';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey, rightsKey } from '../access/holder';
-import { pageLimits } from '../guard/limits';
+import { limitsOf, tenantLimits } from '../guard/limits';
 import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
 import { servePageSocket, type ClosePage } from './page-socket';
@@ -21,6 +21,8 @@ const closeTimeout: DurationMs = 500;
 const maxPages = 2000;
 /** So that one person cannot take them all. */
 const maxPagesOfPerson = 200;
+/** So that those who run the cluster always get in. */
+const maxPagesOfTenants = 1500;
 
 interface OpenPage {
   admission: Admission;
@@ -54,7 +56,7 @@ export class PageSockets {
       return;
     }
     const { person } = admitted.value;
-    socketServer(pageLimits[person.role].messageBytes).handleUpgrade(request, connection, head, (socket) => {
+    socketServer(limitsOf(person).messageBytes).handleUpgrade(request, connection, head, (socket) => {
       const close = servePageSocket(socket, target.searchParams.get('build'), cluster, person);
       const page: OpenPage = { admission: admitted.value, close, isResponding: true };
       this.#pages.set(socket, page);
@@ -92,8 +94,13 @@ export class PageSockets {
 
   #hasRoomFor({ person }: Admission): boolean {
     const holder = holderKey(person);
-    const own = [...this.#pages.values()].filter(({ admission }) => holderKey(admission.person) === holder);
-    return !this.#isClosed && this.#pages.size < maxPages && own.length < maxPagesOfPerson;
+    const people = [...this.#pages.values()].map(({ admission }) => admission.person);
+    const own = people.filter((other) => holderKey(other) === holder);
+    if (this.#isClosed || people.length >= maxPages || own.length >= maxPagesOfPerson) return false;
+    if (person.account === undefined) return true;
+    const accounts = people.flatMap(({ account }) => account ?? []);
+    const ofAccount = accounts.filter((account) => account === person.account);
+    return accounts.length < maxPagesOfTenants && ofAccount.length < tenantLimits.pages;
   }
 
   #ping(): void {

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { may, roleNeededFor, type Operation } from '../../domain/session/access/roles';
+import { may, roleNeededFor, type Operation, type Person } from '../../domain/session/access/roles';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey } from '../access/holder';
@@ -60,7 +60,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
     const admitted = await deps.gate.admit(request, call);
     if (!admitted.ok) refuse(response, admitted.error);
     else if (may(admitted.value.person, operation)) await handle(admitted.value);
-    else end(response, 403, `This needs the role ${String(roleNeededFor(operation))}.`);
+    else end(response, 403, forbidden(admitted.value.person, operation));
   };
 
   if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
@@ -82,6 +82,11 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   // The service applies the other settings itself. This one is public anyway, in a header.
   else if (path === '/config.json') sendJson(response, { embed: { origins: cluster.frameOrigins } });
   else sendFile(deps.pages, path, request, response);
+}
+
+function forbidden(person: Person, operation: Operation): string {
+  const role = roleNeededFor(operation, person);
+  return role === null ? 'This is not available within your account or scopes.' : `This needs the role ${role}.`;
 }
 
 async function scrape({ gate, metrics }: RouteDeps, call: HttpCall): Promise<void> {

@@ -1,3 +1,4 @@
+import type { ActingTenant } from '../../actions/commands/command';
 import type { FileSink } from '../../base/files';
 
 /** The page that sends a query. The jobs that it starts belong to it. */
@@ -8,6 +9,7 @@ export interface QueryingPage {
   readonly service: {
     /** The name under which the service has admitted the page. */
     readonly person: string;
+    readonly tenant?: ActingTenant;
     readonly openDownload: () => FileSink;
   } | null;
 }

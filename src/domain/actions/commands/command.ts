@@ -11,6 +11,7 @@ import type {
   StreamName,
 } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
 import type { AssetCommand, AssetEffect } from './asset-commands';
 import type { RefusalReason } from './refusal';
@@ -302,9 +303,21 @@ export type NotVerifiedReason =
   /** A restored stream contains less than its backup. */
   | 'holdsLess';
 
+/** The account that a tenant acts in. */
+export interface ActingTenant {
+  readonly account: AccountId;
+  /** Of that account alone. `null` until anything is known about the cluster. */
+  readonly model: () => ClusterModel | null;
+}
+
 /** The only way to change the cluster. Implemented in `commands/` and absent from read-only builds. */
 export interface CommandPort {
-  plan(command: Command): Promise<Plan>;
+  plan(command: Command, tenant?: ActingTenant): Promise<Plan>;
   /** `person`: who asks, if the service has admitted the page. */
-  run(plan: ConfirmedPlan, signal: AbortSignal, person?: string): Promise<Result<Outcome, RefusalReason>>;
+  run(
+    plan: ConfirmedPlan,
+    signal: AbortSignal,
+    person?: string,
+    tenant?: ActingTenant,
+  ): Promise<Result<Outcome, RefusalReason>>;
 }

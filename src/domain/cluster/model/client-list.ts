@@ -14,6 +14,9 @@ export interface ClientQuery {
   readonly subject: string | null;
 }
 
+/** The name that Conclave gives each of its connections. */
+export const conclaveClientName = 'conclave';
+
 export const allOpenConnections: ClientQuery = { state: 'open', server: null, account: null, subject: null };
 
 /** A client's or leaf node's connection. "In" is what the server received from it. */

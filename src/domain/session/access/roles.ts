@@ -144,9 +144,9 @@ const kept: Readonly<Record<Operation, Kept>> = {
   'query:stopJob': jobs,
   transferFiles: jobs,
 
-  triage: ofAccount(),
   issueFrameTokens: ofAccount(),
 
+  triage: ofCluster(),
   evacuate: ofCluster(),
   editExpected: ofCluster(),
   testWebhook: ofCluster(),

@@ -1,0 +1,33 @@
+import type { ActingTenant } from '../domain/actions/commands/command';
+import type { AccountId } from '../domain/base/ids';
+import type { PipelineDeps } from './deps';
+
+/**
+ * Gives each tenant a session's pipeline as if its account were alone in the cluster: no plan, refusal or outcome
+ * depends on another account, no other account's API is reached, and its changes of peers hold up only each other.
+ */
+export function tenantPipelines(whole: PipelineDeps): (tenant: ActingTenant | undefined) => PipelineDeps {
+  const changing = new Set<AccountId>();
+  return (tenant) => {
+    if (tenant === undefined) return whole;
+    const { account } = tenant;
+    return {
+      ...whole,
+      model: () => {
+        const [own, all] = [tenant.model(), whole.model()];
+        // A tenant's model lacks the rounds that are polled on demand, such as the one just before sending.
+        return own && all && { ...own, rounds: all.rounds };
+      },
+      apiPrefix: (asked, domain) => (asked === account ? whole.apiPrefix(account, domain) : null),
+      exclusively: async (run) => {
+        if (changing.has(account)) return null;
+        changing.add(account);
+        try {
+          return await run();
+        } finally {
+          changing.delete(account);
+        }
+      },
+    };
+  };
+}
