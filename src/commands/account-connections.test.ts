@@ -64,6 +64,7 @@ function ownTransport(of = 'APP', allow: readonly string[] | null = null): Own {
     subscribe: () => () => undefined,
     inbox: () => inbox,
     redial: () => undefined,
+    renew: () => Promise.resolve(ok(null)),
     rtt: () => Promise.resolve(ok(1)),
     close: () => void (own.closed = true),
     traffic: () => ({ requests: 0, bytesIn: 0 }),

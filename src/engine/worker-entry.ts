@@ -1,3 +1,4 @@
+import { frameWorkerName } from '../domain/session/access/frame-key';
 import { connectTransport } from '../transport/connect';
 import { indexedDbAuditStore, memoryAuditStore } from './audit-store';
 import type { EngineDeps, WorkerPort } from './deps';
@@ -14,25 +15,28 @@ declare const __BUILD__: string;
 
 /** What a worker's global scope offers besides being a port. */
 interface WorkerScope extends WorkerPort {
+  readonly name: string;
   addEventListener: WorkerPort['addEventListener'] &
     ((type: 'error' | 'unhandledrejection', listener: (event: Event) => void) => void);
 }
 
 /** Runs an engine in this worker. The engine reports its own errors, because the page sees few of them. */
 export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: EngineDeps['commands']): void {
+  const isFrame = scope.name === frameWorkerName;
+  const isInMemory = isFrame || typeof indexedDB === 'undefined';
   const engine = startEngine(scope, {
     entry,
     build: __BUILD__,
     clock: systemClock(),
     connectTransport,
-    clusters: typeof indexedDB === 'undefined' ? memoryKnownClusterStore() : indexedDbKnownClusterStore(),
-    inventory: typeof indexedDB === 'undefined' ? memoryInventoryStore() : indexedDbInventoryStore(),
-    audit: typeof indexedDB === 'undefined' ? memoryAuditStore() : indexedDbAuditStore(),
-    documents: typeof indexedDB === 'undefined' ? memoryDocumentStore() : indexedDbDocumentStore(),
+    clusters: isInMemory ? memoryKnownClusterStore() : indexedDbKnownClusterStore(),
+    inventory: isInMemory ? memoryInventoryStore() : indexedDbInventoryStore(),
+    audit: isInMemory ? memoryAuditStore() : indexedDbAuditStore(),
+    documents: isInMemory ? memoryDocumentStore() : indexedDbDocumentStore(),
     history: null,
     // A wall runs for months, and nobody exports its recording.
     ...(entry === 'read' ? { maxRecordingBytes: 0 } : {}),
-    keys: indexedDbKeyStore(),
+    keys: isFrame ? null : indexedDbKeyStore(),
     // Missing in an insecure context, despite what the types say.
     locks: 'locks' in navigator ? navigator.locks : null,
     commands,

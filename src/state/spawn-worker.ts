@@ -3,9 +3,9 @@ import type { SpawnEngine } from './engine-port';
 import { workerUrl } from './worker-url';
 
 /** Starts the engine in a worker. */
-export function workerSpawner(entry: string): SpawnEngine {
+export function workerSpawner(entry: string, name = 'conclave-engine'): SpawnEngine {
   return (listener) => {
-    const worker = new Worker(workerUrl(entry), { type: 'module', name: 'conclave-engine' });
+    const worker = new Worker(workerUrl(entry), { type: 'module', name });
     worker.onmessage = (event: MessageEvent<FromEngine>) => {
       listener.message(event.data);
     };

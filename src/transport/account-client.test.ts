@@ -15,7 +15,6 @@ type Callback = (error: Error | null, message: Msg) => void;
 function world(state: ConnectionState = 'live') {
   const clock = new FakeLinkClock();
   const published: { readonly subject: string; readonly size: number; readonly headers: readonly string[] }[] = [];
-  const listeners = new Set<(state: ConnectionState) => void>();
   const pulls: Callback[] = [];
   let open = 0;
   let isClosed = false;
@@ -37,16 +36,11 @@ function world(state: ConnectionState = 'live') {
     state,
     link,
     inbox: () => subject('_INBOX', 'one'),
-    onState: (listener: (next: ConnectionState) => void) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
   } as unknown as Transport;
-  const become = (next: ConnectionState) => listeners.forEach((listener) => listener(next));
   const deliver = (message: Partial<Msg>) =>
     pulls.at(-1)?.(null, Object.assign(message, { subject: 'foo', data: message.data ?? new Uint8Array() }) as Msg);
   const close = () => (isClosed = true);
-  return { clock, link, transport, published, become, deliver, close, left: () => open + listeners.size };
+  return { clock, link, transport, published, deliver, close, left: () => open + link.listeners };
 }
 
 const status = (code: number, text: string) => ({ headers: newHeaders(code, text) as Msg['headers'] & object });
@@ -85,8 +79,7 @@ describe('a message that is sent once', () => {
     expect(await waiting).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
     const lost = world();
     const sending = send(lost);
-    lost.become('stale');
-    lost.become('reconnecting');
+    lost.link.end();
     expect(await sending).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
     expect(late.published.length + lost.published.length).toBe(2);
   });
@@ -162,7 +155,7 @@ describe('a pull', () => {
     const lost = world();
     const pulling = ask(lost, 2);
     lost.deliver(delivery());
-    lost.become('reconnecting');
+    lost.link.end();
     expect(await pulling).toMatchObject({ value: { end: { kind: 'connectionLost' }, messages: [{}] } });
     const unresponsive = world();
     const waiting = ask(unresponsive, 2);

@@ -89,7 +89,7 @@ export function sendOnce(
         denied: unknown,
       }),
       link.onDenied((denied) => denied === message.subject && end(err({ code: 'denied', operation: 'publish' }))),
-      transport.onState((state) => state !== 'live' && state !== 'stale' && unknown()),
+      link.onEnd(unknown),
       clock.after(deadlineMs, unknown),
     ];
     const options = { reply: inbox, ...headersOption(message.headers) };
@@ -136,7 +136,7 @@ export function pull(
       () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
       () => signal.removeEventListener('abort', abort),
       link.onDenied((denied) => denied === request.subject && resolve(err({ code: 'denied', operation: 'publish' }))),
-      transport.onState((state) => state !== 'live' && state !== 'stale' && end({ kind: 'connectionLost' })),
+      link.onEnd(() => end({ kind: 'connectionLost' })),
       clock.after(expiresMs + grace, () => end({ kind: 'silent' })),
     ];
     const wait = expiresMs === 0 ? { no_wait: true } : { expires: expiresMs * 1_000_000 };

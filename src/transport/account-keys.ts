@@ -40,22 +40,32 @@ async function keysPlace(native: NatsConnection, place: BucketAddress, intent: I
 }
 
 /** Reports every revision of the matching keys, current ones first, until the signal aborts. Values are omitted. */
-export function watchKeys(
+export async function watchKeys(
   transport: Transport,
   place: BucketAddress,
   filter: string,
   listener: { readonly key: (entry: StoredKey) => void; readonly complete: () => void },
   signal: AbortSignal,
 ): Promise<Result<null, StoreFault>> {
-  return withKeys(transport, place, 'read', async (keys) => {
-    const watch = await keys.watch({ key: filter, headers_only: true, initializedFn: listener.complete });
-    const stop = () => watch.stop();
-    signal.addEventListener('abort', stop);
-    if (signal.aborted) stop();
-    for await (const entry of watch) listener.key(entry);
-    if (!signal.aborted) throw new Error('the watch ended');
-    return null;
-  });
+  let resumeFromRevision = 0;
+  for (;;) {
+    const { link } = transport;
+    const watched = await withKeys(transport, place, 'read', async (keys) => {
+      const options = { key: filter, headers_only: true, initializedFn: listener.complete, resumeFromRevision };
+      const watch = await keys.watch(options);
+      const stop = () => watch.stop();
+      signal.addEventListener('abort', stop);
+      if (signal.aborted) stop();
+      for await (const entry of watch) {
+        resumeFromRevision = entry.revision + 1;
+        listener.key(entry);
+      }
+      if (!signal.aborted) throw new Error('the watch ended');
+      return null;
+    });
+    // After a renewal of the credentials, the watch goes on over the new link.
+    if (signal.aborted || transport.state !== 'live' || transport.link === link) return watched;
+  }
 }
 
 /** All retained revisions of a key, oldest first. */

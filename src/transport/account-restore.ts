@@ -76,7 +76,7 @@ export async function uploadRestoreData(
   const undo: readonly Unsubscribe[] = [
     () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
     link.onDenied((denied) => denied === subject && acks.end(err({ code: 'denied', operation: 'publish' }))),
-    transport.onState((state) => state !== 'live' && state !== 'stale' && acks.end(err({ code: 'outcomeUnknown' }))),
+    link.onEnd(() => acks.end(err({ code: 'outcomeUnknown' }))),
     () => signal.removeEventListener('abort', abort),
   ];
   signal.addEventListener('abort', abort);

@@ -1,7 +1,6 @@
 import { headers as newHeaders, type Msg, type NatsConnection } from 'nats.ws';
 import { describe, expect, it } from 'vitest';
 import { localMs } from '../domain/base/time';
-import type { ConnectionState } from '../domain/replies/observation';
 import { ok, type Result } from '../lib/result';
 import { FakeLink, FakeLinkClock, settle } from '../testing/fakes/fake-link';
 import { uploadRestoreData } from './account-restore';
@@ -15,7 +14,6 @@ type Callback = (error: Error | null, message: Msg) => void;
 function world(answer: Result<Reply, TransportError> = ok(reply())) {
   const clock = new FakeLinkClock();
   const published: { readonly subject: string; readonly size: number; readonly reply: string }[] = [];
-  const listeners = new Set<(state: ConnectionState) => void>();
   const callbacks: Callback[] = [];
   const responded: string[] = [];
   let open = 0;
@@ -40,10 +38,6 @@ function world(answer: Result<Reply, TransportError> = ok(reply())) {
       asked.push(body);
       return Promise.resolve(answer);
     },
-    onState: (listener: (next: ConnectionState) => void) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
   } as unknown as Transport;
   const come = (message: Partial<Msg>) =>
     callbacks.at(-1)?.(
@@ -54,8 +48,7 @@ function world(answer: Result<Reply, TransportError> = ok(reply())) {
         respond: () => responded.push(message.reply ?? ''),
       }) as Msg,
     );
-  const become = (next: ConnectionState) => [...listeners].forEach((listener) => listener(next));
-  return { clock, link, transport, published, responded, asked, come, become, left: () => open + listeners.size };
+  return { clock, link, transport, published, responded, asked, come, left: () => open + link.listeners };
 }
 
 function reply(): Reply {
@@ -123,7 +116,7 @@ describe('receiving a snapshot', () => {
       (at: ReturnType<typeof world>) => at.come(status(408, 'No Flow Response')),
       { code: 'ended', status: 408, text: 'No Flow Response' },
     ],
-    [(at: ReturnType<typeof world>) => at.become('reconnecting'), { code: 'interrupted' }],
+    [(at: ReturnType<typeof world>) => at.link.end(), { code: 'interrupted' }],
     [
       (at: ReturnType<typeof world>) => at.link.deny('$JS.SNAPSHOT.ACK.S.x.1.1'),
       { code: 'denied', operation: 'publish' },
@@ -235,7 +228,7 @@ describe('the restore upload', () => {
     const cut = world();
     const sending = send(cut, 10);
     await expect.poll(() => cut.published.length).toBe(1);
-    cut.become('reconnecting');
+    cut.link.end();
     expect(await sending.result).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
   });
 

@@ -68,7 +68,7 @@ export async function receiveSnapshot(
     // The server stops sending when there is no subscriber left.
     () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
     link.onDenied((denied) => denied.startsWith(ackPrefix) && chunks.end({ code: 'denied', operation: 'publish' })),
-    transport.onState((state) => state !== 'live' && state !== 'stale' && chunks.end({ code: 'interrupted' })),
+    link.onEnd(() => chunks.end({ code: 'interrupted' })),
   ];
   try {
     const options = { deadlineMs: request.firstResponseMs, signal };

@@ -1,4 +1,5 @@
 import type { Clock } from '../domain/base/clock';
+import type { Credentials } from '../domain/session/access/credentials';
 import { err, ok, type Result } from '../lib/result';
 import { natsDial } from './nats-dial';
 import { ReconnectingTransport } from './reconnecting-transport';
@@ -23,17 +24,20 @@ export async function connectTransport(
   const inboxPrefix = (options.inboxPrefix ?? '_INBOX').split('.');
   if (!inboxPrefix.every(isToken)) return err({ code: 'unknown', url: null, detail: 'not a prefix of inboxes' });
   const nats = await import('nats.ws');
+  const dialWith = (credentials: Credentials) =>
+    natsDial({ nats, wire, credentials, clock, inboxPrefix: options.inboxPrefix });
   const reconnector = new Reconnector({
     urls: urls.value,
     fallbacks: wire.fallbacks,
     persistent: wire.persistent,
-    dial: natsDial({ nats, wire, credentials: options.credentials, clock, inboxPrefix: options.inboxPrefix }),
+    dial: dialWith(options.credentials),
     clock,
     dialTimeoutMs: options.dialTimeoutMs ?? 2000,
     pingIntervalMs: options.pingIntervalMs ?? 10_000,
   });
   const session = new ReconnectingTransport({
     keeper: reconnector,
+    dialWith,
     clock,
     inboxPrefix,
     maxReplyBytes: options.maxReplyBytes ?? 64 * 1024 * 1024,

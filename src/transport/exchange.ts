@@ -65,9 +65,12 @@ class Exchange {
       link.onDenied((denied) => denied === subject && this.#fail({ code: 'denied', operation: 'publish' })),
       states.onChange((state) => {
         this.#interrupted = true;
-        // No reply can arrive after the link has ended.
         if (state === 'closed') this.#fail({ code: 'closed' });
-        else if (state !== 'live' && state !== 'stale') this.#finish();
+      }),
+      // No reply can arrive after that. The state does not change if a renewal has replaced the link.
+      link.onEnd(() => {
+        this.#interrupted = true;
+        this.#finish();
       }),
       this.#finishAfter(deadlineMs),
       () => this.#cancelQuiet(),

@@ -18,7 +18,13 @@ beforeEach(async () => {
   link = new FakeLink('a');
   dial.outcomes.push(link);
   keeper = new Reconnector({ urls: ['a'], dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 1_000_000 });
-  session = new ReconnectingTransport({ keeper, clock, inboxPrefix: ['_INBOX_wall', 'x'], maxReplyBytes: 100 });
+  session = new ReconnectingTransport({
+    keeper,
+    dialWith: () => dial.dial,
+    clock,
+    inboxPrefix: ['_INBOX_wall', 'x'],
+    maxReplyBytes: 100,
+  });
   await keeper.open();
 });
 
@@ -333,5 +339,82 @@ describe('the session', () => {
     expect(await session.rtt()).toEqual(failed('notConnected'));
     session.close();
     expect(await session.rtt()).toEqual(failed('closed'));
+  });
+});
+
+describe('a renewal', () => {
+  const credentials = { kind: 'token', token: 'next' } as const;
+  const expired = { code: 'expiredCredentials', url: 'a', detail: null } as const;
+  let next: FakeLink;
+  let states: string[];
+  beforeEach(() => {
+    next = new FakeLink('a');
+    states = [];
+    session.onState((state) => states.push(state));
+  });
+
+  it('lets a change finish on the old link, sends new requests on the new one, and never changes the state', async () => {
+    const changing = session.change(question, '', { deadlineMs: 1000 });
+    dial.outcomes.push(next);
+    expect(await session.renew(credentials)).toEqual({ ok: true, value: null });
+    link.reply('done');
+    expect((await changing).ok).toBe(true);
+    link.end(expired);
+    void session.request(question, '', { deadlineMs: 1000 });
+    expect([link.published.length, next.published.length, states, session.problem]).toEqual([1, 1, [], null]);
+  });
+
+  it('keeps the old subscriptions until the new ones are in place', async () => {
+    const heard: string[] = [];
+    session.subscribe(question, { message: (reply) => heard.push(text(reply)) });
+    next.answersPing = false;
+    dial.outcomes.push(next);
+    await session.renew(credentials);
+    link.deliver(question, 'during');
+    next.pong();
+    await settle();
+    link.deliver(question, 'twice');
+    next.deliver(question, 'after');
+    expect(heard).toEqual(['during', 'after']);
+  });
+
+  it('does not blame the servers for replies that the end of the old link cut off', async () => {
+    const gathering = session.gather(question, '', { deadlineMs: 1000, expect: 2 });
+    link.reply('one');
+    dial.outcomes.push(next);
+    await session.renew(credentials);
+    link.end(expired);
+    expect(await gathering).toMatchObject({ ok: true, value: { interrupted: true } });
+  });
+
+  it('keeps the link if the new credentials are refused', async () => {
+    dial.outcomes.push('wrongPassword');
+    expect(await session.renew(credentials)).toMatchObject(failed('wrongPassword'));
+    await clock.pass(10_000);
+    expect([session.link, states]).toEqual([link, []]);
+  });
+
+  it('dials again while the server does not take the new link', async () => {
+    dial.outcomes.push('noReply', next);
+    expect((await session.renew(credentials)).ok).toBe(true);
+    await clock.pass(1000);
+    expect(session.link).toBe(next);
+  });
+
+  it('drops the old link after a quiet minute', async () => {
+    dial.outcomes.push(next);
+    await session.renew(credentials);
+    link.frames += 1;
+    await clock.pass(119_000);
+    expect(link.dropped).toBe(false);
+    await clock.pass(1000);
+    expect([link.dropped, next.dropped]).toEqual([true, false]);
+  });
+
+  it('leaves no link open when the transport closes', async () => {
+    dial.outcomes.push(next);
+    await session.renew(credentials);
+    session.close();
+    expect([link.dropped, next.dropped, clock.timers]).toEqual([true, true, 0]);
   });
 });

@@ -1,10 +1,11 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import type { ConnectionState } from '../domain/replies/observation';
+import type { Credentials } from '../domain/session/access/credentials';
 import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 import { exchange } from './exchange';
-import type { ServerLink } from './link';
+import type { Dial, ServerLink } from './link';
 import type { Reconnector } from './reconnector';
 import { subject as build, type Subject } from './subject';
 import type {
@@ -24,6 +25,7 @@ import type {
 
 export interface ReconnectingTransportOptions {
   readonly keeper: Reconnector;
+  readonly dialWith: (credentials: Credentials) => Dial;
   readonly clock: Clock;
   /** Tokens of the inbox prefix. */
   readonly inboxPrefix: readonly string[];
@@ -41,7 +43,17 @@ export class ReconnectingTransport implements Transport {
   constructor(options: ReconnectingTransportOptions) {
     this.#options = options;
     this.#keeper = options.keeper;
-    this.#keeper.onLink((link) => this.#subscriptions.forEach((subscription) => this.#attach(subscription, link)));
+    this.#keeper.onLink((link, replaced) => {
+      const earlier = [...this.#subscriptions].map(({ detach }) => detach);
+      this.#subscriptions.forEach((subscription) => this.#attach(subscription, link));
+      if (replaced === null) return;
+      // The subscriptions overlap until the new ones are in place and the old ones have delivered all before that.
+      const release = () => earlier.forEach((detach) => detach());
+      link
+        .ping()
+        .then(() => replaced.ping())
+        .then(release, release);
+    });
   }
 
   get state(): ConnectionState {
@@ -117,6 +129,10 @@ export class ReconnectingTransport implements Transport {
 
   redial(): void {
     this.#keeper.redial();
+  }
+
+  renew(credentials: Credentials): Promise<Result<null, LinkProblem>> {
+    return this.#keeper.renew(this.#options.dialWith(credentials));
   }
 
   async rtt(): Promise<Result<DurationMs, TransportError>> {

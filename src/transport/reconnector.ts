@@ -15,6 +15,8 @@ const longestPause: DurationMs = 10_000;
  * Consecutive authentication failures before the state is `refused`. A single one may come from a server that is reloading.
  */
 const maxAuthFailures = 2;
+/** A link that was replaced finishes its work. It is dropped once nothing has arrived on it for this long (ms). */
+const retiredQuiet: DurationMs = 60_000;
 
 export interface ReconnectorOptions {
   readonly urls: readonly string[];
@@ -26,6 +28,9 @@ export interface ReconnectorOptions {
   readonly dialTimeoutMs: DurationMs;
   readonly pingIntervalMs: DurationMs;
 }
+
+/** `replaced`: the previous link, if it is still up. */
+type LinkListener = (link: ServerLink, replaced: ServerLink | null) => void;
 
 /**
  * Keeps one link up indefinitely: dials the URLs in turn, detects a dead link, and stops only if the credentials are
@@ -43,9 +48,13 @@ export class Reconnector {
   #attemptAt: number | null = null;
   #cancelWait: () => void = () => undefined;
   readonly #abort = new AbortController();
-  readonly #linkListeners = new Set<(link: ServerLink) => void>();
+  readonly #linkListeners = new Set<LinkListener>();
+  readonly #retired = new Set<ServerLink>();
+  #dial: Dial;
 
-  constructor(private readonly options: ReconnectorOptions) {}
+  constructor(private readonly options: ReconnectorOptions) {
+    this.#dial = options.dial;
+  }
 
   get link(): ServerLink | null {
     return this.#link;
@@ -60,7 +69,7 @@ export class Reconnector {
   }
 
   /** Calls `listener` with every new link, before anything else can use it. */
-  onLink(listener: (link: ServerLink) => void): void {
+  onLink(listener: LinkListener): void {
     this.#linkListeners.add(listener);
   }
 
@@ -88,6 +97,23 @@ export class Reconnector {
     this.#link?.drop();
   }
 
+  /** Dials with other credentials from now on, and replaces the link while it is still up. A refusal changes nothing. */
+  async renew(dial: Dial): Promise<Result<null, LinkProblem>> {
+    const [old, before] = [this.#link, this.#dial];
+    this.#dial = dial;
+    if (old === null) return ok(null);
+    const dialled = await dial(old.server.url, { timeoutMs: this.options.dialTimeoutMs, signal: this.#abort.signal });
+    const isWanted = () => this.#link === old && this.#dial === dial;
+    if (dialled.ok) {
+      if (isWanted()) this.#use(dialled.value);
+      else dialled.value.drop();
+    } else if (isAuthProblem(dialled.error)) {
+      if (this.#dial === dial) this.#dial = before;
+      return dialled;
+    } else this.options.clock.after(firstPause * 2, () => void (isWanted() && this.renew(dial)));
+    return ok(null);
+  }
+
   close(): void {
     this.#abort.abort();
     this.#cancelWait();
@@ -96,6 +122,7 @@ export class Reconnector {
     this.#heartbeat?.stop();
     this.#link?.drop();
     this.#link = null;
+    this.#retired.forEach((link) => link.drop());
   }
 
   #urls(): readonly string[] {
@@ -104,12 +131,11 @@ export class Reconnector {
 
   /** Dials the next URL. `null`: connected. */
   async #attempt(): Promise<LinkProblem | null> {
-    const { dial, dialTimeoutMs } = this.options;
     const urls = this.#urls();
     if (this.#nextUrl >= urls.length) this.#nextUrl = 0;
     const url = urls[this.#nextUrl] ?? '';
     this.#nextUrl += 1;
-    const dialled = await dial(url, { timeoutMs: dialTimeoutMs, signal: this.#abort.signal });
+    const dialled = await this.#dial(url, { timeoutMs: this.options.dialTimeoutMs, signal: this.#abort.signal });
     if (!dialled.ok) {
       this.#failed(dialled.error);
       return dialled.error;
@@ -133,6 +159,9 @@ export class Reconnector {
   }
 
   #use(link: ServerLink): void {
+    const replaced = this.#link;
+    this.#heartbeat?.stop();
+    if (replaced) this.#retire(replaced);
     this.#link = link;
     this.#problem = null;
     this.#refusals = 0;
@@ -141,9 +170,23 @@ export class Reconnector {
       stale: () => this.states.set('stale'),
       givenUp: () => link.drop(),
     });
-    this.#linkListeners.forEach((listener) => listener(link));
+    this.#linkListeners.forEach((listener) => listener(link, replaced));
     this.states.set('live');
     link.onEnd((problem) => this.#ended(link, problem));
+  }
+
+  #retire(link: ServerLink): void {
+    const watch = (received: number) =>
+      this.options.clock.after(retiredQuiet, () => {
+        if (link.receivedCount() === received) link.drop();
+        else cancel = watch(link.receivedCount());
+      });
+    let cancel: () => void = watch(link.receivedCount());
+    this.#retired.add(link);
+    link.onEnd(() => {
+      cancel();
+      this.#retired.delete(link);
+    });
   }
 
   #ended(link: ServerLink, problem: LinkProblem | null): void {
@@ -168,8 +211,11 @@ export class Reconnector {
       const problem = await this.#attempt();
       if (problem === null || this.#isClosed()) return;
       const isRefused = this.#refusals >= maxAuthFailures;
-      // Servers report expired credentials only once, and after that merely as invalid.
-      if (isRefused && cause?.code === 'expiredCredentials' && problem.code === 'wrongPassword') this.#problem = cause;
+      // Servers report expired or revoked credentials only once, and after that merely as invalid.
+      if (isRefused && cause !== null && problem.code === 'wrongPassword') {
+        if (cause.code === 'expiredCredentials') this.#problem = cause;
+        else if (/revoked/i.test(cause.detail ?? '')) this.#problem = { ...problem, detail: cause.detail };
+      }
       this.states.set(isRefused ? 'refused' : 'reconnecting');
       if (isRefused && !this.options.persistent) return;
     }

@@ -39,6 +39,11 @@ export interface Transport {
   inbox(): Subject;
   /** Drops the current socket and tries the next URL immediately. For a server that responds only to PING. */
   redial(): void;
+  /**
+   * Moves to other credentials of the same user without a change of `state`. Requests under way finish on the old
+   * socket. Fails only if the server refuses the credentials, in which case the old ones stay.
+   */
+  renew(credentials: Credentials): Promise<Result<null, LinkProblem>>;
   /** The round-trip time of a PING, or why there was no response. */
   rtt(): Promise<Result<DurationMs, TransportError>>;
   /** Closes the transport. Pending requests fail with `closed`. */

@@ -131,6 +131,7 @@ export function fakeTransport(cluster: ScriptedCluster, clock: FakeClock): FakeT
     },
     inbox: () => subjectOf('_INBOX', 'fake'),
     redial: () => void (redials += 1),
+    renew: () => Promise.resolve(ok(null)),
     rtt: () => Promise.resolve(ok(1)),
     close: () => undefined,
     traffic: () => ({ requests: requests.length, bytesIn: 0 }),

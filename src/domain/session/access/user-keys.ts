@@ -37,22 +37,33 @@ export interface UserClaims {
 
 /** Returns `null` if the text is not a JWT. */
 export function userClaims(jwt: string): UserClaims | null {
+  const claims = bodyOf(jwt);
+  if (claims === null) return null;
+  const { name, sub, iss, exp, nbf, iat, nats } = claims;
+  return {
+    user: [name, sub].find(isText) ?? '',
+    // A JWT issued by a signing key names the account separately.
+    account: [isRecord(nats) ? nats['issuer_account'] : null, iss].find(isText) ?? null,
+    expires: typeof exp === 'number' && exp > 0 ? exp : null,
+    ...(typeof nbf === 'number' && { notBefore: nbf }),
+    ...(typeof iat === 'number' && { issued: iat }),
+  };
+}
+
+/** The public key that a JWT was issued for. */
+export function userKeyOf(jwt: string): string | null {
+  const key = bodyOf(jwt)?.['sub'];
+  return isText(key) ? key : null;
+}
+
+function bodyOf(jwt: string): Readonly<Record<string, unknown>> | null {
   const [, body, signature] = jwt.split('.');
   if (body === undefined || signature === undefined) return null;
   try {
     const binary = atob(body.replaceAll('-', '+').replaceAll('_', '/'));
     const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
     const claims: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    if (!isRecord(claims)) return null;
-    const { name, sub, iss, exp, nbf, iat, nats } = claims;
-    return {
-      user: [name, sub].find(isText) ?? '',
-      // A JWT issued by a signing key names the account separately.
-      account: [isRecord(nats) ? nats['issuer_account'] : null, iss].find(isText) ?? null,
-      expires: typeof exp === 'number' && exp > 0 ? exp : null,
-      ...(typeof nbf === 'number' && { notBefore: nbf }),
-      ...(typeof iat === 'number' && { issued: iat }),
-    };
+    return isRecord(claims) ? claims : null;
   } catch {
     return null;
   }
