@@ -192,6 +192,8 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     connect: request('connect', { urls: [], credentials, inboxPrefix: null, ...settings }),
     reconnectSealed: request('reconnectSealed', { keyName: 'key', iv: new Uint8Array(12), data: new Uint8Array(32) }),
     seal: request('seal'),
+    frameKey: request('frameKey'),
+    renew: request('renew', credentials),
     disconnect: request('disconnect'),
     settings: request('settings', settings),
   };

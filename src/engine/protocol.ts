@@ -248,6 +248,10 @@ export interface Ops {
   /** Returns the current credentials, sealed. `null` if the browser has no key store. */
   readonly seal: { readonly args: null; readonly value: SealedCredentials | null };
   readonly disconnect: { readonly args: null; readonly value: null };
+  /** The public key of an NKey that lasts as long as this engine. It signs for the JWTs that are issued for it. */
+  readonly frameKey: { readonly args: null; readonly value: string };
+  /** Moves the session to newer credentials of the same user, without a break. Only after `frameKey`. */
+  readonly renew: { readonly args: Credentials; readonly value: null };
   /**
    * Updates the installation settings. A different account prefix needs a new sign-in, so the update is then ignored.
    */

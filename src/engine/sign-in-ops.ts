@@ -1,13 +1,14 @@
 import { randomId } from '../lib/random-id';
 import { err, ok } from '../lib/result';
+import type { FrameOp } from './frame-ops';
 import type { OpHandlers } from './op-server';
 import type { SessionHolder } from './session-holder';
 import { withStorageTimeout } from './storage-timeout';
 
-export type SignInOp = 'connect' | 'reconnectSealed' | 'seal' | 'disconnect' | 'settings';
+export type SignInOp = 'connect' | 'reconnectSealed' | 'seal' | 'disconnect' | 'settings' | FrameOp;
 
 /** The operations that start, change and end the session. Only for a page that has an engine to itself. */
-export function signInOps(holder: SessionHolder): Pick<OpHandlers, SignInOp> {
+export function signInOps(holder: SessionHolder): Pick<OpHandlers, Exclude<SignInOp, FrameOp>> {
   const { clock, keys } = holder.engine;
   /** Name of the key that seals this page's credentials. An engine that replaces a lost one inherits it. */
   let keyName = `${String(clock.now())} ${randomId()}`;

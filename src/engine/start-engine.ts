@@ -1,4 +1,5 @@
 import type { EngineDeps, WorkerPort } from './deps';
+import { FrameOps } from './frame-ops';
 import { protocolVersion, type FromEngine, type ToEngine } from './protocol';
 import { servePage } from './serve-page';
 import { SessionHolder } from './session-holder';
@@ -16,9 +17,14 @@ export interface RunningEngine {
 export function startEngine(port: WorkerPort, deps: EngineDeps): RunningEngine {
   const post = (message: FromEngine) => port.postMessage(message);
   post({ type: 'hello', protocol: protocolVersion, build: deps.build, entry: deps.entry });
-  const holder = new SessionHolder(deps, null);
+  const frame = new FrameOps(deps);
+  const holder = new SessionHolder({ ...deps, connectTransport: frame.connectTransport }, null);
   const closed = new AbortController();
-  const ops = { ...signInOps(holder), ...sessionOps(holder, { closed: closed.signal, service: null }) };
+  const ops = {
+    ...signInOps(holder),
+    ...frame.handlers(holder),
+    ...sessionOps(holder, { closed: closed.signal, service: null }),
+  };
   const page = servePage(holder, ops, post);
   const listener = ({ data }: { readonly data: ToEngine }) => page.receive(data);
   port.addEventListener('message', listener);

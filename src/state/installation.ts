@@ -5,6 +5,7 @@ import {
   defaults,
   mayHideAudit,
   readConfig,
+  type InstallationConfig,
   type ParsedInstallationConfig,
 } from '../domain/session/installation/config';
 import type { ConfigFault } from '../domain/session/installation/config-fault';
@@ -22,6 +23,11 @@ const store = createStore<ParsedInstallationConfig>(() => noFile);
 /** The most recently read content of `config.json`. */
 export function useInstallation(): ParsedInstallationConfig {
   return useStore(store);
+}
+
+/** The clusters that `config.json` offers. */
+export function listedServers(): InstallationConfig['servers'] {
+  return store.getState().config.servers;
 }
 
 /** The settings that a session takes from `config.json`. */

@@ -23,6 +23,7 @@ const setAside = { reason: text, until: localTime };
 
 const argsOf: { readonly [Name in PlainOp]: Reader<Name extends SignInOp ? never : Ops[Name]['args']> } = {
   ...{ connect: v.never(), reconnectSealed: v.never(), seal: v.never(), disconnect: v.never(), settings: v.never() },
+  ...{ frameKey: v.never(), renew: v.never() },
   ...{ refresh: v.null(), recording: v.null(), accountAccess: v.null(), accounts: v.null() },
   clients: shape<ClientQuery>({
     ...{ state: v.picklist(['open', 'closed']), server: v.nullable(server) },

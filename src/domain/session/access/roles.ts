@@ -53,7 +53,7 @@ const administrator = [
 ] as const;
 
 /** The service's session with the cluster belongs to the service. */
-const nobody = ['connect', 'reconnectSealed', 'seal', 'disconnect', 'settings'] as const;
+const nobody = ['connect', 'reconnectSealed', 'seal', 'disconnect', 'settings', 'frameKey', 'renew'] as const;
 
 /**
  * What a page can ask of the service: a request, an account query (`query:`), a topic (`watch:`) or an HTTP route. The
@@ -160,6 +160,8 @@ const kept: Readonly<Record<Operation, Kept>> = {
   seal: ofCluster(),
   disconnect: ofCluster(),
   settings: ofCluster(),
+  frameKey: ofCluster(),
+  renew: ofCluster(),
 };
 
 /** The one check of a role, an account and scopes. Which account a request names is checked with its arguments. */

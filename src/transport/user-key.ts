@@ -1,0 +1,16 @@
+export interface UserKey {
+  readonly publicKey: string;
+  readonly seed: string;
+}
+
+/** The client library does not declare the types of its NKeys. */
+interface NKeys {
+  readonly nkeys: { createUser(): { getPublicKey(): string; getSeed(): Uint8Array } };
+}
+
+/** A new NKey for a user. */
+export async function createUserKey(): Promise<UserKey> {
+  const { nkeys }: NKeys = await import('nats.ws');
+  const pair = nkeys.createUser();
+  return { publicKey: pair.getPublicKey(), seed: new TextDecoder().decode(pair.getSeed()) };
+}
