@@ -20,13 +20,13 @@ import {
   type StreamKey,
 } from '../domain/base/ids';
 import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
-import { useDocumentFlows, useFlows } from '../state/flows';
+import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useCluster } from '../state/use-rows';
-import { useMissingRole } from '../state/use-person';
 import { useTenant } from '../state/use-tenant';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
+import { describeLack } from '../widgets/lack-text';
 import { aboutCluster } from './about-cluster';
 import {
   AccessPage,
@@ -148,7 +148,7 @@ function Decommission() {
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { DecommissionScreen: TakeOutScreen } = useFlows();
   return TakeOutScreen === undefined ? (
-    <NoFlow />
+    <NoFlow name="DecommissionScreen" />
   ) : (
     <WithTranslations>
       <TakeOutScreen key={params['server']} server={serverName(params['server'] ?? '')} />
@@ -159,7 +159,7 @@ function Decommission() {
 function RollingRestart() {
   const { RestartScreen } = useFlows();
   return RestartScreen === undefined ? (
-    <NoFlow />
+    <NoFlow name="RestartScreen" />
   ) : (
     <WithTranslations>
       <RestartScreen />
@@ -188,19 +188,31 @@ function Consumer() {
 function Publish() {
   const stream = useStreamKey();
   const { StreamPublish } = useFlows();
-  return StreamPublish === undefined ? <NoFlow /> : withTranslations(<StreamPublish stream={stream} />);
+  return StreamPublish === undefined ? (
+    <NoFlow name="StreamPublish" />
+  ) : (
+    withTranslations(<StreamPublish stream={stream} />)
+  );
 }
 
 function KeyValue() {
   const stream = useBucketKey('keyValue');
   const { KeyValueBucket } = useFlows();
-  return KeyValueBucket === undefined ? <NoFlow /> : withTranslations(<KeyValueBucket key={stream} stream={stream} />);
+  return KeyValueBucket === undefined ? (
+    <NoFlow name="KeyValueBucket" />
+  ) : (
+    withTranslations(<KeyValueBucket key={stream} stream={stream} />)
+  );
 }
 
 function Objects() {
   const stream = useBucketKey('objects');
   const { ObjectStore } = useFlows();
-  return ObjectStore === undefined ? <NoFlow /> : withTranslations(<ObjectStore key={stream} stream={stream} />);
+  return ObjectStore === undefined ? (
+    <NoFlow name="ObjectStore" />
+  ) : (
+    withTranslations(<ObjectStore key={stream} stream={stream} />)
+  );
 }
 
 /** Returns the backing stream of the bucket in the URL. */
@@ -214,7 +226,7 @@ function Fetch() {
   const stream = useStreamKey();
   const { consumer = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const { ConsumerFetchScreen } = useFlows();
-  if (ConsumerFetchScreen === undefined) return <NoFlow />;
+  if (ConsumerFetchScreen === undefined) return <NoFlow name="ConsumerFetchScreen" />;
   return withTranslations(<ConsumerFetchScreen consumer={consumerKey(stream, consumerName(consumer))} />);
 }
 
@@ -241,45 +253,49 @@ function useStreamKey(): StreamKey {
 
 function CreateStream() {
   const { CreateStream: Flow } = useFlows();
-  return Flow === undefined ? <NoFlow /> : <Flow />;
+  return Flow === undefined ? <NoFlow name="CreateStream" /> : <Flow />;
 }
 
 function RestoreStream() {
   const { RestoreStream: Flow } = useFlows();
-  return Flow === undefined ? <NoFlow /> : <Flow />;
+  return Flow === undefined ? <NoFlow name="RestoreStream" /> : <Flow />;
 }
 
 function CreateBucket({ kind }: { readonly kind: BucketKind }) {
   const { CreateBucket: Flow } = useFlows();
-  return Flow === undefined ? <NoFlow /> : <Flow kind={kind} />;
+  return Flow === undefined ? <NoFlow name="CreateBucket" /> : <Flow kind={kind} />;
 }
 
 function EditStream() {
   const { EditStream: Flow } = useFlows();
   const stream = useStreamKey();
-  return Flow === undefined ? <NoFlow /> : <Flow stream={stream} />;
+  return Flow === undefined ? <NoFlow name="EditStream" /> : <Flow stream={stream} />;
 }
 
 function CreateConsumer() {
   const { CreateConsumer: Flow } = useFlows();
   const stream = useStreamKey();
-  return Flow === undefined ? <NoFlow /> : <Flow stream={stream} />;
+  return Flow === undefined ? <NoFlow name="CreateConsumer" /> : <Flow stream={stream} />;
 }
 
 function EditConsumer() {
   const { EditConsumer: Flow } = useFlows();
   const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
   const consumer = consumerKey(useStreamKey(), consumerName(params['consumer'] ?? ''));
-  return Flow === undefined ? <NoFlow /> : <Flow consumer={consumer} />;
+  return Flow === undefined ? <NoFlow name="EditConsumer" /> : <Flow consumer={consumer} />;
 }
 
-/** Shown for a route that changes the cluster when the document, the user or the person is read-only. */
-function NoFlow() {
+/** Says why the flow of a route is not offered. */
+function NoFlow({ name }: { readonly name: keyof Flows }) {
   const { t } = useTranslation();
-  const role = useMissingRole('runCommand');
+  const lack = useFlowLack(name);
+  const isReadOnly = lack === null || lack.kind === 'role' || lack.kind === 'stranger';
   return (
-    <EmptyState title={t('shell:noFlow.title')} action={<a href="#/">{t('shell:notFound.action')}</a>}>
-      {role === null ? t('shell:noFlow.body') : t(`shell:needsRole.${role}`)}
+    <EmptyState
+      title={t(isReadOnly ? 'shell:noFlow.title' : 'rights:title')}
+      action={<a href="#/">{t('shell:notFound.action')}</a>}
+    >
+      {lack === null ? t('shell:noFlow.body') : describeLack(t, lack)}
     </EmptyState>
   );
 }

@@ -1,4 +1,5 @@
 import type { Command } from '../domain/actions/commands/command';
+import { useMayRun } from '../state/use-person';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
@@ -17,12 +18,14 @@ export interface CommandButtonProps {
   readonly onSent?: () => void;
 }
 
-/** Opens the plan of a command. */
+/** Opens the plan of a command, if this page may run it. */
 export function CommandButton({ command, name, targets = [], size = 'normal', label, onSent }: CommandButtonProps) {
   const { t } = useTranslation();
   const open = useOpenCommand();
+  const isAllowed = useMayRun(command?.kind ?? null);
   return (
-    command !== null && (
+    command !== null &&
+    isAllowed && (
       <Button size={size} onClick={() => open({ command, name, targets, onSent })}>
         {label ?? t(`actions:button.${commandMessageKey(command)}`)}
       </Button>

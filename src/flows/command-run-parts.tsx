@@ -2,8 +2,8 @@ import type { Command, Outcome, Plan } from '../domain/actions/commands/command'
 import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
+import { useAccountNames } from '../state/use-account-names';
 import { useStatus } from '../state/use-engine-state';
-import { Button } from '../ui/button';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
@@ -11,6 +11,8 @@ import { commandMessageKey } from '../widgets/command-text';
 import { literal, shorten } from '../widgets/literal';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
+import { GuardedButton } from './guard/guarded-button';
+import { commandQuestion } from './guard/questions';
 import { PlanView } from './plan-view';
 import type { TypedConfirmation } from './typed-confirmation';
 
@@ -33,22 +35,28 @@ export interface ConfirmCommandButtonProps {
   readonly onConfirm: (plan: Plan) => void;
 }
 
+/** These cannot be undone even when no name has to be typed. */
+const alwaysDestructive: readonly Command['kind'][] = ['messageDelete', 'consumerDelete', 'consumerReset'];
+
 /** The button that sends the command. */
 export function ConfirmCommandButton({ plan, command, typed, onConfirm }: ConfirmCommandButtonProps) {
   const { t } = useTranslation();
+  const nameOf = useAccountNames();
   const wanted = confirmationText(plan);
   const refused = describeRefusal(t, plan, command, typed);
   const target = commandTargetName(plan);
   return (
-    <Button
+    <GuardedButton
       look={wanted === null ? 'primary' : 'danger'}
       {...(refused === null ? {} : { refused })}
-      onClick={() => onConfirm(plan)}
+      question={() => commandQuestion(t, plan, nameOf)}
+      isDestructive={wanted !== null || alwaysDestructive.includes(plan.command.kind)}
+      onConfirm={() => onConfirm(plan)}
     >
       {target === null
         ? t(`actions:button.${commandMessageKey(plan.command)}`)
         : t(`actions:confirm.${commandMessageKey(plan.command)}`, { target: shorten(literal(target), 24) })}
-    </Button>
+    </GuardedButton>
   );
 }
 

@@ -3,6 +3,7 @@ import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
 import type { ConsumerModel } from '../domain/cluster/model/cluster-model';
+import { useFlows } from '../state/flows';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';
 import { useServers } from '../state/use-rows';
@@ -28,13 +29,16 @@ export function ConsumerControls({ consumer, isPaused }: Omit<PauseProps, 'size'
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { key, name, group } = consumer;
+  const { EditConsumer } = useFlows();
   const canReset = useSupportsVersion()(resetSince);
   return (
     <div className="flex flex-wrap gap-2">
       <ConsumerLinks consumer={consumer} size="normal" />
-      <ButtonLink href={paths.editConsumer(cluster, streamPlace(consumer.stream), name)}>
-        {t('streams:edit')}
-      </ButtonLink>
+      {EditConsumer !== undefined && (
+        <ButtonLink href={paths.editConsumer(cluster, streamPlace(consumer.stream), name)}>
+          {t('streams:edit')}
+        </ButtonLink>
+      )}
       <CommandButton
         command={group.quorum.of > 1 ? { kind: 'consumerStepDown', consumer: key, preferred: null } : null}
         name={name}

@@ -22,6 +22,7 @@ import { useTranslation } from '../ui/translate';
 import { formatCount, formatRateParts, joinValueAndUnit } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
+import { GuardedButton } from './guard/guarded-button';
 import { LeaderStepRow } from './leader-step-row';
 import { useLeaderPlan } from './use-leader-plan';
 
@@ -72,9 +73,14 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
         <>
           <Button onClick={close}>{t(agreed === null ? 'actions:cancel' : 'actions:close')}</Button>
           {agreed === null && (
-            <Button look="primary" {...(refused === null ? {} : { refused })} onClick={() => start(plan, steps)}>
+            <GuardedButton
+              look="primary"
+              refused={refused ?? undefined}
+              question={() => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) })}
+              onConfirm={() => start(plan, steps)}
+            >
               {t('leaders:start', { count: steps.length })}
-            </Button>
+            </GuardedButton>
           )}
           {agreed !== null && !agreed.ended && <Button onClick={stop}>{t('leaders:stop')}</Button>}
         </>

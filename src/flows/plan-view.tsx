@@ -1,16 +1,15 @@
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { Command, LostStream, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
-import { paths } from '../state/paths';
 import { useAccountNames } from '../state/use-account-names';
-import { useClusterKey } from '../state/use-page-search';
-import { ButtonLink } from '../ui/button';
+import { useTenant } from '../state/use-tenant';
 import { CodeBlock } from '../ui/code-block';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
-import { literal, shorten } from '../widgets/literal';
+import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
+import { AccessLink } from './access-link';
 import { describeEffect } from './command-text';
 
 /** Shows a command's effect, the checks made and the exact request. */
@@ -49,23 +48,14 @@ function cliLabel(t: Translate, effect: Plan['effect']): string {
 /** Shows why the command is refused, with a link to account access where that would help. */
 function Refused({ command, reason }: { readonly command: Command; readonly reason: RefusalReason }) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
+  const isTenant = useTenant() !== null;
   const account = accountOf(command);
-  const name = literal(useAccountNames()(account ?? ''));
   const isAccess = reason === 'noAccess' || reason === 'accountNotLive' || reason === 'notPermitted';
   return (
     <Notice
       tone="warn"
-      title={t(`actions:refused.${reason}`)}
-      {...(isAccess && account !== null
-        ? {
-            actions: (
-              <ButtonLink href={paths.access(cluster, { account })}>
-                {t('actions:giveAccess', { account: shorten(name, 24) })}
-              </ButtonLink>
-            ),
-          }
-        : {})}
+      title={t(isTenant && reason === 'noAccess' ? 'rights:noAccess' : `actions:refused.${reason}`)}
+      {...(isAccess && account !== null ? { actions: <AccessLink account={account} /> } : {})}
     />
   );
 }

@@ -93,7 +93,7 @@ function Scale({ stream, replicas, onVerified }: ScaleProps) {
       {plan !== null && (
         <>
           <ConfirmationFields plan={plan} typed={typed} onType={type} />
-          <div className="flex justify-end">
+          <div className="flex flex-wrap justify-end gap-2">
             <ConfirmCommandButton
               plan={plan}
               command={command}

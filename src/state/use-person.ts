@@ -2,10 +2,10 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { CommandKind } from '../domain/actions/commands/command';
 import { mayRun } from '../domain/actions/commands/command-rights';
+import { lackOf, rightsOf, type Grants, type Lack, type Need } from '../domain/session/access/grants';
 import { may, type Operation, type Person, type Rights, type Role } from '../domain/session/access/roles';
 import { useEngine } from './engine-context';
 import { useFrame } from './frame';
-import { lackOf, rightsOf, type Grants, type Lack, type Need } from './page-rights';
 import { useTenant } from './use-tenant';
 
 /** Who the service has admitted this page as. `null` until it has said so, and always without a service. */

@@ -1,12 +1,13 @@
 import { clsx } from 'clsx';
-import type { AnchorHTMLAttributes, ButtonHTMLAttributes, ReactNode } from 'react';
+import type { AnchorHTMLAttributes, ButtonHTMLAttributes, ComponentProps, ReactNode } from 'react';
 
 type ButtonVariant = 'normal' | 'primary' | 'danger' | 'quiet';
 
+// No `opacity`: to the guard of a frame, a translucent button is not visible.
 const variantClasses: Readonly<Record<ButtonVariant, string>> = {
   normal: 'border-line-strong bg-panel text-text hover:bg-raised',
-  primary: 'border-accent bg-accent text-on-accent hover:opacity-90',
-  danger: 'border-crit bg-crit text-on-crit hover:opacity-90',
+  primary: 'border-accent bg-accent text-on-accent hover:bg-accent/90',
+  danger: 'border-crit bg-crit text-on-crit hover:bg-crit/90',
   quiet: 'border-transparent text-text-2 hover:bg-raised hover:text-text',
 };
 
@@ -14,14 +15,14 @@ function look(kind: ButtonVariant, size: 'normal' | 'small', className: string |
   return clsx(
     'inline-flex shrink-0 items-center justify-center gap-1.5 rounded-control border whitespace-nowrap select-none',
     'disabled:border-line disabled:bg-transparent disabled:text-text-3 disabled:hover:bg-transparent',
-    'aria-disabled:border-line aria-disabled:bg-transparent aria-disabled:text-text-3 aria-disabled:hover:opacity-100',
+    'aria-disabled:border-line aria-disabled:bg-transparent aria-disabled:text-text-3 aria-disabled:hover:bg-transparent',
     size === 'normal' ? 'h-7 px-2.5 pointer-coarse:h-9' : 'type-small h-6 px-2 pointer-coarse:h-8',
     variantClasses[kind],
     className,
   );
 }
 
-export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
+export interface ButtonProps extends ComponentProps<'button'> {
   readonly look?: ButtonVariant;
   readonly size?: 'normal' | 'small';
   /** Why the button cannot be pressed now. Unlike a `disabled` button, it stays focusable and announces the reason. */

@@ -4,6 +4,7 @@ import { useEffect, useId, useRef, type ReactNode } from 'react';
 import { IconButton } from './button';
 import { TableHostContext, useTableHost } from './data-table/table-context';
 import { pageSubject } from './page-subject';
+import { placeInVisibleBand } from './visible-band';
 
 export interface DialogProps {
   readonly title: ReactNode;
@@ -23,8 +24,8 @@ export interface DialogProps {
 const places = {
   middle: 'm-auto w-[32rem] rounded-panel border',
   wide: 'm-auto w-[64rem] rounded-panel border',
-  top: 'mx-auto mt-[12vh] mb-auto w-[36rem] rounded-panel border',
-  drawer: 'mr-0 ml-auto h-dvh max-h-dvh w-[27rem] border-l',
+  top: 'mx-auto mt-[calc(var(--band,100vh)*0.12)] mb-auto w-[36rem] rounded-panel border',
+  drawer: 'mr-0 ml-auto h-[var(--band,100dvh)] max-h-dvh w-[27rem] border-l',
 };
 
 /**
@@ -42,9 +43,16 @@ export function Dialog(props: DialogProps) {
   useEffect(() => {
     const element = dialog.current;
     const before = document.activeElement;
-    element?.showModal();
+    if (element === null) return undefined;
+    const show = () => {
+      if (!element.open) element.showModal();
+    };
+    // Showing moves the focus, which would scroll the page around a frame to wherever the dialog is.
+    const stopPlacing = window.parent === window ? null : placeInVisibleBand(element, show);
+    if (stopPlacing === null) show();
     return () => {
-      element?.close();
+      stopPlacing?.();
+      element.close();
       if (before instanceof HTMLElement) before.focus();
     };
   }, []);
@@ -65,7 +73,7 @@ export function Dialog(props: DialogProps) {
         if (isBeside && !holdsText) onClose();
       }}
       className={clsx(
-        'max-h-[calc(100dvh-2rem)] max-w-full overflow-hidden border-line-strong bg-panel text-text shadow-overlay backdrop:bg-scrim',
+        'max-h-[calc(var(--band,100dvh)-2rem)] max-w-full overflow-hidden border-line-strong bg-panel text-text shadow-overlay backdrop:bg-scrim',
         places[place],
       )}
     >
@@ -97,7 +105,7 @@ export function Dialog(props: DialogProps) {
           <TableHostContext value={host}>{children}</TableHostContext>
         </div>
         {actions !== undefined && (
-          <footer className="flex shrink-0 items-center justify-end gap-2 border-t border-line px-4 py-3">
+          <footer className="flex shrink-0 flex-wrap items-center justify-end gap-2 border-t border-line px-4 py-3">
             {actions}
           </footer>
         )}

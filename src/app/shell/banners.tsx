@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import { mayHideAudit } from '../../domain/session/installation/config';
 import { useEngine } from '../../state/engine-context';
+import { useDocumentFlows } from '../../state/flows';
 import { installationSettings, useInstallation } from '../../state/installation';
 import { paths } from '../../state/paths';
 import { useEngineState } from '../../state/use-engine-state';
+import { useIsFramedByStranger } from '../../state/use-person';
 import { Button, ButtonLink } from '../../ui/button';
 import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
@@ -21,9 +23,18 @@ export function Banners({ controls }: { readonly controls: boolean }) {
   return (
     <>
       {service === null ? <SessionBanner controls={controls} /> : <service.Banners controls={controls} />}
+      <FramedBanner />
       <SizeBanner controls={controls} />
     </>
   );
+}
+
+/** A web server that sends no headers lets any page frame the console. */
+function FramedBanner() {
+  const { t } = useTranslation();
+  const { CommandHost } = useDocumentFlows();
+  if (!useIsFramedByStranger() || CommandHost === undefined) return null;
+  return <Banner tone="warn" title={t('rights:framed')} body={t('rights:lack.stranger')} />;
 }
 
 /** Shows the most severe problem with the worker, the sign-in or the connection. */

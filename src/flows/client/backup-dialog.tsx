@@ -10,6 +10,7 @@ import { useOwnConnection } from '../../state/use-access';
 import { useJob } from '../../state/use-job';
 import { useLowestVersion } from '../../state/use-lowest-version';
 import { useClusterKey } from '../../state/use-page-search';
+import { useMayRun } from '../../state/use-person';
 import { useStream } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
@@ -39,6 +40,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
   const refusal = isBackupUnsupported(model?.config?.storage ?? null, lowest) ? t('backup:memory') : null;
   const canCheck = !checksWhileSending(lowest);
   const job = useJob('backup', stream);
+  const mayRestore = useMayRun('streamRestore');
   const [consumers, setConsumers] = useState(true);
   const [check, setCheck] = useState(true);
   const isIdle = job.view.state === 'idle';
@@ -53,7 +55,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
       onClose={onClose}
       actions={
         <>
-          {own === 'live' && (
+          {own === 'live' && mayRestore && (
             <ButtonLink className="mr-auto" href={paths.restore(cluster, { account, domain })}>
               {t('backup:restoreHere')}
             </ButtonLink>

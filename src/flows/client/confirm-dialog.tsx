@@ -2,10 +2,12 @@ import { useState } from 'react';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
+import type { HostQuestion } from '../../state/frame';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { GuardedButton } from '../guard/guarded-button';
 import { describeQueryFailure } from './failure-text';
 
 export interface ConfirmDialogProps {
@@ -13,13 +15,14 @@ export interface ConfirmDialogProps {
   /** Explains the consequences. */
   readonly body: string;
   readonly confirm: string;
+  readonly question: () => HostQuestion;
   /** Runs once per click. The dialog stays open on failure. */
   readonly onConfirm: () => Promise<Result<unknown, AccountQueryFailure | OpError>>;
   readonly onClose: () => void;
 }
 
 /** Confirms an irreversible operation. */
-export function ConfirmDialog({ title, body, confirm, onConfirm, onClose }: ConfirmDialogProps) {
+export function ConfirmDialog({ title, body, confirm, question, onConfirm, onClose }: ConfirmDialogProps) {
   const { t } = useTranslation();
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
@@ -39,9 +42,9 @@ export function ConfirmDialog({ title, body, confirm, onConfirm, onClose }: Conf
       actions={
         <>
           <Button onClick={onClose}>{t('buckets:cancel')}</Button>
-          <Button look="danger" disabled={busy} onClick={() => void run()}>
+          <GuardedButton look="danger" disabled={busy} question={question} isDestructive onConfirm={() => void run()}>
             {confirm}
-          </Button>
+          </GuardedButton>
         </>
       }
     >

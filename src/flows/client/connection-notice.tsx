@@ -3,6 +3,7 @@ import { paths } from '../../state/paths';
 import type { OwnConnectionState } from '../../state/use-access';
 import { useClusterKey } from '../../state/use-page-search';
 import { useMay } from '../../state/use-person';
+import { useTenant } from '../../state/use-tenant';
 import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
@@ -21,8 +22,15 @@ export function ConnectionNotice({ account, name, own }: ConnectionNoticeProps) 
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const mayConnect = useMay('connectAccount');
+  const isTenant = useTenant() !== null;
   if (own === 'live' || own === 'unknown') return null;
   const values = { account: literal(name) };
+  if (isTenant)
+    return (
+      <Notice tone="warn" title={own === 'none' ? t('rights:noConnection') : t('client:connection.down', values)}>
+        {t(own === 'none' ? 'rights:askForAccess' : 'client:connection.downBody')}
+      </Notice>
+    );
   return (
     <Notice
       tone="warn"

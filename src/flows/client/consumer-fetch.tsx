@@ -8,8 +8,10 @@ import { EmptyState } from '../../ui/empty-state';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatDuration } from '../../widgets/format';
+import { formatDuration, formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
+import { useQuestion } from '../guard/questions';
 import { ConnectionNotice } from './connection-notice';
 import { DeliveryRow } from './delivery-row';
 import { describeQueryFailure } from './failure-text';
@@ -24,6 +26,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
   const { own, name } = useOwnConnection(account);
   const model = useConsumers(stream).rows.find(({ key }) => key === consumer);
   const answer = useAccountQuery('consumerDetail', { consumer });
+  const question = useQuestion({ consumer });
   const detail = answer?.ok === true ? answer.value : null;
   const policy = model?.config?.ackPolicy ?? null;
   const deliveries = useDeliveries(consumer, policy === 'all' ? 'allBefore' : 'one');
@@ -54,13 +57,18 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
           // The priority groups are unknown until the consumer's info arrives.
           disabled={pushedTo !== null || answer === null}
           isFetching={isFetching}
+          question={(count) => question('fetch', 'guard:fetch', { count })}
           onFetch={(order) => void deliveries.fetch(order)}
           onGiveUp={deliveries.giveUp}
         >
           {canSettle && open.length > 1 && (
-            <Button data-testid="acknowledge-all" onClick={() => void deliveries.acknowledge(open)}>
+            <GuardedButton
+              data-testid="acknowledge-all"
+              question={() => question('acknowledge', 'guard:acknowledgeAll', { messages: open.length })}
+              onConfirm={() => void deliveries.acknowledge(open)}
+            >
               {t('client:fetch.acknowledgeAll', { count: open.length })}
-            </Button>
+            </GuardedButton>
           )}
           {rows.length > 0 && !isFetching && (
             <Button look="quiet" onClick={deliveries.clear}>
@@ -82,6 +90,9 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
               row={row}
               canSettle={canSettle && row.delivery.reply !== null}
               ackWait={waited}
+              question={({ kind }) =>
+                question(kind, `guard:settle.${kind}`, { sequence: formatCount(row.delivery.sequence) })
+              }
               onSettle={(verdict) => void deliveries.settle(row, verdict)}
             />
           ))}

@@ -2,7 +2,7 @@ import { memo, useState } from 'react';
 import { previewOf } from '../../domain/account/bodies/preview';
 import type { AckResponse } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
-import { Button } from '../../ui/button';
+import type { HostQuestion } from '../../state/frame';
 import { formatExact, formatMoment } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
@@ -12,6 +12,7 @@ import { formatAge, formatBytes, formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
+import { GuardedButton } from '../guard/guarded-button';
 import { describeQueryFailure } from './failure-text';
 import type { DeliveryItem, DeliveryState } from './use-deliveries';
 
@@ -20,6 +21,7 @@ export interface DeliveryRowProps {
   readonly canSettle: boolean;
   /** Time until redelivery; `null` if unknown or unlimited. */
   readonly ackWait: DurationMs | null;
+  readonly question: (verdict: AckResponse) => HostQuestion;
   readonly onSettle: (verdict: AckResponse) => void;
 }
 
@@ -38,7 +40,13 @@ const verdicts: readonly {
 ];
 
 /** One delivery: its metadata, body and acknowledgement buttons. */
-export const DeliveryRow = memo(function DeliveryRow({ row, canSettle, ackWait, onSettle }: DeliveryRowProps) {
+export const DeliveryRow = memo(function DeliveryRow({
+  row,
+  canSettle,
+  ackWait,
+  question,
+  onSettle,
+}: DeliveryRowProps) {
   const { t } = useTranslation();
   const { delivery, state } = row;
   const isOpen = state.kind === 'open' || state.kind === 'failed';
@@ -77,15 +85,16 @@ export const DeliveryRow = memo(function DeliveryRow({ row, canSettle, ackWait, 
       {canSettle && isOpen && (
         <div className="flex flex-wrap gap-2">
           {verdicts.map(({ word, verdict }) => (
-            <Button
+            <GuardedButton
               key={word}
               size="small"
               title={t(`client:fetch.meaning.${word}`)}
               aria-description={t(`client:fetch.meaning.${word}`)}
-              onClick={() => onSettle(verdict)}
+              question={() => question(verdict)}
+              onConfirm={() => onSettle(verdict)}
             >
               {t(`client:fetch.${word}`)}
-            </Button>
+            </GuardedButton>
           ))}
         </div>
       )}

@@ -3,6 +3,7 @@ import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import { count } from '../../domain/base/count';
 import { consumerPlace } from '../../domain/base/ids';
 import { useAccountQuery } from '../../state/use-account-query';
+import { useMay } from '../../state/use-person';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
@@ -23,6 +24,7 @@ export function FailedMessageDialog({ failure, onClose }: FailedMessageDialogPro
   const seq = count(BigInt(failure.sequence));
   const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
   const [isPublishing, setPublishing] = useState(false);
+  const mayPublish = useMay('query:publish');
   const stored = answer?.ok === true ? answer.value : null;
   const message = stored !== null && stored.time > (failure.time ?? Infinity) + maxClockSkew ? null : stored;
   if (isPublishing && message !== null)
@@ -33,7 +35,10 @@ export function FailedMessageDialog({ failure, onClose }: FailedMessageDialogPro
       title={t('activity:failed.message', { sequence: formatCount(seq) })}
       closeLabel={t('ui:close')}
       onClose={onClose}
-      actions={message !== null && <Button onClick={() => setPublishing(true)}>{t('activity:again.start')}</Button>}
+      actions={
+        message !== null &&
+        mayPublish && <Button onClick={() => setPublishing(true)}>{t('activity:again.start')}</Button>
+      }
     >
       <div className="flex flex-col gap-4" data-testid="reader" aria-live="polite">
         {message === stored ? (

@@ -2,11 +2,13 @@ import { useState, type ReactNode } from 'react';
 import { fetchLimits, maxFetchBatch, maxFetchWaitSeconds } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
+import type { HostQuestion } from '../../state/frame';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
 import { formatNumber, joinSentences, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
 
 export interface FetchParams {
   readonly batch: number;
@@ -20,6 +22,7 @@ interface FormProps {
   readonly config: ConsumerConfig | null;
   readonly disabled: boolean;
   readonly isFetching: boolean;
+  readonly question: (count: number) => HostQuestion;
   readonly onFetch: (order: FetchParams) => void;
   readonly onGiveUp: () => void;
   /** Additional buttons. */
@@ -27,7 +30,7 @@ interface FormProps {
 }
 
 /** The parameters of one fetch, within the consumer's limits. */
-export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, children }: FormProps) {
+export function FetchForm({ config, disabled, isFetching, question, onFetch, onGiveUp, children }: FormProps) {
   const { t } = useTranslation();
   const [batch, setBatch] = useState<string | null>(null);
   const [wait, setWait] = useState<string | null>(null);
@@ -39,16 +42,9 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
   const seconds = parseIntInRange(waitText, 0, limits.wait);
   const groups = config?.priorityGroups ?? [];
   const group = groups.find((name) => name === chosen) ?? groups[0] ?? null;
+  const order = wanted === null || seconds === null ? null : { batch: wanted, wait: seconds * 1000, group };
   return (
-    <form
-      noValidate
-      className="flex flex-wrap items-end gap-3"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (wanted === null || seconds === null || isFetching || disabled) return;
-        onFetch({ batch: wanted, wait: seconds * 1000, group });
-      }}
-    >
+    <form noValidate className="flex flex-wrap items-end gap-3" onSubmit={(event) => event.preventDefault()}>
       {group !== null && (
         <div className="w-36">
           <Select
@@ -81,9 +77,16 @@ export function FetchForm({ config, disabled, isFetching, onFetch, onGiveUp, chi
       {isFetching ? (
         <Button onClick={onGiveUp}>{t('client:fetch.cancel')}</Button>
       ) : (
-        <Button type="submit" look="primary" data-testid="fetch" disabled={disabled}>
+        <GuardedButton
+          type="submit"
+          look="primary"
+          data-testid="fetch"
+          disabled={disabled || order === null}
+          question={() => question(wanted ?? 0)}
+          onConfirm={() => order !== null && onFetch(order)}
+        >
           {t('client:fetch.fetch')}
-        </Button>
+        </GuardedButton>
       )}
       {children}
       <p className="w-full text-text-2 empty:hidden">

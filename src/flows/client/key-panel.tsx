@@ -6,6 +6,7 @@ import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { useKeptState } from '../../state/kept-input';
 import { invalidateAccountQuery, useAccountQuery } from '../../state/use-account-query';
+import { useMay } from '../../state/use-person';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues } from '../../ui/key-values';
@@ -28,21 +29,22 @@ export interface KeyPanelProps {
   readonly name: string;
   /** The latest revision seen by the watch; a change triggers a refetch. `null` if unknown. */
   readonly revision: Count | null;
-  readonly canWrite: boolean;
+  readonly isConnected: boolean;
 }
 
 /** In ms. A key may change a thousand times a second. */
 const refetchThrottleMs = 2000;
 
 /** Shows a key's value, history and actions. */
-export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
+export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps) {
   const { t } = useTranslation();
   const [isWriting, setWriting] = useKeptState(`write key\n${stream}\n${name}`, v.boolean(), () => false);
+  const mayWrite = useMay('query:keyWrite');
   const [removal, setRemoval] = useState<'delete' | 'purge' | null>(null);
   // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
   // consumer.
   const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
-  const answer = useAccountQuery('keyHistory', { stream, key: name, seen }, { enabled: canWrite });
+  const answer = useAccountQuery('keyHistory', { stream, key: name, seen }, { enabled: isConnected });
   const entries = answer?.ok === true ? answer.value : null;
   const newest = entries?.[0];
   const keyExists = newest !== undefined && newest.operation === 'put';
@@ -52,8 +54,8 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
     // For a key outside the watch pattern, nothing else signals the write.
     invalidateAccountQuery('keyHistory');
   };
-  const unread = t(answer === null && canWrite ? 'buckets:keys.valueReading' : 'buckets:keys.valueUnknown');
-  const refused = !canWrite ? t('client:connection.refused') : entries === null ? unread : undefined;
+  const unread = t(answer === null && isConnected ? 'buckets:keys.valueReading' : 'buckets:keys.valueUnknown');
+  const refused = !isConnected ? t('client:connection.refused') : entries === null ? unread : undefined;
   return (
     <div className="flex min-w-0 flex-col gap-4">
       <Panel title={<Name text={name} className="type-mono" />}>
@@ -62,7 +64,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
           data-testid="key-value"
           data-revision={newest === undefined ? '' : String(newest.revision)}
         >
-          {answer === null && <ValuePlaceholder canWrite={canWrite} />}
+          {answer === null && <ValuePlaceholder isConnected={isConnected} />}
           {answer?.ok === false && (
             <p role="alert" className="text-warn-ink">
               {describeQueryFailure(t, answer.error)}
@@ -84,15 +86,17 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
             </>
           )}
           <div className="flex flex-wrap gap-2">
-            <Button refused={refused} onClick={() => setWriting(true)}>
-              {t('buckets:keys.edit')}
-            </Button>
+            {mayWrite && (
+              <Button refused={refused} onClick={() => setWriting(true)}>
+                {t('buckets:keys.edit')}
+              </Button>
+            )}
             {keyExists && (
               <Button onClick={() => saveFile(new Blob([new Uint8Array(newest.value)]), name)}>
                 {t('client:body.save')}
               </Button>
             )}
-            {newest !== undefined && canWrite && (
+            {newest !== undefined && isConnected && mayWrite && (
               <>
                 {keyExists && <Button onClick={() => setRemoval('delete')}>{t('buckets:keys.delete')}</Button>}
                 <Button onClick={() => setRemoval('purge')}>{t('buckets:keys.purge')}</Button>
@@ -104,7 +108,7 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
       <Panel title={t('buckets:keys.history')} meta={formatCount(entries?.length ?? null)} padding="none">
         {entries === null ? <EmptyState title={t('buckets:keys.historyUnknown')} /> : <History entries={entries} />}
       </Panel>
-      {isWriting && (
+      {isWriting && mayWrite && (
         <KeyWriteDialog
           stream={stream}
           name={name}
@@ -121,9 +125,9 @@ export function KeyPanel({ stream, name, revision, canWrite }: KeyPanelProps) {
 }
 
 /** Shows a skeleton only while a request is in flight. */
-function ValuePlaceholder({ canWrite }: { readonly canWrite: boolean }) {
+function ValuePlaceholder({ isConnected }: { readonly isConnected: boolean }) {
   const { t } = useTranslation();
-  return canWrite ? (
+  return isConnected ? (
     <Skeleton label={t('model:loading')} lines={3} />
   ) : (
     <p className="text-text-2">{t('buckets:keys.valueUnknown')}</p>

@@ -3,6 +3,7 @@ import type { StreamKey } from '../../domain/base/ids';
 import { useRunAccountQuery } from '../../state/use-account-query';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
+import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
 
 export interface KeyRemoveDialogProps {
@@ -18,11 +19,15 @@ export interface KeyRemoveDialogProps {
 export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRemoveDialogProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
+  const question = useQuestion({ bucket: stream });
   return (
     <ConfirmDialog
       title={t(`buckets:keys.${kind}Title`, { key: shorten(literal(name), 40) })}
       body={t(`buckets:keys.${kind}Body`)}
       confirm={t(`buckets:keys.${kind}Do`)}
+      question={() =>
+        question(kind === 'purge' ? 'keyPurge' : 'keyDelete', `guard:keyWrite.${kind}`, { name: named(name) })
+      }
       onConfirm={() => ask('keyWrite', { stream, key: name, write: { kind, revision } })}
       onClose={onClose}
     />

@@ -14,6 +14,8 @@ import { Dialog } from '../../ui/dialog';
 import { TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { GuardedButton } from '../guard/guarded-button';
+import { named, useQuestion } from '../guard/questions';
 import { NewVersionNotice } from '../new-version-notice';
 import { BodyFileField } from './body-file-field';
 import { describeQueryFailure } from './failure-text';
@@ -47,6 +49,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const { t } = useTranslation();
   const form = useId();
   const ask = useRunAccountQuery();
+  const question = useQuestion({ bucket: stream });
   const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => {
     const text = current === null || current.length > maxTextBytes ? null : textOf(current);
     const isTextMissing = current !== null && text === null;
@@ -61,6 +64,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const refused = lacksContent(file) ? t('client:file.lacking') : fault;
 
   const write = async () => {
+    if (busy) return;
     setBusy(true);
     setProblem(null);
     const bytes = bodyOf(value, file);
@@ -81,21 +85,20 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
       actions={
         <>
           <Button onClick={onClose}>{t('buckets:cancel')}</Button>
-          <Button type="submit" form={form} look="primary" refused={refused}>
+          <GuardedButton
+            type="submit"
+            form={form}
+            look="primary"
+            refused={refused}
+            question={() => question('keyPut', 'guard:keyWrite.put', { name: named(key) })}
+            onConfirm={() => void write()}
+          >
             {t(busy ? 'buckets:keys.writing' : 'buckets:keys.put')}
-          </Button>
+          </GuardedButton>
         </>
       }
     >
-      <form
-        id={form}
-        noValidate
-        className="flex flex-col gap-4"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (refused === undefined && !busy) void write();
-        }}
-      >
+      <form id={form} noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
         <NewVersionNotice />
         {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <TextField

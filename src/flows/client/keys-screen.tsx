@@ -9,6 +9,7 @@ import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
 import { useKeys } from '../../state/use-keys';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useMay } from '../../state/use-person';
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText, type Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -47,6 +48,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const [at, set] = usePageSearch(search);
   const [pattern, setPattern] = useState(at.watch);
   const [isNew, setNew] = useKeptState(`new key\n${stream}`, v.boolean(), () => false);
+  const mayWrite = useMay('query:keyWrite');
   const keys = useKeys(stream, at.watch, own === 'live', useIncarnation(stream));
   const columns = useMemo(() => keyColumns(t), [t]);
   const shown = useMemo(
@@ -73,13 +75,15 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
       lead={t('buckets:keys.lead', { stream: literal(place.name) })}
       actions={
         <>
-          <Button
-            look="primary"
-            refused={own === 'live' ? undefined : t('client:connection.refused')}
-            onClick={() => setNew(true)}
-          >
-            {t('buckets:keys.new')}
-          </Button>
+          {mayWrite && (
+            <Button
+              look="primary"
+              refused={own === 'live' ? undefined : t('client:connection.refused')}
+              onClick={() => setNew(true)}
+            >
+              {t('buckets:keys.new')}
+            </Button>
+          )}
           <ButtonLink href={paths.stream(cluster, place)}>
             {t('client:back', { name: shorten(literal(place.name), 24) })}
           </ButtonLink>
@@ -179,11 +183,13 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
             stream={stream}
             name={at.key}
             revision={chosen?.revision ?? null}
-            canWrite={own === 'live'}
+            isConnected={own === 'live'}
           />
         )}
       </div>
-      {isNew && <KeyWriteDialog stream={stream} name="" current={null} revision={0} onClose={() => setNew(false)} />}
+      {isNew && mayWrite && (
+        <KeyWriteDialog stream={stream} name="" current={null} revision={0} onClose={() => setNew(false)} />
+      )}
     </Page>
   );
 }

@@ -3,6 +3,7 @@ import type { ObjectRow } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
 import { useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
+import { useMay } from '../../state/use-person';
 import { Button } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
@@ -10,6 +11,7 @@ import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
 import { formatModified } from './modified-text';
 
@@ -24,6 +26,8 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const download = useJob('download', stream);
+  const mayDelete = useMay('query:objectDelete');
+  const question = useQuestion({ bucket: stream });
   const [isDeleting, setDeleting] = useState(false);
   const { entry, name, misnamed, more, description, size, chunks, digest, modified, metadata, headers, link } = object;
   const isBusy = download.view.state === 'running' || download.view.state === 'starting';
@@ -61,9 +65,11 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
               {t('buckets:objects.download')}
             </Button>
           )}
-          <Button refused={canChange ? undefined : t('client:connection.refused')} onClick={() => setDeleting(true)}>
-            {t('buckets:objects.delete')}
-          </Button>
+          {mayDelete && (
+            <Button refused={canChange ? undefined : t('client:connection.refused')} onClick={() => setDeleting(true)}>
+              {t('buckets:objects.delete')}
+            </Button>
+          )}
         </div>
       </div>
       {isDeleting && (
@@ -71,6 +77,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
           title={t('buckets:objects.deleteTitle', { name: shorten(literal(name), 40) })}
           body={t('buckets:objects.deleteBody')}
           confirm={t('buckets:objects.deleteDo')}
+          question={() => question('objectDelete', 'guard:objectDelete', { name: named(name) })}
           onConfirm={() => ask('objectDelete', { stream, entry })}
           onClose={() => setDeleting(false)}
         />

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
 import type { ObjectRow } from '../../domain/account/queries/buckets';
+import { mayStart } from '../../domain/account/queries/job-rights';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/base/bucket-names';
 import { useKeptState } from '../../state/kept-input';
@@ -9,6 +10,7 @@ import { useOwnConnection } from '../../state/use-access';
 import { useAccountQueryWithLast } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useRights } from '../../state/use-person';
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText, type Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -44,6 +46,8 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   const { own, name: accountName } = useOwnConnection(place.account);
   const [at, set] = usePageSearch(search);
   const [isUploading, setUploading] = useKeptState(`upload\n${stream}`, v.boolean(), () => false);
+  const rights = useRights();
+  const mayUpload = rights !== null && mayStart(rights, 'upload');
   const isLive = own === 'live';
   const { answer: list, told: lastResult } = useAccountQueryWithLast(
     'objectList',
@@ -63,13 +67,15 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
       lead={t('buckets:objects.lead', { stream: literal(place.name) })}
       actions={
         <>
-          <Button
-            look="primary"
-            refused={!isLive ? t('client:connection.refused') : isBusy ? t('buckets:objects.oneAtATime') : undefined}
-            onClick={() => setUploading(true)}
-          >
-            {t('buckets:objects.upload')}
-          </Button>
+          {mayUpload && (
+            <Button
+              look="primary"
+              refused={!isLive ? t('client:connection.refused') : isBusy ? t('buckets:objects.oneAtATime') : undefined}
+              onClick={() => setUploading(true)}
+            >
+              {t('buckets:objects.upload')}
+            </Button>
+          )}
           <ButtonLink href={paths.stream(cluster, place)}>
             {t('client:back', { name: shorten(literal(place.name), 24) })}
           </ButtonLink>
@@ -145,7 +151,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
           <ObjectPanel key={chosen.entry} stream={stream} object={chosen} canChange={isLive} />
         )}
       </div>
-      {isUploading && (
+      {isUploading && mayUpload && (
         <UploadDialog stream={stream} known={rows.map(({ name }) => name)} onClose={() => setUploading(false)} />
       )}
     </Page>

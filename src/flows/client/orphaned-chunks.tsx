@@ -2,11 +2,13 @@ import { useEffect, useState } from 'react';
 import type { StreamKey } from '../../domain/base/ids';
 import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
+import { useMay } from '../../state/use-person';
 import { Button } from '../../ui/button';
 import { joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
+import { useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
 
 /** In ms. Each run scans the whole store. */
@@ -20,6 +22,8 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
   const { state } = useJob('upload', stream).view;
   // An upload adds or removes chunks.
   useEffect(() => invalidateAccountQuery('orphanedChunks'), [state]);
+  const mayRemove = useMay('query:removeOwnerless');
+  const question = useQuestion({ bucket: stream });
   const [isRemoving, setRemoving] = useState(false);
   const [left, setLeft] = useState(0);
   if (answer?.ok !== true) return null;
@@ -39,7 +43,9 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
         <Notice
           tone="warn"
           title={t(isCut ? 'buckets:objects.orphaned.oldMore' : 'buckets:objects.orphaned.old', { bytes })}
-          actions={<Button onClick={() => setRemoving(true)}>{t('buckets:objects.orphaned.remove')}</Button>}
+          actions={
+            mayRemove && <Button onClick={() => setRemoving(true)}>{t('buckets:objects.orphaned.remove')}</Button>
+          }
         >
           {joinSentences([
             t('buckets:objects.orphaned.oldBody', { count: old.uploads }),
@@ -55,6 +61,7 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
           title={t('buckets:objects.orphaned.removeTitle', { bytes })}
           body={t('buckets:objects.orphaned.removeBody')}
           confirm={t('buckets:objects.orphaned.removeDo')}
+          question={() => question('removeOwnerless', 'guard:removeOwnerless')}
           onConfirm={remove}
           onClose={() => setRemoving(false)}
         />

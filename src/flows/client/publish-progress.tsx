@@ -1,3 +1,4 @@
+import type { HostQuestion } from '../../state/frame';
 import type { JobControl } from '../../state/use-job';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
@@ -6,16 +7,18 @@ import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
 import { describeQueryFailure } from './failure-text';
 
 export interface PublishProgressProps {
   readonly control: JobControl<'publishMany'>;
+  readonly question: (count: number) => HostQuestion;
   /** Publishes `count` more messages, numbered from `from`; `null` if unavailable. */
   readonly onContinue: ((from: number, count: number) => void) | null;
 }
 
 /** Progress of a bulk publish: messages sent, stored, not stored and unknown. */
-export function PublishProgress({ control, onContinue }: PublishProgressProps) {
+export function PublishProgress({ control, question, onContinue }: PublishProgressProps) {
   const { t } = useTranslation();
   const { view } = control;
   if (view.state === 'idle') return null;
@@ -30,17 +33,10 @@ export function PublishProgress({ control, onContinue }: PublishProgressProps) {
       title={t('client:publish.progress')}
       meta={t(`client:publish.state.${state}`)}
       right={
-        isRunning ? (
+        isRunning && (
           <Button size="small" onClick={control.stop} data-testid="publish-stop">
             {t('client:stop')}
           </Button>
-        ) : (
-          report !== null &&
-          onContinue !== null && (
-            <Button size="small" onClick={() => onContinue(next, rest)} data-testid="publish-go-on">
-              {t('client:publish.resume', { number: next })}
-            </Button>
-          )
         )
       }
     >
@@ -88,6 +84,18 @@ export function PublishProgress({ control, onContinue }: PublishProgressProps) {
           <p role="alert" className="text-warn-ink">
             {view.failure === null ? t('client:jobLost') : describeQueryFailure(t, view.failure)}
           </p>
+        )}
+        {!isRunning && report !== null && onContinue !== null && (
+          <div className="flex flex-wrap gap-2">
+            <GuardedButton
+              size="small"
+              question={() => question(rest)}
+              onConfirm={() => onContinue(next, rest)}
+              data-testid="publish-go-on"
+            >
+              {t('client:publish.resume', { number: next })}
+            </GuardedButton>
+          </div>
         )}
       </div>
     </Panel>

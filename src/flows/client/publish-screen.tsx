@@ -18,7 +18,7 @@ import { useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { useClusterKey } from '../../state/use-page-search';
 import { useStoreKey, useStream } from '../../state/use-rows';
-import { Button, ButtonLink } from '../../ui/button';
+import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
@@ -29,6 +29,8 @@ import { currentTime } from '../../ui/use-now';
 import { Age } from '../../widgets/age';
 import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
+import { named, useQuestion } from '../guard/questions';
 import { StreamGone } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
 import { describeQueryFailure } from './failure-text';
@@ -97,7 +99,10 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const [answers, setAnswers] = useState<readonly PublishResultEntry[]>([]);
   const [sending, setSending] = useState(false);
   const faults = faultsOf(draft);
+  const question = useQuestion({ stream });
+  const questionFor = (count: number) => question('publish', 'guard:publish', { count, subject: named(draft.subject) });
   const send = async () => {
+    if (sending) return;
     setSending(true);
     const result = await ask('publish', { stream, publication: publicationOf(draft) });
     setSending(false);
@@ -112,23 +117,21 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
       <Panel title={t('client:publish.message')}>
-        <form
-          noValidate
-          className="flex flex-col gap-4"
-          onSubmit={(event) => {
-            event.preventDefault();
-            if (refused !== undefined || sending) return;
-            if (draft.mode === 'one') void send();
-            else start();
-          }}
-        >
+        <form noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
           <PublishForm draft={draft} faults={faults} model={model} onChange={change} />
           <div className="flex flex-wrap gap-2">
-            <Button type="submit" look="primary" data-testid="publish-send" refused={refused}>
+            <GuardedButton
+              type="submit"
+              look="primary"
+              data-testid="publish-send"
+              refused={refused}
+              question={() => questionFor(draft.mode === 'one' ? 1 : publishManyArgsOf(draft).count)}
+              onConfirm={() => (draft.mode === 'one' ? void send() : start())}
+            >
               {draft.mode === 'many'
                 ? t('client:publish.start')
                 : t(sending ? 'client:publish.sending' : 'client:publish.send')}
-            </Button>
+            </GuardedButton>
           </div>
         </form>
       </Panel>
@@ -136,6 +139,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
         {bulkJob.view.state !== 'idle' && (
           <PublishProgress
             control={bulkJob}
+            question={questionFor}
             onContinue={canSend && isFaultless(faults) ? (from, count) => start({ from, count }) : null}
           />
         )}

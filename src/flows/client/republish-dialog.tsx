@@ -17,6 +17,8 @@ import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
+import { named, useQuestion } from '../guard/questions';
 import { ConnectionNotice } from './connection-notice';
 import { describeQueryFailure } from './failure-text';
 
@@ -31,6 +33,7 @@ interface RepublishDialogProps {
 export function RepublishDialog({ stream, message, onBack, onClose }: RepublishDialogProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
+  const question = useQuestion({ stream });
   const { account } = streamPlace(stream);
   const { own, name } = useOwnConnection(account);
   const plan = republicationOf(message, useStream(stream)?.config ?? null);
@@ -51,13 +54,14 @@ export function RepublishDialog({ stream, message, onBack, onClose }: RepublishD
       actions={
         <>
           <Button onClick={onBack}>{t('activity:again.back')}</Button>
-          <Button
+          <GuardedButton
             look="primary"
             refused={outcome?.ok === true ? t('activity:again.done') : (refusal ?? offline)}
-            onClick={() => void send()}
+            question={() => question('publish', 'guard:publish', { count: 1, subject: named(message.subject) })}
+            onConfirm={() => void send()}
           >
             {t(answer === 'sending' ? 'client:publish.sending' : 'activity:again.confirm')}
-          </Button>
+          </GuardedButton>
         </>
       }
     >

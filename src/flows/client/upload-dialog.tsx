@@ -11,6 +11,8 @@ import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
+import { named, useQuestion } from '../guard/questions';
 import { NewVersionNotice } from '../new-version-notice';
 
 export interface UploadDialogProps {
@@ -30,6 +32,12 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const [description, setDescription] = useKeptState(`object description\n${stream}`, v.string(), () => '');
   const isReady = file !== null && name.trim() !== '';
   const limit = formatBytes(maxDownloadBytes);
+  const question = useQuestion({ bucket: stream });
+  const start = () => {
+    if (!isReady) return;
+    upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file } });
+    onClose();
+  };
   return (
     <Dialog
       place="drawer"
@@ -40,28 +48,20 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
       actions={
         <>
           <Button onClick={onClose}>{t('buckets:cancel')}</Button>
-          <Button
+          <GuardedButton
             type="submit"
             form={form}
             look="primary"
             refused={isReady ? undefined : t('buckets:objects.incomplete')}
+            question={() => question('objectUpload', 'guard:upload', { name: named(name.trim()) })}
+            onConfirm={start}
           >
             {t('buckets:objects.uploadDo')}
-          </Button>
+          </GuardedButton>
         </>
       }
     >
-      <form
-        id={form}
-        noValidate
-        className="flex flex-col gap-4"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (!isReady) return;
-          upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file } });
-          onClose();
-        }}
-      >
+      <form id={form} noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
         <NewVersionNotice />
         <FileField
           label={t('buckets:objects.file')}

@@ -3,14 +3,14 @@ import { restoredStream, unfinishedRestores } from '../../domain/account/backup/
 import { accountId, domainName } from '../../domain/base/ids';
 import { useOwnConnection } from '../../state/use-access';
 import { useJob } from '../../state/use-job';
-import { usePageSearch } from '../../state/use-page-search';
 import { useAudit, useCluster } from '../../state/use-rows';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { ConnectionNotice } from '../client/connection-notice';
-import { AccountChoice } from '../wizard/stream/account-choice';
+import { AccountChoice, hasPlaceChoice } from '../wizard/stream/account-choice';
+import { usePlaceSearch } from '../wizard/use-place-search';
 import { ChosenBackup } from './chosen-backup';
 import { RestoreProgress } from './restore-progress';
 import { UnfinishedRestores } from './unfinished-restores';
@@ -23,7 +23,7 @@ const search = v.object({ account: text, domain: text, again: text });
 export function RestoreScreen() {
   const { t } = useTranslation();
   const cluster = useCluster();
-  const [{ account, domain, again }, set] = usePageSearch(search);
+  const [{ account, domain, again }, set] = usePlaceSearch(search);
   const before = unfinishedRestores(useAudit().rows).find(({ id }) => id === again)?.command ?? null;
   const job = useJob('restore', `${account}\n${domain}`);
   const { own, name } = useOwnConnection(accountId(account));
@@ -33,7 +33,7 @@ export function RestoreScreen() {
   return (
     <Page title={t('restore:title')} lead={t('restore:lead')}>
       <div className="flex max-w-[60rem] flex-col gap-4" data-testid="restore">
-        {isIdle && (
+        {isIdle && hasPlaceChoice(cluster) && (
           <Panel title={t('restore:account')}>
             <AccountChoice cluster={cluster} account={account} domain={domain} onChoose={set} />
           </Panel>

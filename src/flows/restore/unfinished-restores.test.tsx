@@ -2,6 +2,7 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { createStore } from 'zustand/vanilla';
 import { startI18n } from '../../app/i18n/start';
 import type { RestoreLeftovers } from '../../domain/account/backup/restore-leftovers';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
@@ -25,6 +26,7 @@ const entry: AuditEntry = {
   },
 };
 const listing = { rows: [entry], loaded: true };
+const nothing = { rows: [], loaded: true };
 
 /** The state shown for an unfinished restore, given the engine's response. */
 async function shownFor(
@@ -33,7 +35,8 @@ async function shownFor(
   const client = {
     visible: () => undefined,
     subscribe: () => () => undefined,
-    rows: () => ({ listing: { getState: () => listing } }),
+    state: createStore(() => ({ health: 'answering', status: null, person: null })),
+    rows: (topic: string) => ({ listing: { getState: () => (topic === 'audit' ? listing : nothing) } }),
     request: () => Promise.resolve(answer),
   } as unknown as EngineClient;
   const routeTree = createRootRoute({

@@ -14,6 +14,7 @@ import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { ConfirmDialog } from '../client/confirm-dialog';
 import { CommandButton } from '../command-button';
+import { useQuestion } from '../guard/questions';
 
 /** Maximum entries shown. Each is polled while it is on screen. */
 const maxEntriesShown = 5;
@@ -107,6 +108,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
 function FreeName({ entry: { command }, title }: { readonly entry: RestoreEntry; readonly title: string }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
+  const question = useQuestion({ stream: restoredStream(command) });
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -116,6 +118,7 @@ function FreeName({ entry: { command }, title }: { readonly entry: RestoreEntry;
           title={title}
           body={t('backup:unfinished.freeBody')}
           confirm={t('backup:unfinished.freeDo')}
+          question={() => question('freeRestoredName', 'guard:freeRestoredName')}
           onConfirm={() => ask('freeRestoredName', { command })}
           onClose={() => setOpen(false)}
         />

@@ -8,8 +8,9 @@ import { Button, ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
+import { AccessLink } from '../access-link';
 
 interface AccountQueryErrorNoticeProps {
   readonly problem: AccountQueryFailure | OpError;
@@ -29,11 +30,7 @@ export function AccountQueryErrorNotice({ problem, account, onRetry }: AccountQu
       title={describeQueryError(t, problem)}
       actions={
         <>
-          {isAccess && (
-            <ButtonLink href={paths.access(cluster, { account })}>
-              {t('actions:giveAccess', { account: shorten(literal(account), 24) })}
-            </ButtonLink>
-          )}
+          {isAccess && <AccessLink account={account} />}
           {isGone && <ButtonLink href={paths.streams(cluster)}>{t('streams:all')}</ButtonLink>}
           {onRetry !== undefined && !isAccess && <Button onClick={onRetry}>{t('ui:retry')}</Button>}
         </>

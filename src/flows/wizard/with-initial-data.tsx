@@ -1,15 +1,12 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
 import { useAccountQuery } from '../../state/use-account-query';
-import { useClusterKey } from '../../state/use-page-search';
-import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
+import { AccessLink } from '../access-link';
 import { failureReasonText } from './failure-reason';
 
 interface WithInitialDataProps<Name extends AccountQueryName> extends Omit<AskProps<Name>, 'onFound'> {
@@ -44,22 +41,13 @@ const retryIntervalMs = 3_000;
 
 function Ask<Name extends AccountQueryName>({ ask, args, account, onFound }: AskProps<Name>) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
   const result = useAccountQuery(ask, args, { every: retryIntervalMs });
   useEffect(() => {
     if (result?.ok === true) onFound(result.value);
   }, [result, onFound]);
   if (result === null || result.ok) return <Skeleton label={t('wizard:loading')} lines={8} />;
   return (
-    <Notice
-      tone="unknown"
-      title={t('wizard:unread')}
-      actions={
-        <ButtonLink href={paths.access(cluster, { account })}>
-          {t('wizard:giveAccess', { account: shorten(literal(account), 24) })}
-        </ButtonLink>
-      }
-    >
+    <Notice tone="unknown" title={t('wizard:unread')} actions={<AccessLink account={account} />}>
       {failureReasonText(t, result.error)}
     </Notice>
   );

@@ -1,13 +1,13 @@
 import { Suspense } from 'react';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useFlows } from '../../state/flows';
+import { useFlows, useFlowLack } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useMissingRole } from '../../state/use-person';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { describeLack } from '../../widgets/lack-text';
 import { Name } from '../../widgets/name';
 
 interface StreamContentPageProps {
@@ -20,7 +20,7 @@ export function StreamContentPage({ stream, part }: StreamContentPageProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { [part]: Part } = useFlows();
-  const role = useMissingRole('query:message');
+  const lack = useFlowLack(part);
   const place = streamPlace(stream);
   if (Part === undefined) {
     return (
@@ -29,7 +29,7 @@ export function StreamContentPage({ stream, part }: StreamContentPageProps) {
           title={t('messages:notOffered')}
           action={<a href={paths.stream(cluster, place)}>{t('messages:tabs.overview')}</a>}
         >
-          {role === null ? t('messages:notOfferedBody') : t(`shell:needsRole.${role}`)}
+          {lack === null ? t('messages:notOfferedBody') : describeLack(t, lack)}
         </EmptyState>
       </Page>
     );

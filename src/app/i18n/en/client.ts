@@ -13,7 +13,7 @@ export default {
   },
   failure: {
     noAccess: 'Conclave has no access to this account’s JetStream API.',
-    needsConnection: 'Sign in to the account to do this.',
+    needsConnection: 'This needs a connection to the account.',
     notLive: 'The connection to the account is down. Nothing was sent.',
     connectionLost: 'The connection was lost before the operation finished.',
     silent: 'The request timed out.',

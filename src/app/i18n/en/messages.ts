@@ -163,7 +163,7 @@ export default {
   },
   problem: {
     noAccess: 'Conclave has no access to this stream’s account.',
-    needsConnection: 'Sign in to the account to do this.',
+    needsConnection: 'This needs a connection to the account.',
     notLive: 'The connection to the account is down.',
     connectionLost: 'The connection was lost before the request finished.',
     silent: 'The request timed out. The stream may have no leader.',

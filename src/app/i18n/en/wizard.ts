@@ -32,7 +32,7 @@ export default {
   unread: 'Could not load the current configuration',
   failure: {
     noAccess: 'Conclave has no access to this account.',
-    needsConnection: 'This requires signing in to the account.',
+    needsConnection: 'This needs a connection to the account.',
     notLive: 'The connection is down.',
     connectionLost: 'The connection was lost before the request completed.',
     silent: 'The request timed out.',
@@ -48,7 +48,6 @@ export default {
     engine: 'The background worker is not responding.',
     engine_service: 'This page gets no data from the Conclave service.',
   },
-  giveAccess: 'Set up access to {{account}}…',
   group: {
     essentials: 'Essentials',
     limits: 'Limits',

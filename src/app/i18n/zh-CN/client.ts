@@ -11,7 +11,7 @@ export default {
   },
   failure: {
     noAccess: 'Conclave 无法访问此账户的 JetStream API。',
-    needsConnection: '需要登录该账户才能执行此操作。',
+    needsConnection: '此操作需要到该账户的连接。',
     notLive: '与账户的连接已断开，未发送任何内容。',
     connectionLost: '操作完成前连接已断开。',
     silent: '请求超时。',

@@ -150,7 +150,7 @@ export default {
   },
   problem: {
     noAccess: 'Conclave 无法访问此流所属的账户。',
-    needsConnection: '需要登录该账户才能执行此操作。',
+    needsConnection: '此操作需要到该账户的连接。',
     notLive: '与账户的连接已断开。',
     connectionLost: '请求完成前连接已断开。',
     silent: '请求超时。此流可能没有领导者。',

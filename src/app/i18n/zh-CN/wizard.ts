@@ -31,7 +31,7 @@ export default {
   unread: '无法加载当前配置',
   failure: {
     noAccess: 'Conclave 无法访问此账户。',
-    needsConnection: '需要先登录该账户。',
+    needsConnection: '此操作需要到该账户的连接。',
     notLive: '连接已断开。',
     connectionLost: '请求完成前连接已断开。',
     silent: '请求超时。',
@@ -47,7 +47,6 @@ export default {
     engine: '后台工作线程无响应。',
     engine_service: '此页面未收到来自 Conclave 服务的数据。',
   },
-  giveAccess: '设置对 {{account}} 的访问…',
   group: {
     essentials: '基本设置',
     limits: '限制',

@@ -15,7 +15,6 @@ import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
 import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
-import { usePageSearch } from '../../../state/use-page-search';
 import { useCluster } from '../../../state/use-rows';
 import { joinSentences } from '../../../ui/locale';
 import { Page } from '../../../ui/page';
@@ -31,6 +30,7 @@ import { PlacementPreview } from '../stream/placement-preview';
 import { StreamReview } from '../stream/stream-review';
 import { useStreamContext } from '../stream/use-stream-context';
 import { useNewForm } from '../use-new-form';
+import { usePlaceSearch } from '../use-place-search';
 import { WithDraftKeys } from '../with-draft-keys';
 import type { InitialConfig } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
@@ -40,7 +40,7 @@ import { bucketFormTexts } from './bucket-form-text';
 export function CreateBucket({ kind }: { readonly kind: BucketKind }) {
   const { t } = useTranslation();
   const cluster = useCluster();
-  const [{ account, domain }, set] = usePageSearch(bucketSearch);
+  const [{ account, domain }, set] = usePlaceSearch(bucketSearch);
   if (cluster === null) return null;
   if (account === '')
     return (
@@ -78,7 +78,7 @@ interface BucketWizardProps<F extends ConfigFields> {
 function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, keys }: BucketWizardProps<F>) {
   const { t } = useTranslation();
   const cluster = useCluster();
-  const [search, set] = usePageSearch(bucketSearch);
+  const [search, set] = usePlaceSearch(bucketSearch);
   const texts = useMemo(() => bucketFormTexts(t), [t]);
   const wizard = useNewForm(fields, beginning, keys);
   const account = accountId(search.account);

@@ -5,7 +5,6 @@ import { defaults } from '../../../domain/config/schema/config';
 import { streamFields } from '../../../domain/config/stream/fields';
 import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
-import { usePageSearch } from '../../../state/use-page-search';
 import { useCluster, useServers } from '../../../state/use-rows';
 import { Page } from '../../../ui/page';
 import { Panel } from '../../../ui/panel';
@@ -13,6 +12,7 @@ import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
 import { createSearch } from '../search';
 import { useNewForm } from '../use-new-form';
+import { usePlaceSearch } from '../use-place-search';
 import { WithDraftKeys } from '../with-draft-keys';
 import { WithInitialData } from '../with-initial-data';
 import type { InitialConfig } from '../wizard-form';
@@ -28,7 +28,7 @@ const empty: StreamBeginning = { config: defaults(streamFields), unknown: [] };
 export function CreateStream() {
   const { t } = useTranslation();
   const cluster = useCluster();
-  const [{ account, domain, from, fromAccount, fromDomain }, set] = usePageSearch(createSearch);
+  const [{ account, domain, from, fromAccount, fromDomain }, set] = usePlaceSearch(createSearch);
   if (cluster === null) return null;
   if (account === '')
     return (
@@ -85,7 +85,7 @@ function NewStreamWizard({ beginning, keys }: NewStreamWizardProps) {
   const { t } = useTranslation();
   const cluster = useCluster();
   const servers = useServers().rows;
-  const [search, set] = usePageSearch(createSearch);
+  const [search, set] = usePlaceSearch(createSearch);
   const wizard = useNewForm(streamFields, beginning, keys);
   const account = accountId(search.account);
   const domain = domainName(search.domain);

@@ -6,6 +6,7 @@ import type { EditedStream, PlacementScope, StreamContext } from '../../../domai
 import { useAccountQuery, type AccountQueryResult } from '../../../state/use-account-query';
 import { useStatus } from '../../../state/use-engine-state';
 import { useServers } from '../../../state/use-rows';
+import { useTenant } from '../../../state/use-tenant';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { failureReasonText } from '../failure-reason';
@@ -27,6 +28,8 @@ export interface KnownContext {
 export function useStreamContext(account: AccountId, domain: DomainName, edited: EditedStream | null): KnownContext {
   const { t } = useTranslation();
   const servers = useServers();
+  // A tenant is not told how much room the servers have.
+  const isTenant = useTenant() !== null;
   const connectedTo = useStatus()?.connectedTo ?? null;
   const [isLarge, setLarge] = useState(false);
   const streams = useAccountQuery('accountStreams', { account, domain }, isLarge ? {} : { every: refreshIntervalMs });
@@ -45,7 +48,7 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
       version,
       streams: streams?.ok === true ? streams.value.streams : [],
       limits: limits?.ok === true ? limits.value : null,
-      room: rows.length === 0 ? null : room,
+      room: rows.length === 0 || isTenant ? null : room,
       edited,
     };
     return {
@@ -58,7 +61,7 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
         ...(servers.loaded && version === null ? [t('wizard:gap.version')] : []),
       ],
     };
-  }, [t, servers, connectedTo, streams, limits, domain, edited]);
+  }, [t, servers, isTenant, connectedTo, streams, limits, domain, edited]);
 }
 
 function streamGaps(t: Translate, streams: AccountQueryResult<'accountStreams'> | null): readonly string[] {

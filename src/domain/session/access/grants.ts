@@ -1,6 +1,6 @@
-import type { AccountId } from '../domain/base/ids';
-import { roles, type Rights, type Role } from '../domain/session/access/roles';
-import { scopes, type Scope } from '../domain/session/access/scopes';
+import type { AccountId } from '../../base/ids';
+import { roles, type Rights, type Role } from './roles';
+import { scopes, type Scope } from './scopes';
 
 /** What a control or a screen needs in order to be offered. */
 export type Need = (rights: Rights) => boolean;

@@ -1,0 +1,21 @@
+import type { AccountId } from '../domain/base/ids';
+import { paths } from '../state/paths';
+import { useAccountNames } from '../state/use-account-names';
+import { useClusterKey } from '../state/use-page-search';
+import { useTenant } from '../state/use-tenant';
+import { ButtonLink } from '../ui/button';
+import { useTranslation } from '../ui/translate';
+import { literal, shorten } from '../widgets/literal';
+
+/** Leads to where access to an account is set up. A tenant has no such page, and is told whom to ask. */
+export function AccessLink({ account }: { readonly account: AccountId }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const name = useAccountNames()(account);
+  if (useTenant() !== null) return <p className="text-text-2">{t('rights:askForAccess')}</p>;
+  return (
+    <ButtonLink href={paths.access(cluster, { account })}>
+      {t('actions:giveAccess', { account: shorten(literal(name), 24) })}
+    </ButtonLink>
+  );
+}

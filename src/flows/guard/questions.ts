@@ -1,0 +1,55 @@
+import type { Plan } from '../../domain/actions/commands/command';
+import { bucketOf } from '../../domain/base/bucket-names';
+import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
+import type { HostQuestion } from '../../state/frame';
+import { useAccountNames } from '../../state/use-account-names';
+import { useTranslation, type MessageKey, type MessageValues, type Translate } from '../../ui/translate';
+import { commandMessageKey, commandTargetPath } from '../../widgets/command-text';
+import { literal, shorten } from '../../widgets/literal';
+import { commandTargetName } from '../command-text';
+
+/** Makes a name fit into a sentence for the host. */
+export const named = (name: string): string => shorten(literal(name), 300);
+
+type Target = { readonly stream: StreamKey } | { readonly bucket: StreamKey } | { readonly consumer: ConsumerKey };
+
+/** Returns a function that words a question about this target, which its message calls `{{target}}`. */
+export function useQuestion(target: Target): (action: string, key: MessageKey, values?: MessageValues) => HostQuestion {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  return (action, key, values) => {
+    const [account = '', ...names] = pathOf(target);
+    return { action, summary: t(key, { ...values, target: named([nameOf(account), ...names].join('/')) }) };
+  };
+}
+
+function pathOf(target: Target): readonly string[] {
+  if ('consumer' in target) {
+    const { stream, name } = consumerPlace(target.consumer);
+    return [...pathOf({ stream }), name];
+  }
+  const { account, name } = streamPlace('bucket' in target ? target.bucket : target.stream);
+  return [account, 'bucket' in target ? (bucketOf(name)?.name ?? name) : name];
+}
+
+export function commandQuestion(t: Translate, plan: Plan, nameOf: (account: string) => string): HostQuestion {
+  return { action: plan.command.kind, summary: summaryOf(t, plan, named(commandTargetPath(plan.command, nameOf))) };
+}
+
+function summaryOf(t: Translate, plan: Plan, target: string): string {
+  const { command, effect } = plan;
+  if (effect.kind === 'messagesGo' && effect.messages !== null)
+    return t('guard:purge', { target, count: effect.messages });
+  if (effect.kind === 'streamChanges' && effect.seals) return t('guard:seal', { target });
+  if (effect.kind === 'streamChanges' && effect.messages !== 0) return t('guard:lossyUpdate', { target });
+  const key = commandMessageKey(command);
+  if (isOfCluster(key)) return t(`actions:title.${key}`, { name: target });
+  return t(`guard:command.${key}`, { target, detail: named(commandTargetName(plan) ?? '') });
+}
+
+/** No scope includes these, so no frame asks about them. */
+const ofCluster = [
+  ...(['streamMove', 'streamCancelMove', 'clientNudge', 'clientClose', 'metaStepDown', 'metaRescue'] as const),
+  ...(['serverReload', 'serverRemove', 'serverEvacuate'] as const),
+] as const;
+const isOfCluster = (key: string): key is (typeof ofCluster)[number] => ofCluster.some((one) => one === key);
