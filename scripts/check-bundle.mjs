@@ -34,7 +34,7 @@ if (!existsSync(`${dist}/.vite/manifest.json`)) {
   console.error('dist/ has no build: run `npm run build` first');
   process.exit(1);
 }
-/** @type {Record<string, { file: string, imports?: string[], dynamicImports?: string[], css?: string[] }>} */
+/** @type {Record<string, { file: string, name?: string, imports?: string[], dynamicImports?: string[], css?: string[] }>} */
 const manifest = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8'));
 const assets = readdirSync(`${dist}/assets`);
 
@@ -78,7 +78,25 @@ for (const key of Object.keys(manifest).filter((name) => name.endsWith('.html') 
 for (const file of assets.filter((name) => name.endsWith('.js'))) {
   if (read(`assets/${file}`).includes('demo/credentials')) problems.push(`assets/${file} contains the demo's sign-in`);
 }
-for (const document of ['wall.html', 'embed.html']) readOnly(document, closure(document, true).files);
+// A frame loads this one chunk only if its host asks for a scope beyond `read`.
+const writing = manifest['embed.html']?.dynamicImports?.find((key) => manifest[key]?.name === 'flows');
+if (writing === undefined || !/engine-full-/.test(closure(writing, false).files.map(read).join('')))
+  problems.push('embed.html does not load the flows and the full engine lazily');
+readOnly('wall.html', closure('wall.html', true).files);
+readOnly('embed.html', closure('embed.html', true, writing).files);
+if (writing !== undefined && closure('embed.html', false).keys.includes(writing))
+  problems.push('embed.html starts with the flows');
+for (const key of closure('embed.html', true, writing).keys.filter((name) => name.startsWith('src/flows/')))
+  problems.push(`embed.html reaches ${key} without the flows`);
+
+// Console, wall and frame share their pages: the same files, not copies.
+const pagesOf = (/** @type {string} */ document) => closure(document, true, writing).keys.filter(isPage).sort();
+const pages = pagesOf('index.html');
+console.log(`${'pages of all three documents'.padEnd(32)} ${String(pages.length).padStart(7)} chunks`);
+if (pages.length === 0) problems.push('the search for pages is broken: it finds none in index.html');
+for (const document of ['wall.html', 'embed.html'])
+  if (pagesOf(document).join() !== pages.join()) problems.push(`${document} and index.html load different pages`);
+
 for (const file of assets.filter((name) => name.startsWith('engine-read-') && name.endsWith('.js'))) {
   readOnly('engine-read', workerClosure(`assets/${file}`));
 }
@@ -102,21 +120,29 @@ process.exitCode = problems.length === 0 ? 0 : 1;
  * All files that a document loads. With `lazy`, also its dynamic imports.
  * @param {string} entry
  * @param {boolean} lazy
+ * @param {string} [except] a chunk that is not followed
  */
-function closure(entry, lazy) {
+function closure(entry, lazy, except) {
+  /** @type {Set<string>} */
   const seen = new Set();
   const queue = [entry];
   for (let key = queue.pop(); key !== undefined; key = queue.pop()) {
     const chunk = manifest[key];
-    if (chunk === undefined || seen.has(key)) continue;
+    if (chunk === undefined || seen.has(key) || key === except) continue;
     seen.add(key);
     queue.push(...(chunk.imports ?? []), ...(lazy ? (chunk.dynamicImports ?? []) : []));
   }
   const chunks = [...seen].flatMap((key) => manifest[key] ?? []);
   return {
+    keys: [...seen],
     files: chunks.map((chunk) => chunk.file).filter((file) => file.endsWith('.js')),
     styles: [...new Set(chunks.flatMap((chunk) => chunk.css ?? []))],
   };
+}
+
+/** A screen that a route shows. @param {string} key */
+function isPage(key) {
+  return /^src\/pages\/(?!wall\/).*-page\.tsx$/.test(key);
 }
 
 /** All mutating code is reached through this chunk. @param {string} file */

@@ -1,0 +1,130 @@
+import { confineStorage } from '../../lib/storage';
+import { err, ok, type Result } from '../../lib/result';
+import type { EmbedConfig } from '../../sdk/protocol';
+import { engineHome } from '../../state/engine-home';
+import type { Flows } from '../../state/flows';
+import { readFrameOrigins } from '../../state/frame-origins';
+import type { TokenSignIn } from '../../state/token-sign-in';
+import { setMessageContext } from '../../ui/translate';
+import { embedMessages } from '../i18n/embed-messages';
+import { preferredLanguage } from '../i18n/language';
+import { addMessages, showLanguage, startI18n } from '../i18n/start';
+import { focusEdge, reportFocusExit, reportHeight, watchWidth } from './frame-layout';
+import { FrameSession, type SessionMessage } from './frame-session';
+import { statusReporter } from './frame-status';
+import { FrameView } from './frame-view';
+import { HostLink, protocolVersions, type Send } from './host-link';
+import { applyHostLocale } from './host-locale';
+import { applyHostTheme } from './host-theme';
+import type { ProblemCode } from './problems';
+
+declare const __BUILD__: string;
+
+/** What this frame does beyond signing in, by the names of the messages. */
+const capabilities = ['navigate', 'theme', 'locale', 'height', 'visibility', 'focus', 'confirm', 'audit', 'revoke'];
+
+/** The controls, and the engine that can do what they ask. */
+export interface FrameCode {
+  readonly engineUrl: string;
+  readonly flows: Flows;
+}
+
+/** Boots a frame. `loadCode` is the entry's, which alone may name code that writes. */
+export async function startFrame(loadCode: (isReadOnly: boolean) => Promise<FrameCode>): Promise<void> {
+  confineStorage(null);
+  const [origins] = await Promise.all([readFrameOrigins(), startMessages()]);
+  const hasHost = parent !== window;
+  const link = new HostLink(window);
+  const view = new FrameView((error) => link.sendError(error));
+  if (!hasHost) {
+    view.setProblem('start', 'no-host');
+    return;
+  }
+  if (!origins.ok) {
+    view.setProblem('start', 'load-failed');
+    return;
+  }
+
+  const send: Send = link.send.bind(link);
+  const reportStatus = statusReporter(send);
+  /** What arrives while the engine's code loads. */
+  const early: SessionMessage[] = [];
+  let deliver = (message: SessionMessage): void => void early.push(message);
+  const fail = (code: ProblemCode, detail?: string) => view.setProblem('start', code, detail);
+
+  async function open(config: EmbedConfig) {
+    const [engine] = await Promise.all([
+      loadEngine(config, loadCode),
+      config.locale === undefined ? null : applyHostLocale(config.locale),
+    ]);
+    watchWidth((isTooNarrow) => view.setProblem('width', isTooNarrow ? 'too-narrow' : null));
+    if (engine.ok) {
+      const session = new FrameSession({ config, ...engine.value, view, send, reportStatus });
+      deliver = (message) => session.receive(message);
+      early.splice(0).forEach(deliver);
+    } else {
+      deliver = () => undefined;
+      early.length = 0;
+      fail(engine.error);
+      reportStatus({ state: 'offline' });
+    }
+  }
+
+  link.greet({
+    build: __BUILD__,
+    origins: origins.value,
+    outerOrigins: outerOrigins(),
+    onFailure: fail,
+    onIgnored: (count) => (document.documentElement.dataset['ignoredMessages'] = String(count)),
+    onInit(config, id) {
+      view.setProblem('start', null);
+      applyHostTheme(config.theme ?? { mode: 'system' });
+      send('ready', { version: protocolVersions[0], capabilities }, id);
+      reportStatus({ state: 'connecting' });
+      document.documentElement.toggleAttribute('data-auto-height', config.autoHeight === true);
+      if (config.autoHeight === true) reportHeight(send);
+      reportFocusExit(send);
+      void open(config);
+    },
+    onMessage(message) {
+      if (message.type === 'theme') applyHostTheme(message.p);
+      else if (message.type === 'locale') void applyHostLocale(message.p);
+      else if (message.type === 'focus') focusEdge(message.p.edge);
+      else deliver(message);
+    },
+  });
+}
+
+async function startMessages(): Promise<void> {
+  await startI18n();
+  addMessages('en', embedMessages);
+  await showLanguage(preferredLanguage());
+}
+
+function outerOrigins(): readonly string[] | null {
+  if (parent === top) return [];
+  return 'ancestorOrigins' in location ? [...location.ancestorOrigins].slice(1) : null;
+}
+
+async function loadEngine(
+  { scopes, servers }: EmbedConfig,
+  loadCode: (isReadOnly: boolean) => Promise<FrameCode>,
+): Promise<Result<{ readonly signIn: TokenSignIn; readonly flows: Flows }, ProblemCode>> {
+  const code = loadCode(scopes.every((scope) => scope === 'read'));
+  try {
+    if (engineHome() === 'service') {
+      const [{ flows }, { serviceTokenSignIn }] = await Promise.all([code, import('../service/token-sign-in')]);
+      setMessageContext('service');
+      return ok({ signIn: serviceTokenSignIn(__BUILD__), flows });
+    }
+    const [{ engineUrl, flows }, { workerTokenSignIn }] = await Promise.all([
+      code,
+      import('../../state/worker-token-sign-in'),
+    ]);
+    const signIn = await workerTokenSignIn(engineUrl, __BUILD__, servers);
+    if (signIn.ok) return ok({ signIn: signIn.value, flows });
+    return err(signIn.error === 'noServers' ? 'no-servers' : 'server-not-listed');
+  } catch {
+    return err('load-failed');
+  }
+}
