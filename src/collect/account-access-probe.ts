@@ -171,6 +171,8 @@ export class AccountAccessProbe {
   #waysTo({ id, name }: NamedAccount, own: Requester | undefined): readonly ApiRoute[] {
     const { pattern, transport } = this.#deps;
     const ways: ApiRoute[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
+    // A tenant's main connection is its account's own.
+    if (own === transport) return ways;
     for (const text of new Set([name, id])) {
       const prefix = accountPrefix(pattern, text);
       if (prefix) ways.push({ transport, prefix, over: 'prefix' });

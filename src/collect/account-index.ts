@@ -13,6 +13,7 @@ export class AccountIndex {
 
   note(observation: Observation): void {
     if (observation.kind === 'accountPlacement') this.#count(observation.server.name, observation.account);
+    if (observation.kind === 'tenantReport') this.#noteTenant(observation);
     if (observation.kind !== 'summary' && observation.kind !== 'placement') return;
     const { server, totals, accounts } = observation.reply;
     this.#enabled ||= !totals.disabled;
@@ -59,6 +60,15 @@ export class AccountIndex {
   unreported(account: AccountId, names: readonly StreamName[]): readonly StreamName[] {
     const detailedStreams = [...(this.#detailedStreams.get(account)?.values() ?? [])];
     return names.filter((name) => !detailedStreams.some((streams) => streams.has(name)));
+  }
+
+  /** A tenant's replicas are all that there is to poll. */
+  #noteTenant({ server, accounts: [account], full }: Extract<Observation, { kind: 'tenantReport' }>): void {
+    if (full || !this.#totals.has(server.name)) this.#totals.set(server.name, account?.streams.length ?? 0);
+    if (account === undefined) return;
+    this.#enabled = true;
+    this.#names.set(account.id, account.name);
+    if (full) this.#count(server.name, account);
   }
 
   #count(server: ServerName, account: AccountDetail): void {

@@ -9,7 +9,13 @@ import { isPublicKey } from '../domain/session/access/account-route';
 import { mayPublish } from '../domain/session/access/rights';
 import { err, ok, type Result } from '../lib/result';
 import { subject } from '../transport/subject';
-import { accountClaimsReply, accountInfoReply, jszAccountsReply, statzReply } from '../wire/account-usage';
+import {
+  accountClaimsReply,
+  accountInfoReply,
+  jszAccountsReply,
+  jszOneAccountReply,
+  statzReply,
+} from '../wire/account-usage';
 import type { Family } from '../wire/decoded';
 import { body, jszBody } from '../wire/requests';
 import type { ApiRoute } from './account-access-probe';
@@ -87,10 +93,18 @@ export class AccountsPoll {
 
   /** `relaxed`: the accounts whose limits may be older than usual. */
   async poll(relaxed: ReadonlySet<AccountId> = new Set()): Promise<Result<AccountList, PollFailure>> {
+    const { tenant } = this.deps;
     const [jetStream, statz] = await Promise.all([
-      this.#askAll(['SERVER', 'PING', 'JSZ'], jszAccountsReply, jszBody({ accounts: true })),
+      tenant === undefined
+        ? this.#askAll(['SERVER', 'PING', 'JSZ'], jszAccountsReply, jszBody({ accounts: true }))
+        : this.#askAll(['ACCOUNT', tenant, 'JSZ'], jszOneAccountReply, ''),
       // In any account but the system account, servers also respond to this with that one account alone.
-      this.#askAll(['ACCOUNT', 'PING', 'STATZ'], statzReply, body({ include_unused: true }), 2),
+      this.#askAll(
+        ['ACCOUNT', 'PING', 'STATZ'],
+        statzReply,
+        body({ include_unused: true }),
+        tenant === undefined ? 2 : 0,
+      ),
     ]);
     if (!jetStream.ok) return jetStream;
     const at = this.deps.clock.now();

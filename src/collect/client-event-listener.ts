@@ -32,7 +32,8 @@ export const floodLimit = { window: 10_000 satisfies DurationMs, events: 3000, b
 const noAccount = accountId('');
 
 export interface ListenerDeps {
-  readonly transport: Subscriber;
+  /** `null` for a tenant, who has only its account's own connection. */
+  readonly transport: Subscriber | null;
   readonly onEvent: (channel: EventChannel, account: AccountId, message: Reply) => void;
   /** The account's events on this channel are skipped from now on. */
   readonly onFlood: (channel: EventChannel, account: AccountId, at: LocalMs) => void;
@@ -94,6 +95,7 @@ export class ClientEventListener {
       if (known && known.own?.transport === tap.own?.transport) continue;
       known?.end();
       const transport = tap.own?.transport ?? this.#deps.transport;
+      if (transport === null) continue;
       const end = transport.subscribe(tap.on, { message: (message) => this.#receive(tap, message) });
       this.#subscriptions.set(key, { ...tap, end });
     }

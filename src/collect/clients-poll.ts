@@ -1,13 +1,17 @@
 import type { AccountId, ServerId, ServerName } from '../domain/base/ids';
 import { localMs, type LocalMs } from '../domain/base/time';
 import { isSubjectFilter, type Client, type ClientList, type ClientQuery } from '../domain/cluster/model/client-list';
+import { isResponding } from '../domain/cluster/model/presence';
 import type { PollFailure } from '../domain/cluster/model/server-poll';
 import type { ConnzReply } from '../domain/replies/servers';
+import { mayPublish } from '../domain/session/access/rights';
 import { compareNames } from '../lib/compare-names';
 import { err, ok, type Result } from '../lib/result';
+import { subject as subjectOf } from '../transport/subject';
+import type { Reply } from '../transport/transport';
 import { connzReply } from '../wire/connz';
 import { connzBody, maxConnzPage, type ConnzPage } from '../wire/connz-request';
-import { askServer, type ScreenPollDeps } from './screen-poll';
+import { askServer, deadlineMs, failureOf, type ScreenPollDeps } from './screen-poll';
 
 export interface ClientsPollDeps extends ScreenPollDeps {
   /** Whether this is a connection that was added for an account. */
@@ -39,7 +43,10 @@ export async function pollClients(deps: ClientsPollDeps, query: ClientQuery): Pr
   const limit = Math.min(maxConnzPage, Math.ceil(maxConnections[query.state] / names.length));
   const results = await Promise.all(
     names.map(async (name) => {
-      const ask: AskPage = (page) => askServer(deps, name, connzReply, connzBody({ ...page, offset: 0 }));
+      const ask: AskPage = (page) =>
+        deps.tenant === undefined
+          ? askServer(deps, name, connzReply, connzBody({ ...page, offset: 0 }))
+          : askForTenant(deps, name, page);
       return { name, share: await readShare(ask, query, limit), at: deps.clock.now() };
     }),
   );
@@ -56,6 +63,28 @@ export async function pollClients(deps: ClientsPollDeps, query: ClientQuery): Pr
     isCut: shares.some(({ isCut }) => isCut),
     total: shares.reduce<number | null>((sum, { total }) => (sum === null || total === null ? null : sum + total), 0),
   });
+}
+
+/** Every account imports this request for its own connections. Before 2.12, servers with a longer name respond too. */
+async function askForTenant(
+  deps: ClientsPollDeps,
+  server: ServerName,
+  page: Omit<ConnzPage, 'offset'>,
+): ReturnType<AskPage> {
+  const tokens = ['$SYS', 'REQ', 'ACCOUNT', 'PING', 'CONNZ'];
+  if (!mayPublish(deps.rights().permissions, tokens)) return err('notPermitted');
+  const presence = deps.model().servers.get(server)?.presence;
+  if (presence === undefined || !isResponding(presence)) return err('noResponse');
+  const own: ConnzReply[] = [];
+  const expect = ({ payload }: Reply) => {
+    const reply = connzReply.read(payload);
+    if (reply.ok && reply.value.server.name === server) own.push(reply.value);
+    return own.length > 0;
+  };
+  const body = connzBody({ ...page, offset: 0, server });
+  const gathered = await deps.transport.gather(subjectOf(...tokens), body, { deadlineMs, gzip: true, expect });
+  if (!gathered.ok) return err(failureOf(deps, gathered.error));
+  return own[0] === undefined ? err('noResponse') : ok(own[0]);
 }
 
 /** Sorted here, because thousands of names take the page too long. Equal names keep the order of server and `cid`. */

@@ -2,17 +2,16 @@ import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ConnectionState, Observation } from '../domain/replies/observation';
 import type { Identity } from '../domain/session/access/identity';
-import { ok, type Result } from '../lib/result';
-import type { Transport, Unsubscribe } from '../transport/transport';
+import type { Result } from '../lib/result';
+import type { Transport } from '../transport/transport';
 import { AccountAccessProbe, type ApiRoute, type NamedAccount } from './account-access-probe';
 import { AccountIndex } from './account-index';
 import type { AfterPoll, Cadence } from './cadence';
 import { ConnectionMonitor } from './connection-monitor';
-import { discover } from './discover';
-import { subscribeToEvents } from './event-subscriptions';
+import { greetCluster } from './greeting';
 import { HealthPoll } from './health-poll';
 import { HeavyRequestQueue } from './heavy-request-queue';
-import { requestSelfInfo, toIdentity, type DiscoveryProblem } from './identity';
+import type { DiscoveryProblem } from './identity';
 import { createIngest, UndecodableTally, type Ingest, type ObservationSink } from './ingest';
 import { LivenessPoll } from './liveness-poll';
 import { RaftPoll, type WatchedGroup } from './raft-poll';
@@ -23,6 +22,7 @@ import type { RoundResult, RoundSpec } from './round';
 import { Rounds } from './rounds';
 import { StreamRounds } from './stream-rounds';
 import { TargetedRefresh } from './targeted-refresh';
+import type { Tenancy } from './tenancy';
 import { createTiers, type Tiers } from './tiers';
 import { TopologyPoll } from './topology-poll';
 import { UnreadConfigurations, type UnreadStream } from './unread-configurations';
@@ -34,6 +34,8 @@ export interface CollectorDeps {
   readonly sink: ObservationSink;
   /** Prefix pattern of `$JS.API` imports, for example `{account}.$JS.API`. */
   readonly accountPrefix: string;
+  /** Set if the user sees only its own account. */
+  readonly tenancy?: Tenancy | undefined;
   /** Called once per denied subscription or request, with its short name. */
   readonly onMissing: (what: string) => void;
   /** Reports a bug in the collector. Polling continues. */
@@ -63,7 +65,6 @@ export class Collector {
   /** Polls outside the tiers. They pause in a hidden tab. */
   readonly #whenVisible: readonly Cadence[];
   readonly #tiers: Tiers;
-  #endPush: Unsubscribe = () => undefined;
   #started = false;
   #visible = true;
   #details: ReadonlySet<AccountId> = new Set();
@@ -90,7 +91,8 @@ export class Collector {
       isWatched: (account) => this.#details.has(account),
       onError: deps.onError,
     });
-    this.#rounds = new Rounds({ transport, clock, take: this.#take, signal: this.#abort.signal }, this.#roster);
+    const roundDeps = { transport, clock, take: this.#take, signal: this.#abort.signal };
+    this.#rounds = new Rounds(roundDeps, this.#roster, deps.tenancy?.narrow);
     this.#liveness = new LivenessPoll({
       clock,
       roster: this.#roster,
@@ -141,13 +143,10 @@ export class Collector {
         names: () => this.#names(),
       },
     );
-    this.#raft = new RaftPoll({ ...common, onDenied: () => this.#miss('RAFTZ') });
-    this.#health = new HealthPoll({
-      ...common,
-      lane: this.#lane,
-      roster: this.#roster,
-      onDenied: () => this.#miss('HEALTHZ'),
-    });
+    // A tenant is not meant to have these.
+    const denied = (what: string) => () => deps.tenancy ?? this.#miss(what);
+    this.#raft = new RaftPoll({ ...common, onDenied: denied('RAFTZ') });
+    this.#health = new HealthPoll({ ...common, lane: this.#lane, roster: this.#roster, onDenied: denied('HEALTHZ') });
     this.#whenVisible = [this.#topology.cadence, this.#raft.cadence, this.#health.cadence];
     this.#link = new ConnectionMonitor(transport, clock, this.#take, () => {
       // The address may now lead to different servers, which their ids and start times reveal.
@@ -172,21 +171,19 @@ export class Collector {
 
   /** Identifies the user, discovers the servers and starts polling. Call once, on a live connection. */
   async start(): Promise<Result<Identity, DiscoveryProblem>> {
-    this.#endPush = subscribeToEvents(this.#deps.transport, this.#take, (what) => this.#miss(what));
-    const [self, found] = await Promise.all([
-      requestSelfInfo(this.#deps.transport, () => this.#deps.clock.now(), this.#abort.signal),
-      this.#discover(),
-    ]);
-    if (!found.ok) return found;
-    self.missing.forEach((what) => this.#missing.add(what));
-    this.#started = true;
+    const { transport, clock, tenancy } = this.#deps;
+    const greeted = await (tenancy?.greet ?? greetCluster)({
+      ...{ transport, clock, take: this.#take, signal: this.#abort.signal, round: (spec) => this.#rounds.run(spec) },
+      ...{ index: this.#index, access: this.#access, streams: this.#streams },
+      ...{ missing: this.#missing, onDenied: (what) => this.#miss(what) },
+    });
+    this.#started = greeted.ok;
     this.#kickAll();
-    return ok(toIdentity({ ...self, missing: this.missing }));
+    return greeted;
   }
 
   stop(): void {
     this.#abort.abort();
-    this.#endPush();
     this.#link.stop();
     this.#targeted.stop();
     this.#unreadConfigurations.stop();
@@ -274,14 +271,6 @@ export class Collector {
     const names = new Map(others.map(({ account, name }) => [account, name]));
     for (const { id, name } of this.#index.accounts()) names.set(id, name);
     return [...names].map(([id, name]) => ({ id, name, ...this.#access.tried(id) }));
-  }
-
-  #discover(): Promise<Result<null, DiscoveryProblem>> {
-    return discover({
-      round: (spec) => this.#rounds.run(spec),
-      index: this.#index,
-      onStatsz: (answered) => (answered ? this.#missing.delete('STATSZ') : this.#missing.add('STATSZ')),
-    });
   }
 
   async #summary(): Promise<AfterPoll> {

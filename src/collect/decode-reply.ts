@@ -7,7 +7,7 @@ import type { Decoded } from '../wire/decoded';
 import { gatewayzReply } from '../wire/gatewayz';
 import { healthzReply } from '../wire/healthz';
 import { idzReply } from '../wire/idz';
-import { accountJszReply, jszReply } from '../wire/jsz';
+import { accountJszReply, jszReply, tenantJszReply } from '../wire/jsz';
 import { leafzReply } from '../wire/leafz';
 import { raftzReply } from '../wire/raftz';
 import { routezReply } from '../wire/routez';
@@ -39,6 +39,11 @@ export function decodeReply(family: ReplyFamily, payload: Uint8Array, at: LocalM
         server: server.name,
         observations: accounts.map((account) => ({ kind: 'accountPlacement', at, server, account })),
       }));
+    case 'tenantSummary':
+    case 'tenantPlacement':
+      return map(tenantJszReply.read(payload), (reply) =>
+        of(reply.server.name, { kind: 'tenantReport', at, ...reply, full: family === 'tenantPlacement' }),
+      );
     case 'health':
       return map(healthzReply.read(payload), (reply) => of(reply.server.name, { kind: family, at, reply }));
     case 'routes':

@@ -60,6 +60,8 @@ export type ReplyFamily =
   | 'placement'
   | 'account'
   | 'accounts'
+  | 'tenantSummary'
+  | 'tenantPlacement'
   | 'health'
   | 'routes'
   | 'gateways'

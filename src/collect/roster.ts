@@ -94,9 +94,13 @@ export class Roster {
     return new Set([...this.#known.keys(), ...this.#named()]);
   }
 
-  /** Whether a meta group peer is not responding. Only the accounts can then list its streams. */
+  /**
+   * Whether a meta group peer is not responding, or any server if the peers are unknown. Only the accounts can then list
+   * its streams.
+   */
   hasUnresponsivePeer(): boolean {
-    return this.#named().some((name) => !this.#known.get(name)?.responding);
+    const peers = this.#members.size > 0 ? this.#named() : [...this.#known.keys()];
+    return peers.some((name) => !this.#known.get(name)?.responding);
   }
 
   responding(): ReadonlySet<ServerName> {
@@ -126,6 +130,6 @@ export class Roster {
 }
 
 function senderOf(observation: Observation): ServerInfo | null {
-  if (observation.kind === 'accountPlacement') return observation.server;
+  if (observation.kind === 'accountPlacement' || observation.kind === 'tenantReport') return observation.server;
   return 'reply' in observation ? observation.reply.server : null;
 }

@@ -2,16 +2,27 @@ import { withExpected } from './requests';
 import type { Roster } from './roster';
 import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round';
 
+/** The result of a round that this user has no request for, and that is therefore not sent. */
+const unavailable: RoundResult = {
+  answered: new Set(),
+  replies: 0,
+  tookMs: 0,
+  failure: { code: 'denied', operation: 'publish' },
+  interrupted: true,
+};
+
 /** Runs the polling rounds of a session. */
 export class Rounds {
   constructor(
     private readonly deps: Omit<RoundDeps, 'onUnresponsive'>,
     private readonly roster: Roster,
+    /** Replaces a round with the one that this user can make. */
+    private readonly narrow: (spec: RoundSpec) => RoundSpec | null = (spec) => spec,
   ) {}
 
   /** Polls all servers, and waits until the deadline for those that the spec names. */
   run(spec: RoundSpec): Promise<RoundResult> {
-    return runRound(this.deps, spec);
+    return this.#run(this.deps, spec);
   }
 
   /**
@@ -20,6 +31,11 @@ export class Rounds {
    */
   ask(spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
     const onUnresponsive: RoundDeps['onUnresponsive'] = (listener) => this.roster.onUnresponsive(listener);
-    return runRound({ ...this.deps, onUnresponsive }, withExpected(this.roster.responding(), spec));
+    return this.#run({ ...this.deps, onUnresponsive }, withExpected(this.roster.responding(), spec));
+  }
+
+  #run(deps: RoundDeps, spec: RoundSpec): Promise<RoundResult> {
+    const narrowed = this.narrow(spec);
+    return narrowed === null ? Promise.resolve(unavailable) : runRound(deps, narrowed);
   }
 }

@@ -1,5 +1,5 @@
 import type { Clock } from '../domain/base/clock';
-import type { ServerName } from '../domain/base/ids';
+import type { AccountId, ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { isResponding } from '../domain/cluster/model/presence';
@@ -19,6 +19,8 @@ export interface ScreenPollDeps {
   readonly clock: Pick<Clock, 'now'>;
   readonly model: () => Pick<ClusterModel, 'accounts' | 'servers' | 'streams'>;
   readonly rights: () => UserRights;
+  /** Set if the user sees only this account. */
+  readonly tenant?: AccountId | undefined;
 }
 
 export const deadlineMs: DurationMs = 2000;
@@ -33,11 +35,16 @@ export async function askServer<Reply>(
   const server = deps.model().servers.get(name);
   if (server?.id == null || !isResponding(server.presence) || !isToken(server.id)) return err('noResponse');
   const tokens = ['$SYS', 'REQ', 'SERVER', server.id, family.name];
-  if (!mayPublish(deps.rights().permissions, tokens)) return err('notPermitted');
+  if (!mayAskServers(deps.rights(), tokens)) return err('notPermitted');
   const answer = await deps.transport.request(subject(...tokens), body, { deadlineMs, gzip: true });
   if (!answer.ok) return err(failureOf(deps, answer.error));
   const reply = family.read(answer.value.payload);
   return reply.ok ? ok(reply.value) : err('noResponse');
+}
+
+/** Whether a request about servers is worth sending. A tenant's account imports none. */
+export function mayAskServers({ role, permissions }: UserRights, tokens: readonly string[]): boolean {
+  return role !== 'tenant' && mayPublish(permissions, tokens);
 }
 
 /** A request that an observer's account does not import has no responders. */

@@ -68,6 +68,7 @@ export class TargetedRefresh {
     if (observation.kind === 'advisory') this.#advisory(observation.advisory);
     if (observation.kind === 'departure') this.membershipChanged();
     if (observation.kind === 'accountPlacement') this.#claims(observation.server.name, [observation.account]);
+    if (observation.kind === 'tenantReport') this.#claims(observation.server.name, observation.accounts);
     if (observation.kind !== 'summary' && observation.kind !== 'placement') return;
     this.#claim(observation.reply);
     this.#claims(observation.reply.server.name, observation.reply.accounts);

@@ -1,8 +1,7 @@
 import type { VarzReply } from '../domain/replies/servers';
-import { mayPublish } from '../domain/session/access/rights';
 import { subject } from '../transport/subject';
 import { varzReply } from '../wire/varz';
-import { deadlineMs, type ScreenPollDeps } from './screen-poll';
+import { deadlineMs, mayAskServers, type ScreenPollDeps } from './screen-poll';
 
 const tokens = ['$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'];
 
@@ -13,7 +12,7 @@ const tokens = ['$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'];
 export function varzPoll(deps: ScreenPollDeps): () => Promise<readonly VarzReply[] | null> {
   let isDenied = false;
   return async () => {
-    if (isDenied || !mayPublish(deps.rights().permissions, tokens)) return null;
+    if (isDenied || !mayAskServers(deps.rights(), tokens)) return null;
     const gathered = await deps.transport.gather(subject(...tokens), '', { deadlineMs, gzip: true });
     if (!gathered.ok) {
       isDenied = gathered.error.code === 'denied';

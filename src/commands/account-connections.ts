@@ -80,7 +80,7 @@ export class AccountConnections {
 
   /** The account's own connection, or `null` if none was added. */
   own(account: AccountId): Transport | null {
-    return this.#own.get(account)?.transport ?? null;
+    return account === this.#deps.tenant ? this.#login.transport : (this.#own.get(account)?.transport ?? null);
   }
 
   /** Like `ask`, but collects several replies on an inbox of its own. */
@@ -157,7 +157,7 @@ export class AccountConnections {
   #checked({ account }: AccountSignIn, userInfo: Result<UserInfoReply, OpError>): Result<UserInfoReply, OpError> {
     if (!userInfo.ok) return userInfo;
     const isOther = account !== null && account !== userInfo.value.account;
-    const isUnfit = isOther || userInfo.value.account === this.#deps.account();
+    const isUnfit = isOther || this.#deps.tenant !== undefined || userInfo.value.account === this.#deps.account();
     return isUnfit ? err({ code: 'wrongAccount', account: nameOf(userInfo.value) }) : userInfo;
   }
 }

@@ -26,6 +26,8 @@ export interface CommandDeps {
   readonly permissions: () => UserPermissions | null;
   /** The user's account, or `null` if it was not reported. */
   readonly account: () => string | null;
+  /** Set if the user sees only this account, whose own connection is then the main one. */
+  readonly tenant?: AccountId | undefined;
   /** Opens a connection in addition to the main one. */
   readonly dial: (login: AccountSignIn, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
   /** Where actions are recorded. */

@@ -1,3 +1,4 @@
+import { requestOwnUser } from '../collect/own-user';
 import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
 import { serverId, type ServerId } from '../domain/base/ids';
 import type { DurationMs, ServerMs } from '../domain/base/time';
@@ -56,6 +57,10 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
 
 /** The connected server's current time, or `null` if it does not report it. */
 export async function serverTime(deps: PipelineDeps): Promise<ServerMs | null> {
+  if (deps.tenant !== undefined) {
+    const own = await requestOwnUser(deps.transport, new AbortController().signal);
+    return own.ok ? (own.value.user.server?.time ?? null) : null;
+  }
   const id = deps.transport.server?.id;
   const reply = id === undefined ? null : varzReply.read(await system(deps, serverId(id), 'VARZ', ''));
   return reply?.ok === true ? reply.value.server.time : null;

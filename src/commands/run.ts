@@ -1,6 +1,7 @@
 import { accountOf } from '../domain/actions/commands/account-of';
 import { defaultMaxAge, type Verification } from '../domain/actions/commands/action';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
+import { mayRun } from '../domain/actions/commands/command-rights';
 import { noPreflightResult, type PreflightResult } from '../domain/actions/commands/preflight';
 import { isTransientRefusal, type RefusalReason } from '../domain/actions/commands/refusal';
 import { withoutPaths } from '../domain/actions/commands/without-paths';
@@ -47,7 +48,9 @@ export async function planNow(deps: PipelineDeps, command: Command, maxAge = def
 }
 
 /** Adds the connection that the request goes over, and refuses the plan if that connection cannot send it. */
-function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
+function withConnection({ senders, tenant }: PipelineDeps, plan: Plan): Plan {
+  if (tenant !== undefined && !mayRun({ role: 'administrator', account: tenant }, plan.command.kind))
+    return { ...plan, permit: { kind: 'refused', reason: 'notPermitted' } };
   const { request } = plan;
   const over = request && senders.over(accountOf(plan.command), request);
   const sent = over === null ? plan : { ...plan, request: request && { ...request, over } };

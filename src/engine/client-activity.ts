@@ -67,7 +67,7 @@ export class ClientActivity {
     const previous = this.#model;
     [this.#model, this.#own] = [model, own];
     this.#listener ??= new ClientEventListener({
-      transport,
+      transport: [...own.values()].includes(transport) ? null : transport,
       onEvent: (channel, account, message) => this.#receive(channel, account, message),
       onFlood: (channel, account, at) => this.#flooded(channel, account, at),
     });

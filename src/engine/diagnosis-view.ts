@@ -4,6 +4,7 @@ import { countProblems, type ProblemCount, type TriageRequest } from '../domain/
 import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../domain/cluster/diagnosis/rules';
+import { createTenantRules } from '../domain/cluster/diagnosis/tenant-rules';
 import { extentOf, withTriage } from '../domain/cluster/diagnosis/triage';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { ExpectedView } from './expected-view';
@@ -42,7 +43,10 @@ export class DiagnosisView {
     this.#triage = new TriageBook(deps);
     this.#rememberedServers = new RememberedServers(deps, this.#triage);
     this.#sources = new RuleSourcesReader(deps);
-    this.#diagnosis = new Diagnosis(createRules(), deps.onError);
+    this.#diagnosis = new Diagnosis(
+      deps.polls.tenant === undefined ? createRules() : createTenantRules(),
+      deps.onError,
+    );
   }
 
   observe(model: ClusterModel): void {

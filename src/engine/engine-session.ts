@@ -1,5 +1,6 @@
 import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
+import type { Tenancy } from '../collect/tenancy';
 import { unreadStreams } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
 import type { ActingTenant, ConfirmedPlan } from '../domain/actions/commands/command';
@@ -13,9 +14,10 @@ import type { Identity } from '../domain/session/access/identity';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import { accessReport } from './account-access';
-import { actorOf, Audit } from './audit';
+import { Audit } from './audit';
 import type { ClientActivity } from './client-activity';
 import type { ClusterStorage } from './cluster-storage';
+import { commandDeps } from './command-deps';
 import type { Commands, EngineDeps } from './deps';
 import type { DiagnosisView } from './diagnosis-view';
 import { detailOf } from './discovery-detail';
@@ -34,6 +36,8 @@ export interface SessionDeps {
   readonly engine: EngineDeps;
   readonly transport: Transport;
   readonly request: ConnectRequest;
+  /** Set if the user sees only its own account. */
+  readonly tenancy?: Tenancy;
   readonly onView: (view: EngineView) => void;
   /** Part of {@link EngineSession.status} changed. */
   readonly onStatus: () => void;
@@ -59,15 +63,16 @@ export class EngineSession {
   #storage: Lazy<ClusterStorage> | null = null;
   #clientActivity: Lazy<ClientActivity> | null = null;
   #diagnosis: Lazy<DiagnosisView> | null = null;
-  #ownConnections: ReadonlyMap<AccountId, Transport> = new Map();
+  #ownConnections: ReadonlyMap<AccountId, Transport>;
   #identity: Identity | null = null;
   #name: string | null = null;
   #row: ClusterRow | null = null;
   #watched: WatchedData = { streams: [], consumers: false, consumerList: false, raftLogs: [], topology: false };
 
   constructor(deps: SessionDeps) {
-    const { engine, transport, onError } = deps;
+    const { engine, transport, tenancy, onError } = deps;
     this.#deps = deps;
+    this.#ownConnections = new Map(tenancy && [[tenancy.account.id, transport]]);
     this.#recording = new IntakeRecording(engine.maxRecordingBytes);
     this.#exclusively = exclusiveRunner(engine.locks, () => `conclave-change-${this.#row?.key ?? ''}`);
     this.host = new ModelHost({
@@ -87,6 +92,7 @@ export class EngineSession {
       clock: engine.clock,
       recording: this.#recording,
       accountPrefix: deps.request.accountPrefix,
+      tenancy,
       sink: (observations, urgent) => {
         observations.forEach((observation) => {
           this.#kept?.observe(observation);
@@ -211,6 +217,7 @@ export class EngineSession {
       clock: this.#deps.engine.clock,
       model: () => this.host.model ?? model,
       rights: () => identity,
+      tenant: this.#deps.tenancy?.account.id,
       apiRoute: (account, domain) => this.#collector.apiRoute(account, domain),
       isAccountConnection: (server, cid) => this.#commands?.isOwn(server, cid) ?? false,
     };
@@ -218,47 +225,24 @@ export class EngineSession {
 
   /** How each account's API is reached. */
   accountAccess(): AccessReport {
-    return accessReport(this.#collector, this.request.accountPrefix, this.#commands?.connections() ?? []);
+    const { tenancy } = this.#deps;
+    const connections = tenancy ? [tenancy.connection()] : (this.#commands?.connections() ?? []);
+    return accessReport(this.#collector, this.request.accountPrefix, connections);
   }
 
   #commandDeps(): CommandDeps {
-    const { engine, transport, request } = this.#deps;
-    return {
-      transport,
-      clock: engine.clock,
-      permissions: () => this.#identity?.permissions ?? null,
-      account: () => this.#identity?.account ?? null,
-      dial: ({ urls, credentials, inboxPrefix }, signal) =>
-        engine.connectTransport(
-          { urls: urls.length === 0 ? request.urls : urls, credentials, inboxPrefix },
-          engine.clock,
-          signal,
-        ),
-      attach: (account, own) => {
-        const others = [...this.#ownConnections].filter(([id]) => id !== account.id);
-        this.#ownConnections = new Map(own === null ? others : [...others, [account.id, own]]);
-        return this.#collector.attachAccount(account, own);
+    return commandDeps({
+      ...this.#deps,
+      ...{ collector: this.#collector, host: this.host, history: this.history, exclusively: this.#exclusively },
+      tenant: this.#deps.tenancy?.account.id,
+      identity: () => this.#identity,
+      clusterName: () => this.#name ?? '',
+      audit: () => this.#audit,
+      onAttach: (account, own) => {
+        const others = [...this.#ownConnections].filter(([id]) => id !== account);
+        this.#ownConnections = new Map(own === null ? others : [...others, [account, own]]);
       },
-      audit: {
-        target: request.audit ?? null,
-        cluster: () => this.#name ?? '',
-        actor: () => actorOf(this.#identity),
-        keep: async (entry) => this.#audit?.keep(entry),
-      },
-      model: () => this.host.model,
-      earlierEvacuation: () => this.history.earlierEvacuation,
-      isReadOnly: () => this.#identity?.role === 'observer',
-      apiPrefix: (account, domain) => this.#collector.apiRoute(account, domain)?.prefix ?? null,
-      read: async (reading) => {
-        const answered =
-          reading.kind === 'meta'
-            ? (await this.#collector.freshSummary()).answered
-            : await this.#collector.freshAccount(reading.account);
-        this.host.flush();
-        return answered;
-      },
-      exclusively: this.#exclusively,
-    };
+    });
   }
 
   /** Runs a plan, audited before and after. `null`: this engine is read-only. */
@@ -281,7 +265,8 @@ export class EngineSession {
     diagnosis?.observe(next);
     this.#kept?.see(next);
     const name = this.#name ?? deploymentName(next.servers.values()) ?? '';
-    this.#row = clusterRow(next, name, this.#kept?.store ?? null, diagnosis?.problems ?? null, this.#row);
+    const tenant = this.#deps.tenancy?.account.id;
+    this.#row = clusterRow(next, name, this.#kept?.store ?? null, diagnosis?.problems ?? null, this.#row, tenant);
     pollWatched(this.#collector, this.#watched, next);
     this.#collector.setUnread(unreadStreams(next));
     // Until sign-in completes, not even the cluster name is known, so the view would be misleading.

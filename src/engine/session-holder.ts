@@ -1,10 +1,10 @@
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { Identity } from '../domain/session/access/identity';
-import { err, type Result } from '../lib/result';
+import { err, ok, type Result } from '../lib/result';
 import { AuditBacklog } from './audit-backlog';
 import { Beat } from './beat';
 import type { EngineDeps } from './deps';
-import { EngineSession } from './engine-session';
+import { EngineSession, type SessionDeps } from './engine-session';
 import { FaultReporter } from './fault';
 import type { ConnectRequest, EngineStatus, FromEngine, InstallationSettings } from './protocol';
 import { SharedPolls } from './shared-polls';
@@ -179,11 +179,7 @@ export class SessionHolder {
     const { engine } = this;
     const opened = await engine.connectTransport({ urls, credentials, inboxPrefix }, engine.clock, connecting.signal);
     if (!opened.ok) return err(isAborted() ? { code: 'aborted' } : { code: 'connect', problem: opened.error });
-    if (isAborted()) {
-      opened.value.close();
-      return err({ code: 'aborted' });
-    }
-    const session: EngineSession = new EngineSession({
+    const deps: SessionDeps = {
       engine: { ...engine, audit: this.#audit },
       transport: opened.value,
       request: this.#following(request),
@@ -192,7 +188,13 @@ export class SessionHolder {
       // The copy fixes the settings, which the session's request reads through getters.
       onOther: () => this.signIn({ ...session.request }),
       onError: this.fault,
-    });
+    };
+    const fitted = request.asTenant ? await this.#fitToUser(deps, connecting.signal) : ok(deps);
+    if (!fitted.ok || isAborted()) {
+      opened.value.close();
+      return err(fitted.ok || isAborted() ? { code: 'aborted' } : { code: 'connect', problem: fitted.error });
+    }
+    const session: EngineSession = new EngineSession(fitted.value);
     this.#session = session;
     this.adjustPolls();
     const started = await session.start();
@@ -201,6 +203,16 @@ export class SessionHolder {
     if (started.ok && !isAborted()) return started;
     this.#close();
     return started.ok ? err({ code: 'aborted' }) : err({ code: 'connect', problem: started.error });
+  }
+
+  /** The connection has no session yet that would close it after an error. */
+  async #fitToUser(deps: SessionDeps, signal: AbortSignal): Promise<Result<SessionDeps, ConnectProblem>> {
+    try {
+      return await (await import('./tenant-session')).forTenant(deps, signal);
+    } catch (error) {
+      deps.transport.close();
+      throw error;
+    }
   }
 
   /** Returns the request with getters that always read the current settings. */

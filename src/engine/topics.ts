@@ -1,7 +1,7 @@
 import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
-import type { DomainName, StreamKey } from '../domain/base/ids';
+import type { AccountId, DomainName, StreamKey } from '../domain/base/ids';
 import type { Incident, ProblemCount } from '../domain/cluster/diagnosis/incident';
 import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
@@ -107,10 +107,14 @@ export function clusterRow(
   store: string | null,
   problems: ProblemCount | null,
   known: ClusterRow | null,
+  /** Set for a tenant's own user. */
+  tenant?: AccountId,
 ): ClusterRow {
   const fresh: ClusterRow = {
     key: clusterKey(name),
-    store,
+    // What a page stores under it is not for the cluster's other users.
+    store: store !== null && tenant !== undefined ? `${store}~${tenant}` : store,
+    ...(tenant !== undefined && { tenant }),
     name: name || nameOfSingle(model),
     now: model.now,
     link: model.link,

@@ -11,7 +11,7 @@ import { installationSettings } from './installation';
 
 export type WallSignInState =
   /** `refused`: the role of a user that was signed out again. */
-  | { readonly phase: 'asking'; readonly refused: Exclude<Identity['role'], 'observer'> | null }
+  | { readonly phase: 'asking'; readonly refused: Exclude<Identity['role'], 'observer' | 'tenant'> | null }
   /** `isStored`: the sign-in outlasts this page; `null` while it is being stored. `problem`: why the latest attempt failed. */
   | { readonly phase: 'kept'; readonly isStored: boolean | null; readonly problem: ConnectProblem | null };
 
@@ -55,7 +55,7 @@ export class WallSignIn {
   }
 
   /** Signs out and deletes what is stored. */
-  async forget(refused: Exclude<Identity['role'], 'observer'> | null = null): Promise<void> {
+  async forget(refused: Exclude<Identity['role'], 'observer' | 'tenant'> | null = null): Promise<void> {
     this.#sealed = null;
     this.#typed = null;
     preferences.remove(this.#storageKey);

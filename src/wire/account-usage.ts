@@ -25,7 +25,7 @@ import {
   textOrNull,
   type ReplyFields,
 } from './decode';
-import { apiFamily, systemFamily } from './family';
+import { apiFamily, systemFamily, tenantFamily } from './family';
 
 /** `$SYS.REQ.ACCOUNT.PING.STATZ` */
 export const statzReply = systemFamily<PerAccountReply<AccountStatz>>('STATZ', (data, server) => ({
@@ -55,6 +55,9 @@ export const jszAccountsReply = systemFamily<PerAccountReply<AccountJetStream>>(
   server,
   accounts: rows(data, 'account_details', accountJetStream),
 }));
+
+/** `$SYS.REQ.ACCOUNT.<acc>.JSZ` for a tenant. */
+export const jszOneAccountReply = tenantFamily('JSZ', accountJetStream);
 
 function accountJetStream(value: unknown): AccountJetStream {
   const account = fields(value);

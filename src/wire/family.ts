@@ -1,4 +1,5 @@
 import { serverName, type ServerName } from '../domain/base/ids';
+import type { PerAccountReply } from '../domain/replies/accounts';
 import type { ServerInfo } from '../domain/replies/server';
 import { err, ok } from '../lib/result';
 import {
@@ -27,6 +28,18 @@ export function systemFamily<T>(name: string, decoder: (data: ReplyFields, serve
   return refusable(name, (reply) => {
     const server = field(reply, 'server', serverInfo);
     return field(reply, 'data', (data) => decoder(fields(data), server));
+  });
+}
+
+/**
+ * Replies about one account, as a list of accounts. A server responds with an error if it has no JetStream or has not
+ * loaded the account, and then has nothing of it.
+ */
+export function tenantFamily<Entry>(name: string, decoder: Decoder<Entry>): Family<PerAccountReply<Entry>> {
+  return family(name, (value) => {
+    const reply = fields(value);
+    const hasError = optional(reply, 'error', fields, null) !== null;
+    return { server: field(reply, 'server', serverInfo), accounts: hasError ? [] : [field(reply, 'data', decoder)] };
   });
 }
 

@@ -16,7 +16,7 @@ import {
   text,
   type ReplyFields,
 } from './decode';
-import { systemFamily } from './family';
+import { systemFamily, tenantFamily } from './family';
 import { metaFacts } from './raft';
 import { streamDetail } from './stream';
 
@@ -39,6 +39,9 @@ export const accountJszReply = systemFamily<AccountJszReply>('ACCOUNT.JSZ', (dat
   server,
   account: accountDetail(data),
 }));
+
+/** The same for a tenant. */
+export const tenantJszReply = tenantFamily('ACCOUNT.JSZ', accountDetail);
 
 /** The server's totals. Fields that a server without JetStream omits become 0. */
 function totals(data: ReplyFields): JszTotals {

@@ -25,6 +25,16 @@ export type Observation =
       readonly server: ServerInfo;
       readonly account: AccountDetail;
     }
+  /** The same as a tenant's own user gets it, for whom there is no other account. */
+  | {
+      readonly kind: 'tenantReport';
+      readonly at: LocalMs;
+      readonly server: ServerInfo;
+      /** Empty if the server does not have the account. */
+      readonly accounts: readonly AccountDetail[];
+      /** The streams were requested. */
+      readonly full: boolean;
+    }
   | { readonly kind: 'health'; readonly at: LocalMs; readonly reply: HealthzReply }
   | { readonly kind: 'routes'; readonly at: LocalMs; readonly reply: RoutezReply }
   | { readonly kind: 'gateways'; readonly at: LocalMs; readonly reply: GatewayzReply }

@@ -10,6 +10,7 @@ export default {
   roles: {
     system: 'administrator: a system account user',
     observer: 'observer: read-only, through imports from the system account',
+    tenant: 'tenant: sees only its own account',
     unknown: 'not reported (requires nats-server 2.10)',
   },
   onlyReads: 'read-only: can publish only read requests',

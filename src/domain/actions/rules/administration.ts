@@ -1,5 +1,6 @@
 import type { DomainName } from '../../base/ids';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { isMetaHidden } from '../../cluster/model/hidden-meta';
 import { standaloneServers } from '../../cluster/model/standalone-servers';
 import type { RefusalReason } from '../commands/refusal';
 
@@ -8,5 +9,5 @@ export function administrationRefusal(model: ClusterModel, domain: DomainName): 
   const meta = model.metas.get(domain);
   if (meta !== undefined) return meta.leadership.kind === 'led' ? null : 'noMetaLeader';
   const isSingle = standaloneServers(model).some((name) => model.servers.get(name)?.domain === domain);
-  return isSingle ? null : 'noMetaLeader';
+  return isSingle || isMetaHidden(model, domain) ? null : 'noMetaLeader';
 }

@@ -2,6 +2,7 @@ import { compare, type Count } from '../../base/count';
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isMetaHidden } from '../../cluster/model/hidden-meta';
 import { isConfirmedDown, isInService, isNotResponding } from '../../cluster/model/presence';
 import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
 import { constraintsOf, placementContext } from '../../cluster/placement/constraints';
@@ -164,7 +165,8 @@ function metaRefusal(
   const common = commonRefusal(model, context);
   if (common !== null) return common;
   if (!stream || stream.source !== 'reported') return 'notReported';
-  return model.metas.get(stream.domain)?.leadership.kind === 'led' ? null : 'noMetaLeader';
+  const isLed = model.metas.get(stream.domain)?.leadership.kind === 'led';
+  return isLed || isMetaHidden(model, stream.domain) ? null : 'noMetaLeader';
 }
 
 /** The group without the replica on `from`, and the servers that could take it. */

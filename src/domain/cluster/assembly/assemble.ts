@@ -8,6 +8,7 @@ import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
 import { assembleConsumers } from './consumers';
 import type { MembershipView } from './forget';
+import { peersOfHiddenGroups } from './hidden-peers';
 import { loadProgressOf } from './load-progress';
 import { assembleMeta, hasUnnamedPeer, latestLeaderRecord, metaPeerNames, metaRecords, type MetaRecord } from './meta';
 import { seenByMetaLeaders, seenOverRoutes } from './partitioned';
@@ -36,12 +37,14 @@ export function assemble(
   const metaFacts = [...records.values()].flat().map(({ meta }) => meta);
   const peerNames = peerNamesOf(metaFacts, () => [...seen.snapshots.keys(), ...holdersIn(inventory)]);
   const peers = membershipViews(records, peerNames);
+  const hidden = [...peersOfHiddenGroups(seen)].filter(([domain]) => !records.has(domain));
   const named = withMetaPeers(seen, {
-    named: namedPeers(peers),
+    named: namedPeers([...hidden, ...[...peers].map(([domain, { names }]) => [domain, names] as const)]),
     removed: removedServers(seen, peers),
-    domainsWithUnnamedPeers: new Set(
-      [...records].flatMap(([domain, own]) => (hasUnnamedPeer(own, peerNames) ? [domain] : [])),
-    ),
+    domainsWithUnnamedPeers: new Set([
+      ...hidden.map(([domain]) => domain),
+      ...[...records].flatMap(([domain, own]) => (hasUnnamedPeer(own, peerNames) ? [domain] : [])),
+    ]),
   });
 
   const partitioned = seenOverRoutes(named);
@@ -85,10 +88,10 @@ function membershipViews(records: ReadonlyMap<DomainName, readonly MetaRecord[]>
   );
 }
 
-function namedPeers(peers: Views): ReadonlyMap<ServerName, DomainName> {
-  return new Map(
-    [...peers].flatMap(([domain, { names }]) => [...(names ?? [])].map((name) => [name, domain] as const)),
-  );
+function namedPeers(
+  peers: readonly (readonly [DomainName, ReadonlySet<ServerName> | null])[],
+): ReadonlyMap<ServerName, DomainName> {
+  return new Map(peers.flatMap(([domain, names]) => [...(names ?? [])].map((name) => [name, domain] as const)));
 }
 
 /**

@@ -8,6 +8,7 @@ import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-re
 import { foldRaft } from './raft-reports';
 import {
   foldAccountPlacement,
+  foldAccounts,
   foldAnswered,
   foldDeparture,
   foldHealth,
@@ -38,6 +39,10 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
     case 'accountPlacement':
       return withServer(facts, observation.server.name, (server) =>
         foldAccountPlacement(server, observation.server, observation.account, observation.at, poolOf(facts)),
+      );
+    case 'tenantReport':
+      return withServer(facts, observation.server.name, (server) =>
+        foldAccounts(server, observation, observation.at, observation.full, poolOf(facts)),
       );
     case 'health':
       return withServer(facts, observation.reply.server.name, (server) =>

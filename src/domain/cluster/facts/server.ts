@@ -27,11 +27,25 @@ export function foldJsz(
 ): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const meta = { stamp, value: reply.meta };
-  const next: ServerFacts = {
-    ...markSeen(server, reply.server, at),
+  return {
+    ...foldAccounts(server, reply, at, full, pool),
     totals: isNewer(stamp, server.totals?.stamp) ? { stamp, value: reply.totals } : server.totals,
     meta: isNewer(stamp, server.meta?.stamp) ? meta : server.meta,
     jszMeta: isNewer(stamp, server.jszMeta?.stamp) ? meta : server.jszMeta,
+  };
+}
+
+/** Folds in the accounts of a reply that covers all of them. `full`: with their streams. */
+export function foldAccounts(
+  server: ServerFacts,
+  reply: Pick<JszReply, 'server' | 'accounts'>,
+  at: LocalMs,
+  full: boolean,
+  pool: ConfigPool,
+): ServerFacts {
+  const stamp = stampOf(reply.server, at);
+  const next: ServerFacts = {
+    ...markSeen(server, reply.server, at),
     // Other replies may lack accounts just because they were not requested.
     listed:
       (full || reply.accounts.length > 0) && isNewer(stamp, server.listed?.stamp)

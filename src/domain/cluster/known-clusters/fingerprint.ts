@@ -35,8 +35,10 @@ export function fingerprintOf(
   const peers = deploymentServers(servers.values());
   const responding = peers.filter(({ presence }) => presence.kind === 'answering');
   const isSinceConnect = (at: LocalMs | null) => at !== null && at >= since;
-  // Liveness polls record server names, not ids.
-  const seen = responding.filter(({ loadAt, totalsAt }) => isSinceConnect(loadAt) || isSinceConnect(totalsAt));
+  // Liveness polls record server names, not ids, except for a tenant's own user, who gets neither load nor totals.
+  const seen = responding.filter(
+    ({ loadAt, totalsAt, lastSeen }) => isSinceConnect(loadAt) || isSinceConnect(totalsAt ?? loadAt ?? lastSeen),
+  );
   return {
     at: now,
     clusters: deploymentClusters(peers),

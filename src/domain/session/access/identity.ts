@@ -10,8 +10,8 @@ export interface Identity {
   /** Friendly names, if the user and account are identified by keys and the servers report names. */
   readonly userName?: string;
   readonly accountName?: string;
-  /** `system`: a user of the system account. `observer`: its requests go through imports. */
-  readonly role: 'system' | 'observer' | 'unknown';
+  /** `system`: a user of the system account. `observer`: its requests go through imports. `tenant`: it sees only its own account. */
+  readonly role: 'system' | 'observer' | 'tenant' | 'unknown';
   /** The servers did not name the system account, so this observer may be a restricted user of it. */
   readonly isRoleAssumed?: boolean;
   /** Short names (for example `JSZ`) of the requests that were denied or got no response on connect. */
