@@ -6,6 +6,8 @@ import { isAtLeast } from './version.mjs';
  * @typedef {object} Login
  * @property {string} user
  * @property {string} password
+ * @property {string} [jwt] with `seed`, in place of the password in operator mode
+ * @property {string} [seed]
  * @property {string} [inboxPrefix] present when the user may subscribe to replies under this prefix only
  */
 

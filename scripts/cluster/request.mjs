@@ -54,7 +54,8 @@ function send(port, login, subject, body, timeoutMs) {
       if (outcome !== undefined) finish(outcome);
     });
 
-    const hello = { user: login.user, pass: login.password, verbose: false, headers: true, no_responders: true };
+    const who = login.jwt === undefined ? { user: login.user, pass: login.password } : { jwt: login.jwt };
+    const hello = { ...who, verbose: false, headers: true, no_responders: true };
     socket.write(
       `CONNECT ${JSON.stringify({ ...hello, lang: 'node', version: '1', protocol: 1 })}\r\n` +
         `SUB ${inbox} 1\r\nPUB ${subject} ${inbox} ${Buffer.byteLength(payload)}\r\n${payload}\r\n`,

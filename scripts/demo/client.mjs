@@ -32,12 +32,13 @@ const transport = ({ hasWebSocket, clientTls }) => ({
  * @returns {Promise<NatsConnection>}
  */
 export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf'), name) {
-  const { user, password, inboxPrefix } = cluster.logins[login];
+  const { user, password, inboxPrefix, jwt, seed } = cluster.logins[login];
   return nats.connect({
     ...transport(cluster),
     servers: servers.map((server) => (cluster.hasWebSocket ? server.wsUrl : `nats://127.0.0.1:${server.clientPort}`)),
-    user,
-    pass: password,
+    ...(jwt === undefined
+      ? { user, pass: password }
+      : { authenticator: nats.jwtAuthenticator(jwt, new TextEncoder().encode(seed)) }),
     ...(inboxPrefix === undefined ? {} : { inboxPrefix }),
     ...(name === undefined ? {} : { name }),
     ignoreClusterUpdates: true,

@@ -1,5 +1,5 @@
 // @ts-check
-/** The arguments of `npm start --` and `npm run cluster --`. */
+/** The arguments of `npm start --`, `npm run example:embed --` and `npm run cluster --`. */
 import util from 'node:util';
 
 export const startUsage = `npm start -- [--port 4173] [--super] [--fresh] [--quiet-cluster]
@@ -8,6 +8,11 @@ export const startUsage = `npm start -- [--port 4173] [--super] [--fresh] [--qui
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
   --fresh          discard the data of the previous run, and the service's history
   --quiet-cluster  no traffic, and no ephemeral consumers`;
+
+export const embedUsage = `npm run example:embed -- [--port 4180] [--static]
+
+  --port    port of the host page. A port in use is replaced by a free one
+  --static  no service: the frame is static files, and signs in to an operator-mode cluster with NATS user JWTs`;
 
 export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | freeze n3 | thaw n3 | start n3 | add n6 | remove n6 | reset
 
@@ -54,10 +59,32 @@ export function startOptions(words) {
     'quiet-cluster': { type: 'boolean' },
   });
   if (values.help) return 'help';
-  const port = wholeNumber(values.port, 0, 65_535);
-  if (port === undefined) throw new Error(`--port needs a number from 0 to 65535, not ${values.port}\n\n${startUsage}`);
+  const port = portOf(values.port, startUsage);
   const topology = values.super ? 'super' : 'one';
   return { port, topology, fresh: values.fresh === true, hasTraffic: values['quiet-cluster'] !== true };
+}
+
+/**
+ * @param {readonly string[]} words
+ * @returns {{ port: number, isStatic: boolean } | 'help'} throws with the problem and the usage text
+ */
+export function embedOptions(words) {
+  const { values } = parse(words, embedUsage, {
+    help: { type: 'boolean', short: 'h' },
+    port: { type: 'string', default: '4180' },
+    static: { type: 'boolean' },
+  });
+  return values.help ? 'help' : { port: portOf(values.port, embedUsage), isStatic: values.static === true };
+}
+
+/**
+ * @param {string} text
+ * @param {string} usage
+ */
+function portOf(text, usage) {
+  const port = wholeNumber(text, 0, 65_535);
+  if (port === undefined) throw new Error(`--port needs a number from 0 to 65535, not ${text}\n\n${usage}`);
+  return port;
 }
 
 /** @typedef {{ action: Action, server?: string }} Command */

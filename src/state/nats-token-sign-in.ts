@@ -9,7 +9,7 @@ import { installationSettings } from './installation';
 import type { FrameToken, TokenRefusal, TokenSignIn } from './token-sign-in';
 
 /** This browser's clock may be ahead, so the servers judge a JWT that seems to have expired less long ago (ms). */
-const clockTolerance: DurationMs = 10 * 60_000;
+const clockTolerance: DurationMs = 24 * 3_600_000;
 
 interface ReadToken {
   readonly credentials: Credentials;
