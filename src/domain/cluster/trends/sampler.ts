@@ -26,6 +26,8 @@ interface Sums {
   rate: number;
   storage: number;
   unprocessed: number;
+  /** The state of all its streams is unknown. */
+  isBlind: boolean;
 }
 
 /** A reply counts as current until two polls should have followed it, and their responses had time to arrive. */
@@ -40,25 +42,28 @@ export class Sampler {
   #sample = 0;
   /** When the first sample was taken. */
   #since: number | null = null;
-  /** The last sample had a rate for the cluster, so a stream that has none yet is new or has just come back. */
-  #isWarm = false;
+  /** The accounts that had a rate in the last sample. A stream of theirs that has none is new or has just come back. */
+  readonly #warm = new Set<AccountId>();
 
   sample(model: ClusterModel, periods: PollPeriods, trouble: StreamTrouble, put: SampleSink): void {
     this.#sample += 1;
     this.#since ??= model.now;
     const backlogs = this.#consumers(model, maxAgeOf(periods.consumers), put);
     const { accounts, led, messages } = this.#streams(model, maxAgeOf(periods.streams), backlogs, put);
-    const isBlind = knowsNoStream(model);
-    const isRead = model.summary.reading === null && !isBlind;
+    const isRead = model.summary.reading === null && !knowsNoStream(model);
     const total = { rate: isRead ? 0 : NaN, unprocessed: isRead ? 0 : NaN };
+    this.#warm.clear();
+    // An account's values depend on no other account, because a tenant sees them.
     for (const { id, streams } of model.accounts.values()) {
-      const { rate, storage, unprocessed } = accounts.get(id) ?? emptySums();
-      put('account', id, isBlind || streams === 'reading' ? [] : [rate, storage, unprocessed]);
+      const { rate, storage, unprocessed, isBlind } = accounts.get(id) ?? { ...emptySums(), isBlind: false };
+      const isKnown = !isBlind && streams !== 'reading';
+      put('account', id, isKnown ? [rate, storage, unprocessed] : []);
+      if (isKnown && !Number.isNaN(rate)) this.#warm.add(id);
       total.rate += rate;
       total.unprocessed += unprocessed;
     }
-    this.#isWarm = !Number.isNaN(total.rate);
-    const { storage, cpu } = sampleServers(model, (server) => (this.#isWarm ? (led.get(server) ?? 0) : NaN), put);
+    const hasRate = !Number.isNaN(total.rate);
+    const { storage, cpu } = sampleServers(model, (server) => (hasRate ? (led.get(server) ?? 0) : NaN), put);
     const { unavailable, underReplicated } = trouble;
     put('cluster', '', [
       total.rate,
@@ -116,8 +121,9 @@ export class Sampler {
         put('stream', stream.key, [meter.rate, approximate(state.bytes), unprocessed]);
         rate = meter.rate;
         const isStarting = Number.isNaN(rate) && !meter.isInterrupted;
-        if (isStarting && (this.#isWarm || this.#wasCreatedSince(stream, stamp))) rate = 0;
+        if (isStarting && (this.#warm.has(stream.account) || this.#wasCreatedSince(stream, stamp))) rate = 0;
       }
+      sums.isBlind &&= stream.health === 'unknown';
       sums.rate += rate;
       sums.storage += isOld ? NaN : storageOf(stream);
       sums.unprocessed += stamp === null ? unprocessed || 0 : unprocessed;
@@ -150,7 +156,7 @@ export function knowsNoStream({ summary, servers }: ClusterModel): boolean {
   );
 }
 
-const emptySums = (): Sums => ({ rate: 0, storage: 0, unprocessed: 0 });
+const emptySums = (): Sums => ({ rate: 0, storage: 0, unprocessed: 0, isBlind: true });
 
 function isOlder(stamp: Stamp | null, maxAge: DurationMs, { now }: ClusterModel): boolean {
   return stamp !== null && now - stamp.at > maxAge;
