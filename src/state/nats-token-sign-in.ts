@@ -128,10 +128,12 @@ function problemRefusal({ code, detail }: ConnectProblem): TokenRefusal {
     case 'inboxRefused':
     case 'jetstreamDisabled':
       return 'permissionsMissing';
+    // A browser reports a refused origin exactly as it does a closed port.
+    case 'unreachable':
+      return 'originRefused';
     case 'invalidUrl':
     case 'mixedContent':
     case 'blockedByPolicy':
-    case 'unreachable':
     case 'unreadable':
     case 'connectionLimit':
     case 'noReply':

@@ -89,8 +89,8 @@ export default {
       body: 'The NATS user in the token lacks permissions for the JetStream API of its account. Ask your administrator to grant them.',
     },
     'origin-refused': {
-      title: 'The NATS servers refuse this site',
-      body: 'Their administrator needs to add {{origin}} to allowed_origins in the websocket block.',
+      title: 'No NATS server accepted the connection',
+      body: 'Either the servers cannot be reached, or allowed_origins in their websocket block lacks {{origin}}. Browsers do not say which. Conclave tries again automatically.',
     },
     unreachable: {
       title: 'The cluster cannot be reached',

@@ -87,8 +87,8 @@ export default {
       body: '令牌中的 NATS 用户缺少其账户 JetStream API 的权限。请管理员授予这些权限。',
     },
     'origin-refused': {
-      title: 'NATS 服务器拒绝此站点',
-      body: '其管理员需要将 {{origin}} 加入 websocket 配置块的 allowed_origins。',
+      title: '没有 NATS 服务器接受连接',
+      body: '可能是无法访问这些服务器，也可能是其 websocket 配置块的 allowed_origins 中缺少 {{origin}}。浏览器不会指明是哪一种。Conclave 会自动重试。',
     },
     unreachable: {
       title: '无法连接到集群',
