@@ -152,7 +152,7 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|usage|incident|trend|diagnosis)-view|seal|frame-credentials|client-activity|cluster-storage)-/.test(
+  return /(^|\/)((topology|raft-log|lag|usage|incident|trend|diagnosis)-view|seal|tenant-session|frame-credentials|client-activity|cluster-storage)-/.test(
     file,
   );
 }
