@@ -5,14 +5,14 @@ import { expect, test } from 'vitest';
 import { name, version } from '../package.json';
 import { readConfig } from '../src/domain/session/installation/config';
 import { readCommandLine } from '../src/service/command-line';
-import { securityHeaders } from '../src/service/http/headers.mjs';
+import { printHeaders } from '../src/service/headers-command';
 import { demoAccounts } from './cluster/accounts.mjs';
 import { root } from './setup/run.mjs';
 
 const manual = readFileSync(`${root}/docs/deploy.md`, 'utf8');
 const examples = readdirSync(`${root}/docs/deploy`);
 const everything = [manual, ...examples.map(example)].join('\n');
-const { config, faults } = readConfig(Buffer.from(example('config.json')));
+const { faults } = readConfig(Buffer.from(example('config.json')));
 
 test('the manual links to every example', () => {
   expect(examples.filter((file) => !manual.includes(`](deploy/${file})`))).toEqual([]);
@@ -22,13 +22,15 @@ test('config.json is valid', () => {
   expect(faults).toEqual([]);
 });
 
-test.each([
-  ['nginx.conf', /^ +add_header ([\w-]+) "(.*)" always;$/gm],
-  ['Caddyfile', /^\t\t([A-Z][\w-]+) "(.*)"$/gm],
-])('%s sends the security headers for the servers of config.json', (file, line) => {
-  const headers = [...example(file).matchAll(line)].map(([, header, value]) => [header, value]);
-  const wsOrigins = config.servers.flatMap(({ urls }) => urls);
-  expect(headers).toEqual(Object.entries(securityHeaders({ wsOrigins })));
+test.each(
+  /** @type {const} */ ([
+    ['nginx', 'nginx.conf', 'conclave-headers.conf'],
+    ['caddy', 'Caddyfile', 'conclave-headers.caddy'],
+  ]),
+)('the example for %s includes what "conclave headers" prints for config.json', (webServer, site, file) => {
+  const printed = printHeaders({ kind: 'headers', webServer }, [`${root}/docs/deploy/config.json`], () => undefined);
+  expect(example(file)).toBe(`${printed.ok ? printed.value : printed.error.problem}\n`);
+  expect(example(site)).toContain(`/etc/${webServer}/${file}`);
 });
 
 test.each([

@@ -31,6 +31,8 @@ describe('the command line', () => {
     [['user', 'add', 'alice', 's3cret'], 'never an argument'],
     [['token', 's3cret'], 'takes add, change or remove'],
     [['--role', 'viewer'], 'belong to a command'],
+    [['--account', 's3cret'], 'belong to a command'],
+    [['headers', 's3cret'], 'takes nginx or caddy'],
     [['--context'], '--context'],
     [['--user', '--tlsfirst'], '--user'],
     [['--tlsfirst=s3cret'], '--tlsfirst'],

@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../lib/result';
 import { accessOptions, accessUsage } from './access/options';
 import { readPeopleCommand, type PeopleCommand } from './access/people-command';
 import type { StartFailure } from './failure';
+import { readHeadersCommand, type HeadersCommand } from './headers-command';
 
 const defaultPort = 4280;
 
@@ -13,6 +14,7 @@ export const usage = `Serves the Conclave console for NATS clusters, by default 
   conclave --context prod --context staging     several clusters, with a switch
   conclave --server nats://n1:4222 --creds sys.creds
   conclave open --context prod                  print another one-time address
+  conclave headers nginx|caddy --config FILE    print the security headers for static hosting
 
 Connection, as a user of the system account:
   --context NAME          a nats context, or the path of its file; repeatable
@@ -35,7 +37,7 @@ With several clusters, each is described by its context alone (docs/service.md):
 Service:
   --port NUMBER           default ${String(defaultPort)}; 0 for any free port
   --state FOLDER          audit log and history; default ~/.local/state/conclave/<context>
-  --config FILE           a config.json with accountPrefix and audit
+  --config FILE           a config.json with settings such as audit and embed
   --code-file FILE        a secret CODE; the address /#code=CODE then opens any number of times
   --wall-code-file FILE   a secret CODE for the wall /wall.html?wall=provisioned#code=CODE
   --no-address            print no one-time address, for output that goes to a log
@@ -88,7 +90,7 @@ const options = {
 export type ServiceFlags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
 
 export interface CommandLine {
-  readonly command: 'serve' | 'open' | PeopleCommand;
+  readonly command: 'serve' | 'open' | PeopleCommand | HeadersCommand;
   readonly flags: ServiceFlags;
   readonly port: number;
 }
@@ -128,14 +130,14 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
 }
 
 function readCommand(words: readonly string[], flags: ServiceFlags): Result<CommandLine['command'], StartFailure> {
-  const people = readPeopleCommand(words);
-  if (people !== null) return people;
+  const named = readPeopleCommand(words) ?? readHeadersCommand(words);
+  if (named !== null) return named;
   if (words.length === 1 && words[0] === 'open') return ok('open');
   if (words.length > 0)
     return err({
-      problem: 'The commands are "open", "user" and "token". Name a context with --context.',
+      problem: 'The commands are "open", "user", "token" and "headers". Name a context with --context.',
       next: seeHelp,
     });
-  if ((flags.role ?? flags.name) === undefined) return ok('serve');
-  return err({ problem: '--role and --name belong to a command, such as "conclave open".', next: seeHelp });
+  if ((flags.role ?? flags.name ?? flags.account) === undefined) return ok('serve');
+  return err({ problem: '--role, --name and --account belong to a command, such as "conclave open".', next: seeHelp });
 }

@@ -8,6 +8,7 @@ import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import { readCommandLine, usage, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
+import { printHeaders } from './headers-command';
 import { keepHeapSmall } from './memory';
 import { openAddress, openCommand } from './open-address';
 import { readSetup } from './read-setup';
@@ -32,9 +33,11 @@ else {
 async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   if (line.flags.help === true) return ok(usage);
   if (line.flags.version === true) return ok(`${name} ${version} (build ${__BUILD__})`);
-  if (typeof line.command === 'object')
-    return runPeopleCommand(line.command, line.flags, { readPassword: readNewPassword, note: terminal.warn });
-  return line.command === 'open' ? openAddress(line.flags, process.env) : serve(line);
+  const { command, flags } = line;
+  if (command === 'serve') return serve(line);
+  if (command === 'open') return openAddress(flags, process.env);
+  if (command.kind === 'headers') return printHeaders(command, flags.config ?? [], terminal.warn);
+  return runPeopleCommand(command, flags, { readPassword: readNewPassword, note: terminal.warn });
 }
 
 async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {

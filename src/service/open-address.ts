@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { err, ok, type Result } from '../lib/result';
 import { isName, nameRule, ownerGrant, type Grant } from './access/grant';
-import { readRole } from './access/options';
+import { readAccount, readRole } from './access/options';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import { homeOf } from './clusters/cluster-folders';
 import { splitLabel } from './clusters/labels';
@@ -18,6 +18,8 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
   if (flags.name !== undefined && !isName(name)) return err({ problem: 'This name cannot be used.', next: nameRule });
   const role = readRole(flags.role ?? owner.role);
   if (!role.ok) return role;
+  const tenant = readAccount(flags.account);
+  if (!tenant.ok) return tenant;
   const folder = stateFolderOf(flags, env);
   if (!folder.ok) return folder;
   const url = await runningAt(folder.value);
@@ -26,7 +28,10 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
       problem: `No service is running with the state folder ${folder.value}.`,
       next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
     });
-  const grant: Grant = { by: 'address', name, role: role.value };
+  const { account } = tenant.value;
+  const person = { name, role: role.value };
+  const grant: Grant =
+    account === undefined ? { by: 'address', ...person } : { by: 'tenantAddress', ...person, account };
   const home = await asOwnerOf(await homeOf(folder.value));
   return ok(addressWithCode(url, await oneTimeCodes(home).issue(JSON.stringify(grant))));
 }

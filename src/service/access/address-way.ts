@@ -1,5 +1,6 @@
+import type { Person } from '../../domain/session/access/roles';
 import { err, ok } from '../../lib/result';
-import type { HttpRefusal, WayIn } from './admission';
+import type { Decision, HttpRefusal, WayIn } from './admission';
 import type { BrowserSessions } from './browser-sessions';
 import { ownerGrant, readGrant, type Grant } from './grant';
 import { isSame, type Secrets } from './secrets';
@@ -17,8 +18,7 @@ export function addressWay(sessions: BrowserSessions, codes: Secrets, standingCo
     return note !== null && (await codes.useUp(code)) ? readGrant(note) : null;
   };
   return {
-    admit: (request) =>
-      sessions.admit(request, (grant) => (grant.by === 'address' ? ok({ name: grant.name, role: grant.role }) : null)),
+    admit: (request) => sessions.admit(request, personOf),
 
     async signIn(proof, request) {
       if (proof.kind !== 'code') return null;
@@ -29,4 +29,9 @@ export function addressWay(sessions: BrowserSessions, codes: Secrets, standingCo
       return ok((await sessions.has(request, grant)) ? null : await sessions.start(request, grant));
     },
   };
+}
+
+function personOf(grant: Grant): Decision<Person> {
+  if (grant.by === 'address') return ok({ name: grant.name, role: grant.role });
+  return grant.by === 'tenantAddress' ? ok({ name: grant.name, role: grant.role, account: grant.account }) : null;
 }

@@ -3,6 +3,7 @@ import type { Person } from '../../domain/session/access/roles';
 import type { SignInMethod, TypedProof } from '../../domain/session/access/sign-in';
 import { ok, type Result } from '../../lib/result';
 import type { Place } from '../http/place';
+import { rightsKey } from './holder';
 
 /** Why a request is not served. */
 export interface HttpRefusal {
@@ -16,7 +17,7 @@ export interface Admission {
   readonly person: Person;
   /** The same for all pages that end together, such as those of one browser. Secret. */
   readonly session: string;
-  /** Whether the session still exists, with the same role. */
+  /** Whether the session still exists, with the same rights. */
   readonly isStillValid: () => Promise<boolean>;
   /** Ends the session, and returns the `Set-Cookie` header that removes it. Absent if the service cannot end it. */
   readonly signOut?: () => Promise<string>;
@@ -43,7 +44,7 @@ export interface WayIn {
   readonly signIn?: (proof: Proof, request: IncomingMessage, place: Place) => Promise<Decision<string | null>>;
 }
 
-/** Admits the person that `decide` names, for as long as it names them with the same role. */
+/** Admits the person that `decide` names, for as long as it names them with the same role and account. */
 export async function admitWhile(
   session: string,
   decide: () => Decision<Person> | Promise<Decision<Person>>,
@@ -52,7 +53,7 @@ export async function admitWhile(
   if (first?.ok !== true) return first;
   const isStillValid = async () => {
     const now = await decide();
-    return now?.ok === true && now.value.role === first.value.role;
+    return now?.ok === true && rightsKey(now.value) === rightsKey(first.value);
   };
   return ok({ person: first.value, session, isStillValid });
 }

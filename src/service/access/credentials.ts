@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import type { Person, Role } from '../../domain/session/access/roles';
+import type { Person } from '../../domain/session/access/roles';
 import { err, ok } from '../../lib/result';
 import type { Decision } from './admission';
-import { roleOfLine, type Entries, type EntryFormat } from './entry-file';
+import { rightsOfLine, type Entries, type EntryFormat, type LineRights } from './entry-file';
 import { isName, type Grant } from './grant';
 import { passwordHashPattern } from './password-hash';
 import { withdrawn, unreadable } from './refusals';
@@ -11,7 +11,7 @@ import type { Watched } from './watched';
 
 /** A line `name:role:hash` of the password file or the tokens file. */
 export interface Credential {
-  readonly role: Role;
+  readonly rights: LineRights;
   readonly hash: string;
 }
 
@@ -43,22 +43,22 @@ export function holderOf(grant: Grant, by: 'password' | 'token', credentials: Cr
   if (!file.ok) return err(unreadable);
   const credential = file.value.get(grant.name);
   if (credential === undefined || digest(credential.hash) !== grant.stamp) return err(withdrawn);
-  return ok({ name: grant.name, role: credential.role });
+  return ok({ name: grant.name, ...credential.rights });
 }
 
 function credentialFormat(what: string, hashPattern: RegExp, command: string): EntryFormat<Credential> {
   return {
     what,
-    advice: `Correct or remove that line. "conclave ${command} add" writes lines as NAME:ROLE:HASH.`,
+    advice: `Correct or remove that line. "conclave ${command} add" writes lines as NAME:ROLE:HASH or NAME:ROLE@ACCOUNT:HASH.`,
     readLine(line) {
       if (/:\s*(\$(2[abxy]?|apr1|[156y])\$|\{SHA\})/.test(line))
         return err('has a hash from htpasswd or crypt, such as bcrypt, which Conclave cannot check');
       const [name = '', word = '', hash, ...rest] = line.split(':').map((field) => field.trim());
       if (hash === undefined || rest.length > 0) return err('is not of the form NAME:ROLE:HASH');
       if (!isName(name)) return err('has no valid name');
-      const role = roleOfLine(word);
-      if (!role.ok) return role;
-      if (hashPattern.test(hash)) return ok([name.normalize(), { role: role.value, hash }]);
+      const rights = rightsOfLine(word);
+      if (!rights.ok) return rights;
+      if (hashPattern.test(hash)) return ok([name.normalize(), { rights: rights.value, hash }]);
       if (/^\$(scrypt|sha256)\$/.test(hash)) return err('has a hash that is damaged or from another kind of file');
       return err('has no hash. It may hold the secret itself, which should then be changed');
     },

@@ -1,10 +1,18 @@
 import { userInfo } from 'node:os';
 import * as v from 'valibot';
+import { accountId } from '../../domain/base/ids';
 import { roles } from '../../domain/session/access/roles';
 import { parseJson } from '../state/json-file';
 
 const grantSchema = v.variant('by', [
   v.object({ by: v.literal('address'), name: v.string(), role: v.picklist(roles) }),
+  // A kind of its own, which a version without tenants refuses. It would ignore a further field.
+  v.object({
+    by: v.literal('tenantAddress'),
+    name: v.string(),
+    role: v.picklist(roles),
+    account: v.pipe(v.string(), v.transform(accountId)),
+  }),
   // The role is the file's, at each request. `stamp` changes with the password or token.
   v.object({ by: v.picklist(['password', 'token']), name: v.string(), stamp: v.string() }),
 ]);

@@ -1,6 +1,8 @@
+import { accountId, type AccountId } from '../../domain/base/ids';
 import { roles, type Role } from '../../domain/session/access/roles';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
+import { accountRule, isAccountName } from './holder';
 
 const text = { type: 'string' } as const;
 
@@ -8,6 +10,7 @@ const text = { type: 'string' } as const;
 export const accessOptions = {
   role: text,
   name: text,
+  account: text,
   'auth-passwords': text,
   'auth-tokens': text,
   'auth-header': text,
@@ -25,14 +28,15 @@ export const accessUsage = `People, each a viewer, operator or administrator (do
   conclave open --role ROLE --name NAME     a one-time address for that person
   conclave user add NAME --role ROLE --auth-passwords FILE    asks for the password, or reads it from stdin
   conclave token add NAME --role ROLE --auth-tokens FILE      prints the token, once
-  conclave user|token change NAME ...       a new password or token; with --role, only a new role
+  conclave user|token change NAME ...       a new password or token; with --role or --account, only that
   conclave user|token remove NAME ...
 
+  --account ACCOUNT           with these commands: the person sees only this account (docs/tenants.md)
   --auth-passwords FILE       let in the people of this file, by name and password
   --auth-tokens FILE          let in the holders of these tokens, also as "Authorization: Bearer"
   --auth-header NAME          let in whom a proxy names in this header, such as X-Forwarded-User
   --auth-groups-header NAME   the header with their groups, separated by commas
-  --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE
+  --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE; ROLE@ACCOUNT for a tenant
   --proxy-from ADDRESS        the proxy's IP address or CIDR range; repeatable
 
 From other machines, which needs passwords, tokens or a proxy's header (docs/deploy.md):
@@ -46,4 +50,11 @@ export function readRole(word: string | undefined): Result<Role, StartFailure> {
   if (role !== undefined) return ok(role);
   const problem = word === undefined ? '--role is missing.' : 'There is no such role.';
   return err({ problem, next: 'Use --role viewer, operator or administrator.' });
+}
+
+export function readAccount(word: string | undefined): Result<{ readonly account?: AccountId }, StartFailure> {
+  if (word === undefined) return ok({});
+  return isAccountName(word)
+    ? ok({ account: accountId(word) })
+    : err({ problem: 'This account cannot be used.', next: accountRule });
 }

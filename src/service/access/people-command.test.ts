@@ -17,7 +17,8 @@ function setUp(content?: string | Uint8Array) {
   if (content !== undefined) writeFileSync(file, content);
   const run = async (words: string, path = file) => {
     const line = readCommandLine([...words.split(' '), '--auth-tokens', path, '--auth-passwords', path]);
-    if (!line.ok || typeof line.value.command === 'string') throw new Error('not a command');
+    if (!line.ok || typeof line.value.command === 'string' || line.value.command.kind === 'headers')
+      throw new Error('not a command');
     const deps = { readPassword: () => Promise.resolve(ok('caf\u00e9 au lait, please')), note: () => undefined };
     const result = await runPeopleCommand(line.value.command, line.value.flags, deps);
     return result.ok ? result.value : result.error.problem;
@@ -32,7 +33,7 @@ describe('a file of people', () => {
     ['UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
   ])('is read as %s, with CRLF, comments and spaces', (_, bytes) => {
     const read = readEntryFile(setUp(bytes).file, tokensFile);
-    expect(read.ok && [...read.value.entries]).toEqual([['张伟', { role: 'operator', hash }]]);
+    expect(read.ok && [...read.value.entries]).toEqual([['张伟', { rights: { role: 'operator' }, hash }]]);
   });
 
   it.each([
@@ -41,6 +42,9 @@ describe('a file of people', () => {
     ['bob:s3cret', 'is not of the form NAME:ROLE:HASH'],
     [`bob:s3cret:${hash}`, 'has no role'],
     [`bob:wall:${hash}`, 'has no role'],
+    [`bob:viewer@:${hash}`, 'has no valid account'],
+    [`bob:viewer@*:${hash}`, 'has no valid account'],
+    [`bob:viewer @s3cret:${hash}`, 'has no role'],
     ['bob:viewer:s3cret', 'has no hash'],
     ['bob:viewer:$scrypt$s3cret', 'has a hash that is damaged or from another kind of file'],
     [`:viewer:${hash}`, 'has no valid name'],
@@ -77,6 +81,18 @@ describe('the commands', () => {
     expect([statSync(file).mode & 0o777, lstatSync(link).isSymbolicLink()]).toEqual([0o640, true]);
   });
 
+  it('write an account into the field of the role, and keep it through other changes', async () => {
+    const { file, run, text } = setUp();
+    await run('token add ci --role operator --account ORDERS');
+    await run('token change ci --role viewer');
+    const token = await run('token change ci');
+    expect(text()).toBe(`ci:viewer@ORDERS:${hashToken(token)}\n`);
+    await run('token change ci --account a@b');
+    const read = readEntryFile(file, tokensFile);
+    const rights = { role: 'viewer', account: 'a@b' };
+    expect(read.ok && read.value.entries.get('ci')).toEqual({ rights, hash: hashToken(token) });
+  });
+
   it('that run at once lose nothing', async () => {
     const { folder, run, text } = setUp();
     const tokens = await Promise.all(['a', 'b', 'c'].map((name) => run(`token add ${name} --role viewer`)));
@@ -88,6 +104,7 @@ describe('the commands', () => {
     ['token add ci --role viewer', 'has this name already'],
     ['token add new', '--role is missing'],
     ['token change ci --role wall', 'no such role'],
+    ['token change ci --account A:B', 'This account cannot be used'],
     ['token remove CI', 'does not have this name'],
     ['user add new --role viewer', 'from another kind of file'],
   ])('"%s" changes nothing', async (words, problem) => {

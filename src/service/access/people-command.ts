@@ -4,9 +4,9 @@ import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { hashToken, newToken, passwordFile, tokensFile, type Credential } from './credentials';
 import { editFile } from './edit-file';
-import { readEntryFile, type EntryFile } from './entry-file';
+import { readEntryFile, type EntryFile, type LineRights } from './entry-file';
 import { isName, nameRule } from './grant';
-import { readRole } from './options';
+import { readAccount, readRole } from './options';
 import { hashPassword } from './password-hash';
 
 const kinds = {
@@ -41,7 +41,7 @@ export function readPeopleCommand(words: readonly string[]): Result<PeopleComman
   return ok({ kind, verb, name: name.normalize() });
 }
 
-/** `change` sets the role if one is given, and otherwise a new password or token. Returns what to print. */
+/** `change` sets the role and account that are given, and without either a new password or token. Returns what to print. */
 export async function runPeopleCommand(
   command: PeopleCommand,
   flags: ServiceFlags,
@@ -54,15 +54,18 @@ export async function runPeopleCommand(
     return err({ problem: `Name the ${format.what} with --${flag} FILE.`, next: 'The service takes the same option.' });
   const role = verb === 'add' || flags.role !== undefined ? readRole(flags.role) : ok(undefined);
   if (!role.ok) return role;
+  const tenant = readAccount(flags.account);
+  if (!tenant.ok) return tenant;
+  const rights = { ...(role.value && { role: role.value }), ...tenant.value };
   // Before a password is typed in vain.
   const checked = readFor(command, path);
   if (!checked.ok) return checked;
-  const needsSecret = verb === 'add' || (verb === 'change' && role.value === undefined);
+  const needsSecret = verb === 'add' || (verb === 'change' && Object.keys(rights).length === 0);
   const secret = needsSecret ? await newSecret(kind, readPassword) : ok(undefined);
   if (!secret.ok) return secret;
   const edited = await editFile(path, () => {
     const file = readFor(command, path);
-    return file.ok ? ok(withChange(file.value, command, { role: role.value, hash: secret.value?.hash })) : file;
+    return file.ok ? ok(withChange(file.value, command, rights, secret.value?.hash)) : file;
   });
   if (!edited.ok) return edited;
   const done = `${verbs[verb]} ${name}. A service with ${path} applies this at once.`;
@@ -98,11 +101,14 @@ function readFor({ kind, verb, name }: PeopleCommand, path: string): Result<Entr
 function withChange(
   { lines, entries, places }: EntryFile<Credential>,
   { verb, name }: PeopleCommand,
-  { role, hash }: { readonly [Key in keyof Credential]: Credential[Key] | undefined },
+  rights: Partial<LineRights>,
+  hash: string | undefined,
 ): string {
   const [earlier, at = lines.length] = [entries.get(name), places.get(name)];
   const comment = /\s+#.*/.exec(lines[at] ?? '')?.[0] ?? '';
-  const line = `${[name, role ?? earlier?.role, hash ?? earlier?.hash].join(':')}${comment}`;
+  const { role, account } = { ...earlier?.rights, ...rights };
+  const given = account === undefined ? role : [role, account].join('@');
+  const line = `${[name, given, hash ?? earlier?.hash].join(':')}${comment}`;
   const changed = [...lines.slice(0, at), ...(verb === 'remove' ? [] : [line]), ...lines.slice(at + 1)];
   return changed.map((one) => `${one}\n`).join('');
 }

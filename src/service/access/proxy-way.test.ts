@@ -1,15 +1,16 @@
 import { BlockList } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Role } from '../../domain/session/access/roles';
 import { ok } from '../../lib/result';
 import { requestFrom } from '../../testing/http-request';
 import type { Place } from '../http/place';
+import { rolesFile } from './proxy-roles';
 import { proxyLease, proxyWay } from './proxy-way';
 
-async function admit(entries: Record<string, Role>, name: string, groups = '', page = '') {
+async function admit(entries: Record<string, string>, name: string, groups = '', page = '') {
   const proxies = new BlockList();
   proxies.addAddress('127.0.0.1');
-  const roles = () => ok(new Map(Object.entries(entries)));
+  const lines = () => Object.entries(entries).map((fields) => rolesFile.readLine(fields.join(':')));
+  const roles = () => ok(new Map(lines().flatMap((line) => (line.ok ? [line.value] : []))));
   const way = proxyWay({ userHeader: 'user', groupsHeader: 'groups', roles }, proxies, { warn: () => undefined });
   const request = requestFrom('127.0.0.1', { user: [Buffer.from(name).toString('latin1')], groups: [groups] });
   const decision = await way.admit(request, { target: new URL(`http://page/?page=${page}`) } as Place);
@@ -27,6 +28,25 @@ it.each([
 ])('"%s" of the groups "%s" has the role %s', async (name, groups, role) => {
   const entries = { '*': 'viewer', '@dev': 'operator', '@sre': 'administrator', 张伟: 'operator' } as const;
   expect((await admit(entries, name, groups))?.person).toEqual(role && { name, role });
+});
+
+it.each([
+  ['orders', { role: 'operator', account: 'ORDERS' }],
+  ['orders,staff', { role: 'operator', account: 'ORDERS' }],
+  ['billing,orders', { role: 'operator', account: 'ORDERS' }],
+  ['billing', { role: 'operator', account: 'BILLING' }],
+  ['staff', { role: 'viewer' }],
+])('a member of "%s" gets one line whole, the first with the highest role', async (groups, rights) => {
+  const entries = { '@staff': 'viewer', '@orders': 'operator@ORDERS', '@billing': 'operator@BILLING' };
+  expect((await admit(entries, 'bob', groups))?.person).toEqual({ name: 'bob', ...rights });
+});
+
+it.each(['viewer@BILLING', 'viewer'])('an admission for ORDERS ends when its line becomes %s', async (changed) => {
+  const entries = { bob: 'viewer@ORDERS' };
+  const admission = await admit(entries, 'bob');
+  expect(await admission?.isStillValid()).toBe(true);
+  entries.bob = changed;
+  expect(await admission?.isStillValid()).toBe(false);
 });
 
 it('admits for a limited time, and each page as a session of its own', async () => {

@@ -2,14 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { BlockList } from 'node:net';
 import type { DurationMs } from '../../domain/base/time';
-import type { Role } from '../../domain/session/access/roles';
 import { err, ok } from '../../lib/result';
 import type { Terminal } from '../terminal';
 import { isFromProxy } from './addresses';
 import { admitWhile, type WayIn } from './admission';
-import type { Entries } from './entry-file';
+import type { Entries, LineRights } from './entry-file';
 import { isName } from './grant';
-import { roleOf } from './proxy-roles';
+import { rightsOf } from './proxy-roles';
 import { badIdentity, noRole, unreadable } from './refusals';
 import type { Watched } from './watched';
 
@@ -17,7 +16,7 @@ import type { Watched } from './watched';
 export interface ProxyIdentity {
   readonly userHeader: string;
   readonly groupsHeader: string | undefined;
-  readonly roles: Watched<Entries<Role>>;
+  readonly roles: Watched<Entries<LineRights>>;
 }
 
 /**
@@ -57,8 +56,8 @@ export function proxyWay(
         if (performance.now() - at >= proxyLease) return null;
         const file = roles();
         if (!file.ok) return err(unreadable);
-        const role = roleOf(name, groups, file.value);
-        return role === undefined ? err(noRole(name)) : ok({ name, role });
+        const rights = rightsOf(name, groups, file.value);
+        return rights === undefined ? err(noRole(name)) : ok({ name, ...rights });
       });
     },
   };

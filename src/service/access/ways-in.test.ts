@@ -10,7 +10,7 @@ import { Gate } from './gate';
 import { Site } from './site';
 import { waysForPeople } from './ways-in';
 
-const intact = ok(new Map([['bob', 'viewer']]));
+const intact = ok(new Map([['bob', { role: 'viewer' }]]));
 
 it.each([
   ['a person with a role', 'bob', intact, 'viewer'],

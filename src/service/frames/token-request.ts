@@ -28,13 +28,13 @@ const rules: Readonly<Record<string, string>> = {
   expiresIn: `It is a whole number of seconds from 1 to ${String(lifetime.longest)}.`,
 } satisfies Record<keyof typeof schema.entries, string>;
 
-export interface TokenRequest {
+export interface AskedToken {
   readonly person: Person;
   readonly lifetime: DurationMs;
 }
 
 /** A fault names its field and never quotes a value, which may be a misplaced secret. */
-export function readTokenRequest(body: string): Result<TokenRequest, string> {
+export function readTokenRequest(body: string): Result<AskedToken, string> {
   const fields = `The fields are ${Object.keys(rules).join(', ')}.`;
   const json = parseJson(body, v.unknown());
   if (typeof json !== 'object' || json === null || Array.isArray(json))

@@ -1,8 +1,8 @@
 // @ts-check
 /** The only document that can be framed. */
-const framePath = '/embed.html';
+export const framePath = '/embed.html';
 /** The only file that other origins can read. */
-const sdkPath = '/conclave-embed.js';
+export const sdkPath = '/conclave-embed.js';
 
 /**
  * Headers for every response, including errors and especially worker files: a worker does not inherit its page's policy
