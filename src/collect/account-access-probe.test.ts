@@ -54,3 +54,15 @@ it('keeps using the prefix while the account connection is probed again', async 
   await probing;
   expect(access.route(account.id, hub)?.prefix).toEqual(['APP', '$JS', 'API']);
 });
+
+it('stops using a friendly name as a prefix once it may be that of another account', async () => {
+  const access = accessOver(connection());
+  const named = (id: string, name: string) => ({ id: accountId(id), name });
+  const accounts = [named('KEY1', 'shop'), named('KEY2', 'KEY3'), named('KEY4', 'bank')];
+  const prefixes = () => accounts.map(({ id }) => access.route(id, hub)?.prefix[0]);
+  await access.probe(accounts, false);
+  expect(prefixes()).toEqual(['shop', 'KEY3', 'bank']);
+  accounts.push(named('KEY3', 'shop'));
+  await access.probe(accounts, false);
+  expect(prefixes()).toEqual(['KEY1', 'KEY2', 'bank', 'KEY3']);
+});

@@ -56,6 +56,8 @@ export class AccountAccessProbe {
   readonly #probes = new Map<AccountId, readonly AccessProbe[]>();
   /** Accounts reached under a prefix because their own connection was slow to respond. */
   readonly #makeshift = new Set<AccountId>();
+  /** Friendly names that another account also has, as its name or its key. As a prefix, they may lead to that one. */
+  readonly #ambiguous = new Set<string>();
 
   constructor(deps: AccessDeps) {
     this.#deps = deps;
@@ -91,6 +93,7 @@ export class AccountAccessProbe {
 
   /** Requests `<prefix>.INFO` for accounts with unknown access. With `again`, also for those that had no access. */
   async probe(accounts: readonly NamedAccount[], again: boolean): Promise<void> {
+    this.#dropAmbiguous(accounts);
     for (const account of accounts) {
       const known = this.#known.get(account.id);
       if (this.#deps.signal.aborted) return;
@@ -167,13 +170,25 @@ export class AccountAccessProbe {
     this.#makeshift.delete(account);
   }
 
+  #dropAmbiguous(accounts: readonly NamedAccount[]): void {
+    const uses = new Map<string, number>();
+    for (const { id, name } of accounts)
+      for (const text of new Set([name, id])) uses.set(text, (uses.get(text) ?? 0) + 1);
+    for (const [text, count] of uses) if (count === 1) this.#ambiguous.delete(text);
+    const found = accounts.filter(({ id, name }) => name !== id && uses.get(name) !== 1 && !this.#ambiguous.has(name));
+    for (const { id, name } of found) {
+      this.#ambiguous.add(name);
+      if (this.#reaches.get(id)?.over === 'prefix') this.#forget(id);
+    }
+  }
+
   /** In operator mode the prefix contains either the friendly name or the public key. */
   #waysTo({ id, name }: NamedAccount, own: Requester | undefined): readonly ApiRoute[] {
     const { pattern, transport } = this.#deps;
     const ways: ApiRoute[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
     // A tenant's main connection is its account's own.
     if (own === transport) return ways;
-    for (const text of new Set([name, id])) {
+    for (const text of new Set(this.#ambiguous.has(name) ? [id] : [name, id])) {
       const prefix = accountPrefix(pattern, text);
       if (prefix) ways.push({ transport, prefix, over: 'prefix' });
     }
