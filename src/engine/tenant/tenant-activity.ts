@@ -6,6 +6,7 @@ import {
   type ActivityRow,
 } from '../../domain/actions/audit/activity';
 import { consumerPlace, streamPlace, type AccountId } from '../../domain/base/ids';
+import { conclaveClientName } from '../../domain/cluster/model/client-list';
 import { groupedOnce } from '../../lib/grouped-once';
 
 type Rows = ReadonlyMap<string, ActivityRow>;
@@ -77,14 +78,14 @@ export class TenantActivity {
   }
 }
 
-/** Without the person, who may be one of the provider's, and without a client of another account. */
+/** Without the person, who may be one of the provider's, and without the service's own client or another account's. */
 function tenantEntry(source: ActivityRow, id: string, tenant: AccountId): ActivityRow {
   const { at, times, since, subject, place, from, to, account, client, changes, amount, sequence } = source;
   return {
     ...eventOf(source),
     ...{ id, at, times, since, subject, place, from, to },
     ...(account === undefined ? {} : { account }),
-    ...(client?.account === tenant ? { client } : {}),
+    ...(client?.account === tenant && client.name !== conclaveClientName ? { client } : {}),
     ...(changes === undefined ? {} : { changes }),
     ...(amount === undefined ? {} : { amount }),
     ...(sequence === undefined ? {} : { sequence }),
