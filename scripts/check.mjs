@@ -17,7 +17,7 @@ import { runPackage } from './setup/run.mjs';
  * @property {'real' | 'unit' | 'findings' | 'browser' | 'modes'} [kind] defaults to `real`
  */
 
-/** @type {Readonly<Record<string, Check>>} */
+/** @type {Readonly<Record<string, Check | readonly Check[]>>} a list runs one after the other */
 const checks = {
   // Checks the wizards' validation, and the configuration they expect servers to report back, on every release line.
   rules: {
@@ -49,6 +49,11 @@ const checks = {
   service: { files: ['service.check'], kind: 'browser' },
   // What a wall says while servers, the service and the network fail, and its memory over 10,000 polls.
   wall: { files: ['wall-failures.check', 'wall-soak.check'], kind: 'browser' },
+  // What each role, scope and NATS user may and may not do, on the newest line and on 2.10.
+  permissions: [
+    { files: ['src/testing/nats-permissions.full.real.test.ts'], env: { CONCLAVE_FULL: '1' } },
+    { files: ['permissions-service.check'], kind: 'browser' },
+  ],
   // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
   modes: { files: [], env: { CONCLAVE_FULL: '1' }, kind: 'modes' },
   // Tries every property on new random cases.
@@ -56,20 +61,30 @@ const checks = {
 };
 
 requireNode();
-const check = checks[process.argv[2] ?? ''];
-if (check === undefined) throw new Error(`which check? ${Object.keys(checks).join(', ')}`);
-const { kind = 'real' } = check;
+const parts = [checks[process.argv[2] ?? ''] ?? []].flat();
+if (parts.length === 0) throw new Error(`which check? ${Object.keys(checks).join(', ')}`);
 await ensureDependencies();
-const lines = kind === 'unit' ? {} : await prepareLines();
-/** @param {string} runner @param {readonly string[]} words @param {Record<string, string>} [env] */
-const run = (runner, words, env) =>
-  runPackage(runner, [...words, ...check.files, ...process.argv.slice(3)], {
+const lines = parts.every(({ kind }) => kind === 'unit') ? {} : await prepareLines();
+for (const part of parts) {
+  const code = await runCheck(part);
+  if (code !== 0) process.exitCode = code;
+}
+
+/** @param {Check} check */
+async function runCheck(check) {
+  const { kind = 'real' } = check;
+  if (kind === 'browser') return runCheckFiles(check);
+  if (kind === 'modes') return runInModes(check);
+  return (await run(check, 'vitest/vitest.mjs', ['run', `--project=${kind}`])).code;
+}
+
+/** @param {Check} check @param {string} runner @param {readonly string[]} words @param {Record<string, string>} [env] */
+function run(check, runner, words, env) {
+  return runPackage(runner, [...words, ...check.files, ...process.argv.slice(3)], {
     env: { ...lines, ...check.env, ...env },
     onLine: (line) => console.log(line),
   });
-if (kind === 'browser') process.exitCode = await runCheckFiles();
-else if (kind === 'modes') process.exitCode = await runInModes();
-else process.exitCode = (await run('vitest/vitest.mjs', ['run', `--project=${kind}`])).code;
+}
 
 /** @param {readonly import('./setup/build.mjs').BuildVariant[]} builds */
 async function prepareBrowser(builds) {
@@ -78,12 +93,15 @@ async function prepareBrowser(builds) {
   return chromium === undefined ? {} : { CHROMIUM_PATH: chromium };
 }
 
-async function runCheckFiles() {
+/** @param {Check} check */
+async function runCheckFiles(check) {
   const env = await prepareBrowser([demoBuild, serviceBuild]);
-  return (await run('@playwright/test/cli.js', ['test', '--config', 'e2e/checks/playwright.config.ts'], env)).code;
+  return (await run(check, '@playwright/test/cli.js', ['test', '--config', 'e2e/checks/playwright.config.ts'], env))
+    .code;
 }
 
-async function runInModes() {
+/** @param {Check} check */
+async function runInModes(check) {
   const { CONCLAVE_MODE: wanted } = process.env;
   const modes = ['page', 'service'].filter((mode) => wanted === undefined || mode === wanted);
   if (modes.length === 0) throw new Error('CONCLAVE_MODE must be "page" or "service"');
@@ -95,7 +113,10 @@ async function runInModes() {
       console.log(`Mode ${mode}: ${projects.join(', ')}`);
       const selection = [...projects.map((project) => `--project=${project}`), '--pass-with-no-tests'];
       const output = `--output=test-results/${[mode, ...projects].join('-')}`;
-      const ran = await run('@playwright/test/cli.js', ['test', ...selection, output], { ...env, CONCLAVE_MODE: mode });
+      const ran = await run(check, '@playwright/test/cli.js', ['test', ...selection, output], {
+        ...env,
+        CONCLAVE_MODE: mode,
+      });
       code ||= ran.code;
     }
   }

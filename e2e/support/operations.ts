@@ -22,8 +22,8 @@ export async function visit(service: { readonly url: string }, headers: RequestH
   page.socket.on('message', () => {
     if (page.messages.at(-1)?.type === 'patch') page.socket.send(codec.encode({ type: 'credit', n: 1 }));
   });
-  const request = async (op: OpName, args?: unknown) => {
-    const response = await page.call(op, args);
+  const request = async (op: OpName, args?: unknown, every?: number) => {
+    const response = await page.call(op, args, every);
     if (response.type !== 'res') throw new Error('not a response');
     return response;
   };
@@ -41,14 +41,19 @@ export async function visit(service: { readonly url: string }, headers: RequestH
     watch(topic: TopicName, filter: object = {}) {
       const id = (lastWatch += 1);
       page.socket.send(codec.encode({ type: 'watch', id, topic, filter }));
-      return waitFor(() => page.messages.find((one) => 'watch' in one && one.watch === id), { what: topic });
+      const first = () => page.messages.find((one) => 'watch' in one && one.watch === id);
+      return waitFor(first, { what: topic, intervalMs: 3 });
     },
     /** Every row of a topic that has arrived so far, in each of its versions. */
     rows: <Row>(topic: TopicName) =>
       page.messages.flatMap((one) =>
         one.type === 'patch' && one.topic === topic ? one.rows.map(({ row }) => row as Row) : [],
       ),
-    http: (method: string, path: string) => ask(service, method, `${path}?${query}`, headers),
+    async http(method: string, path: string, body = '') {
+      const reply = await ask(service, method, `${path}?${query}`, headers, body);
+      page.received.push(Buffer.from(reply.body));
+      return reply;
+    },
   };
 }
 
@@ -91,8 +96,15 @@ export async function attemptWatch(page: Visitor, topic: TopicName, { stream }: 
   return first.type === 'unwatched' ? refusalText(first.error) : 'allowed';
 }
 
-function refusalText(error: object): Answer {
+export function refusalText(error: object): Answer {
   return 'role' in error ? `needs ${String(error.role)}` : Object.values(error).join();
+}
+
+/** The command to restore a stream that does not exist. */
+export function restoreIn(account: string) {
+  const holding = { messages: 0, bytes: 0, firstSeq: 0, lastSeq: 0, consumers: 0 };
+  const backup = { config: '{"name":"GONE"}', original: 'GONE', state: '{}', holding };
+  return { kind: 'streamRestore', account, domain: '', ...backup };
 }
 
 /** In an order in which each finds what it needs. */
@@ -108,11 +120,16 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
       return text.includes(expected) && !text.startsWith('{ ok: false') ? 'allowed' : text;
     };
   const query = (name: string, args: unknown, expected = '') => request('accountQuery', { name, args }, expected);
-  const route = (method: string, path: string) => async () => {
-    const { status, body } = await page.http(method, path);
-    return status === 200 ? 'allowed' : body.replace(/^This needs the role (\w+)\.\s*$/, 'needs $1');
+  const route = (method: string, path: string, sent?: object) => async () => {
+    const { status = 0, body } = await page.http(method, path, sent && JSON.stringify(sent));
+    if (status === 200 || status === 201) return 'allowed';
+    return body
+      .trim()
+      .replace(/^This needs the role (\w+)\.$/, 'needs $1')
+      .replace(/^This is not available .+/, 'notAvailable');
   };
-  const account = { account: 'APP', domain: '' };
+  const account = stream.split('\n')[1]!;
+  const place = { account, domain: '' };
   const body = new TextEncoder().encode('new');
   const subject = `${stream.split('\n')[2]!}.new`;
   const publication = {
@@ -124,23 +141,15 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     lastSubjectSequence: null,
     ttl: null,
   };
-  const holding = { messages: 0, bytes: 0, firstSeq: 0, lastSeq: 0, consumers: 0 };
-  const command = {
-    kind: 'streamRestore',
-    ...account,
-    config: '{"name":"GONE"}',
-    original: 'GONE',
-    state: '{}',
-    holding,
-  };
+  const command = restoreIn(account);
   const credentials = { kind: 'password', user: login.user, password: login.password };
   const settings = { accountPrefix: '{account}.$JS.API', audit: null, readOnly: true };
   const list = { filter: '>', under: '', search: '', sort: 'name', offset: 0, limit: 10, notBefore: 0, wanted: 1 };
   return {
     refresh: request('refresh'),
-    accountAccess: request('accountAccess', null, 'APP'),
-    clients: request('clients', { state: 'open', server: null, account: null, subject: null }, '127.0.0.1'),
-    accounts: request('accounts', null, 'APP'),
+    accountAccess: request('accountAccess', null, account),
+    clients: request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1'),
+    accounts: request('accounts', null, account),
     'query:consumerDetail': query('consumerDetail', { consumer }),
     listClusters: route('GET', '/clusters'),
     webhookStatus: route('GET', '/webhook'),
@@ -154,8 +163,8 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     testWebhook: route('POST', '/webhook'),
     'query:streamConfig': query('streamConfig', { stream }),
     'query:streamConsumers': query('streamConsumers', { stream }, 'reader'),
-    'query:accountStreams': query('accountStreams', account),
-    'query:accountLimits': query('accountLimits', account),
+    'query:accountStreams': query('accountStreams', place),
+    'query:accountLimits': query('accountLimits', place),
     'query:message': query('message', { stream, at: { kind: 'sequence', seq: 1 } }, 'seq: 1'),
     'query:messagePage': query('messagePage', { stream, order: 'oldest', from: null, filter: '', limit: 9 }, 'seq: 1'),
     'query:sequenceAt': query('sequenceAt', { stream, time: 0 }, 'value: 1'),
@@ -181,14 +190,17 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     'query:readJob': query('readJob', { job: 1, after: 0 }),
     'query:stopJob': query('stopJob', 1),
     transferFiles: async () => {
-      const foreign = await page.http('GET', `/${targets.download}`);
-      return route('GET', `/${foreign.status === 404 ? await backUp(page, stream) : `${targets.download}-`}`)();
+      const foreign = await route('GET', `/${targets.download}`)();
+      if (!foreign.includes('no longer available')) return foreign.replace('allowed', 'got the file of another');
+      // Not every scope with files has backups.
+      const mayBackUp = (await query('deleted', { stream })()) === 'allowed';
+      return mayBackUp ? route('GET', `/${await backUp(page, stream)}`)() : 'allowed';
     },
     connectAccount: request('connectAccount', { account: login.account, urls: [], credentials, inboxPrefix: null }),
     disconnectAccount: request('disconnectAccount', login.account),
     recording: request('recording', null, 'n1'),
     manageWalls: route('GET', '/walls'),
-    issueFrameTokens: route('DELETE', '/frame-tokens'),
+    issueFrameTokens: route('POST', '/frame-tokens', { name: 'guest', role: 'viewer', account }),
     connect: request('connect', { urls: [], credentials, inboxPrefix: null, ...settings }),
     reconnectSealed: request('reconnectSealed', { keyName: 'key', iv: new Uint8Array(12), data: new Uint8Array(32) }),
     seal: request('seal'),

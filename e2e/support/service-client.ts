@@ -56,22 +56,25 @@ export async function openSocket({ url }: Listener, headers: RequestHeaders, bui
   const socket = new WebSocket(`${url}/engine?build=${build}`, protocols, { headers });
   const codec = new Codec();
   const messages: FromEngine[] = [];
+  const received: Buffer[] = [];
   socket.on('message', (data: Buffer, isBinary) => {
+    received.push(data);
     messages.push((isBinary ? codec.decode(data) : JSON.parse(data.toString())) as FromEngine);
   });
   const closeCode = new Promise<number>((resolve) => socket.on('close', resolve));
   await once(socket, 'open');
   let lastId = 0;
-  const send = (op: OpName, args: unknown = null) => {
+  const send = (op: OpName, args: unknown = null, every?: number) => {
     lastId += 1;
-    socket.send(codec.encode({ type: 'req', id: lastId, op, args }));
+    socket.send(codec.encode({ type: 'req', id: lastId, op, args, every }));
     return lastId;
   };
-  const call = (op: OpName, args?: unknown) => {
-    const id = send(op, args);
-    return waitFor(() => messages.find((message) => message.type === 'res' && message.id === id), { what: op });
+  const call = (op: OpName, args?: unknown, every?: number) => {
+    const id = send(op, args, every);
+    const response = () => messages.findLast((message) => message.type === 'res' && message.id === id);
+    return waitFor(response, { what: op, intervalMs: 3 });
   };
-  return { socket, messages, closeCode, send, call };
+  return { socket, messages, received, closeCode, send, call };
 }
 
 async function read(response: IncomingMessage): Promise<HttpReply> {
