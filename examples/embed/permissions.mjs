@@ -24,6 +24,7 @@ const publishByScope = {
     '$JS.API.STREAM.MSG.GET.*',
     '$JS.API.DIRECT.GET.>',
     '$JS.API.CONSUMER.CREATE.*',
+    '$JS.API.CONSUMER.CREATE.*.*.$KV.>',
     '$JS.FC.>',
     '$JS.API.STREAM.SNAPSHOT.*',
     '$JS.SNAPSHOT.ACK.>',

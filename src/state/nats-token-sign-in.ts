@@ -36,6 +36,8 @@ export class NatsTokenSignIn implements TokenSignIn {
 
   /** A worker that replaces a crashed one has another key. */
   readonly publicKey = async (): Promise<string | null> => {
+    // A frame has no button to start it again, and its callers back off.
+    if (this.client.state.getState().health === 'stopped') this.client.revive();
     const key = await this.client.request('frameKey', null);
     return key.ok ? key.value : null;
   };
@@ -79,7 +81,7 @@ export class NatsTokenSignIn implements TokenSignIn {
       // The key is gone with the worker. The next one starts signed out, and needs a new token as after an expiry.
       this.#end();
       this.client.forgetSession();
-      this.#tell(health === 'stopped' ? 'unreachable' : 'expired');
+      queueMicrotask(() => this.#tell(health === 'stopped' ? 'unreachable' : 'expired'));
     } else if (status?.problem != null && (status.link === 'refused' || status.link === 'closed')) {
       const why = refusalOf({ code: 'connect', problem: status.problem });
       void this.signOut().then(() => this.#tell(why));

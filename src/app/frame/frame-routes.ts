@@ -43,6 +43,7 @@ export class FrameRoutes {
   /** The host's `navigate` that the next report answers. */
   #answering: string | undefined;
   #isUsersMove = false;
+  #loaded: Promise<void> | null = null;
 
   constructor(router: FrameRouter, send: Send) {
     this.#router = router;
@@ -78,7 +79,8 @@ export class FrameRoutes {
   enter(cluster: string): Promise<void> {
     this.#cluster = cluster;
     this.#show();
-    return this.#router.load();
+    // Once the router has been rendered, a load waits for the next render, and so for its caller.
+    return (this.#loaded ??= this.#router.load());
   }
 
   /** Leaves no name in the address. */
