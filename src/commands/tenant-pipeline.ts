@@ -13,6 +13,7 @@ export function tenantPipelines(whole: PipelineDeps): (tenant: ActingTenant | un
     const { account } = tenant;
     return {
       ...whole,
+      audit: { ...whole.audit, actor: () => ({ tenant: account, ...whole.audit.actor() }) },
       model: () => {
         const [own, all] = [tenant.model(), whole.model()];
         // A tenant's model lacks the rounds that are polled on demand, such as the one just before sending.

@@ -14,14 +14,17 @@ const entriesOf = groupedOnce(
 /** An unchanged entry keeps its identity. */
 const shown = new WeakMap<AuditEntry, AuditEntry>();
 
-/** The actions on one account's streams and consumers, without who asked for them and which user sent them. */
+/** The actions on one account's streams and consumers, without the provider's people and the user that sent them. */
 export function tenantAudit(all: Entries, account: AccountId): Entries {
   return new Map(entriesOf(all, account).map((entry) => [entry.id, tenantEntry(entry)]));
 }
 
 function tenantEntry(source: AuditEntry): AuditEntry {
   const { id, at, command, request, before, end } = source;
-  const entry = shown.get(source) ?? { id, at, actor: { user: null, account: null }, command, request, before, end };
+  const { person, tenant } = source.actor;
+  const isOwn = person !== undefined && tenant === subjectOf(command).account;
+  const actor = { ...(isOwn && { person }), user: null, account: null };
+  const entry = shown.get(source) ?? { id, at, actor, command, request, before, end };
   shown.set(source, entry);
   return entry;
 }

@@ -79,9 +79,9 @@ export class TenantView {
   }
 
   #clusterRow(model: ClusterModel, { key, name, store }: ClusterRow, problems: ClusterRow['problems']): ClusterRow {
-    const tenant = this.#account;
-    const plain = clusterRow(model, name, store && `${store}/${tenant}`, problems, this.#row?.plain ?? null);
-    if (plain !== this.#row?.plain) this.#row = { plain, shown: { ...plain, key, tenant } };
+    const plain = clusterRow(model, name, store, problems, this.#row?.plain ?? null, this.#account);
+    // The key of a standalone server is not made from its name.
+    if (plain !== this.#row?.plain) this.#row = { plain, shown: { ...plain, key } };
     return this.#row.shown;
   }
 }

@@ -92,13 +92,11 @@ function changeColumns(
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
       cell: ({ actor: { person, user, userName } }) => (
         <>
-          {person !== undefined && (
-            <>
-              <Name text={person} />
-              {' · '}
-            </>
+          {person !== undefined && <Name text={person} />}
+          {person !== undefined && user !== null && ' · '}
+          {(person === undefined || user !== null) && (
+            <Name text={userName ?? user ?? unknownText} full={user ?? unknownText} className="text-text-2" />
           )}
-          <Name text={userName ?? user ?? unknownText} full={user ?? unknownText} className="text-text-2" />
         </>
       ),
     },

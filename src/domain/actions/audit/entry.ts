@@ -24,6 +24,8 @@ export interface AuditEntry {
 export interface Actor {
   /** Who asked the service for it. Missing without a service, and in entries from before it knew people. */
   readonly person?: string;
+  /** Set if that person is a tenant: of this account. */
+  readonly tenant?: AccountId;
   /** The NATS user that sent it. */
   readonly user: string | null;
   /** In operator mode, if the servers report it. */
