@@ -22,6 +22,14 @@ export async function expectCleanAtRest(page: Page): Promise<void> {
   await expectClean(page);
 }
 
+/** For a host's page: checks only the frame in it. */
+export async function expectCleanFrame(page: Page, what: string): Promise<void> {
+  await expectNone(
+    new AxeBuilder({ page }).include(['iframe', 'html']).withTags(['wcag2a', 'wcag2aa', 'wcag21aa']),
+    what,
+  );
+}
+
 /** The page has no frames, so legacy mode works and avoids opening an extra page to merge results. */
 function axe(page: Page): AxeBuilder {
   return new AxeBuilder({ page }).setLegacyMode();

@@ -4,15 +4,15 @@ import { useTranslation } from '../../ui/translate';
 import { IncidentHeadline } from '../../widgets/incidents/incident-list';
 import { TrendChart, type TrendChartProps } from '../../widgets/trends/trend-chart';
 
-/** The cluster's charts, with the latest incident, which may be older than they go back. */
-export function HistoryPanel(chart: Omit<TrendChartProps, 'path'>) {
+/** The charts of the cluster or of a tenant's account, with the latest incident, which may be older than they go back. */
+export function HistoryPanel(chart: TrendChartProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const [incident] = chart.incidents.toSorted((a, b) => b.id - a.id);
   return (
     <section aria-label={t('trends:title')} className="@container rounded-panel border border-line bg-panel">
       <h2 className="sr-only">{t('trends:title')}</h2>
-      <TrendChart {...chart} path="" />
+      <TrendChart {...chart} />
       {incident && (
         <a
           href={paths.activity(cluster)}

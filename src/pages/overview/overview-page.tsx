@@ -74,14 +74,15 @@ interface OverviewProps extends Pick<IncidentRowsProps, 'incidents' | 'selected'
 }
 
 function Overview({ cluster, ...props }: OverviewProps) {
+  const { tenant, accounts } = cluster;
   const servers = useServers();
-  const { onRange, ...chart } = useTrendCharts('cluster', '');
+  const { onRange, ...chart } = useTrendCharts(tenant === undefined ? 'cluster' : 'account', tenant ?? '');
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
   const listed = { ...props, range: range === defaultRange ? '' : range };
   const hasWebhook = useMay('webhookStatus');
   // A tenant learns of a meta group's trouble from the verdict.
-  const metas = cluster.tenant === undefined ? cluster.metas : [];
+  const metas = tenant === undefined ? cluster.metas : [];
   // Any other meta group is one line above the servers.
   const troubledMetas = metas.filter(({ mark }) => mark === 'crit');
   return (
@@ -102,7 +103,7 @@ function Overview({ cluster, ...props }: OverviewProps) {
       {troubledMetas.map((meta) => (
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}
-      <HistoryPanel {...chart} />
+      <HistoryPanel {...chart} path={accounts.find(({ id }) => id === tenant)?.name ?? ''} />
       <ServersPanel
         cluster={cluster}
         servers={servers}

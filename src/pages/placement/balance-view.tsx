@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { arrange } from '../../domain/cluster/placement/arrange';
-import { columnTotals, holdingsOf, measures, skewed } from '../../domain/cluster/placement/totals';
+import { columnTotals, holdingsOf, skewed } from '../../domain/cluster/placement/totals';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { formatList } from '../../ui/locale';
+import { formatList, joinSentences } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
@@ -12,6 +12,7 @@ import { ShareBars } from '../../widgets/placement/share-bars';
 import { TotalsTable } from '../../widgets/placement/totals-table';
 import { NoRows } from './no-rows';
 import { ToolbarSelect } from './toolbar-select';
+import { useMeasures } from './use-measures';
 import type { ViewProps } from './view-props';
 
 /** Maximum names that fit in the sentence. */
@@ -21,6 +22,7 @@ const maxNamesShown = 6;
 export function BalanceView({ placement: { rows, columns }, values, set }: ViewProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const measures = useMeasures();
   const { BalanceActions } = useFlows();
   const { measure, filter } = values;
   const holdings = useMemo(() => {
@@ -58,10 +60,16 @@ export function BalanceView({ placement: { rows, columns }, values, set }: ViewP
       >
         <TotalsTable
           totals={totals}
+          shown={measures}
           hrefOf={({ name }) => paths.server(cluster, name)}
           empty={<NoRows filtered={rows.length > 0} set={set} />}
         />
-        <p className="type-small border-t border-line px-3 py-2 text-text-3">{t('placement:balance.filtered')}</p>
+        <p className="type-small border-t border-line px-3 py-2 text-text-3">
+          {joinSentences([
+            t('placement:balance.filtered'),
+            measures.includes('reserved') ? t('placement:balance.wholeServer') : '',
+          ])}
+        </p>
       </Panel>
     </div>
   );

@@ -4,7 +4,7 @@ import { Arranger } from '../../domain/cluster/placement/arrange';
 import type { PlacementColumn } from '../../domain/cluster/placement/columns';
 import { placementCsv } from '../../domain/cluster/placement/csv';
 import { maxHeat } from '../../domain/cluster/placement/heat';
-import { columnTotals, holdingsOf, measures } from '../../domain/cluster/placement/totals';
+import { columnTotals, holdingsOf } from '../../domain/cluster/placement/totals';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';
@@ -23,12 +23,14 @@ import { NoRows } from './no-rows';
 import { groupingOf, sortingOf, zoomOf } from './placement-search';
 import { PlacementToolbar } from './placement-toolbar';
 import { useDebouncedParam } from './use-debounced-param';
+import { useMeasures } from './use-measures';
 import type { ViewProps } from './view-props';
 
 /** The matrix, next to the selected cell's details and the leader distribution. */
 export function MatrixView({ placement, values, set, chosen, choose }: ViewProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const measures = useMeasures();
   const { rows, columns, rateOf } = placement;
   const { filter, heat } = values;
   const group = groupingOf(values.group);

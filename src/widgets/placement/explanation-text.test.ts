@@ -77,6 +77,12 @@ describe('the explanation of an empty cell', () => {
     expect(reported('n5', {}, changes)).toContain('n4 is preferred because it has fewer HA assets (3 versus 30).');
   });
 
+  it('prefers no server when their storage is unknown, as it is to a tenant', () => {
+    const changes = { n4: { totals: null }, n5: { totals: null } };
+    for (const server of ['n4', 'n5'])
+      expect(reported(server, {}, changes)).toMatch(/\nIts free storage is unknown[^\n]*$/u);
+  });
+
   const obstacles: readonly (readonly [string, Partial<ReportedStreamConfig>, ServerChange, string])[] = [
     ['another cluster', {}, { cluster: 'C2' }, 'in cluster C2 instead of C1'],
     ['silence', {}, { presence: { kind: 'neverHeard' } }, 'not responding'],

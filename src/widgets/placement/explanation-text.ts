@@ -86,9 +86,11 @@ function whyNot(
       ? t('placement:why.eligible', { server: name })
       : t('placement:why.eligibleWithRoom', { server: name, free: formatBytes(free) }),
     ...(full ? [t('placement:why.full', { count: row.stream.configuredReplicas })] : []),
-    rank <= 0 || first === undefined
-      ? t('placement:why.firstChoice')
-      : orderReason(t, first, context, model, row.cells.length > 1),
+    model?.totals == null
+      ? t('placement:why.roomUnknown')
+      : rank <= 0 || first === undefined
+        ? t('placement:why.firstChoice')
+        : orderReason(t, first, context, model, row.cells.length > 1),
   ];
 }
 

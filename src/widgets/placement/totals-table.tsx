@@ -22,15 +22,16 @@ interface TotalsRow {
 
 export interface TotalsTableProps {
   readonly totals: readonly ColumnTotals[];
+  readonly shown: readonly Measure[];
   readonly hrefOf: (column: ColumnTotals['column']) => string;
   readonly empty: ReactNode;
 }
 
 /** Lists what each server holds, leads and reserves, and flags values far from its fair share. */
-export function TotalsTable({ totals, hrefOf, empty }: TotalsTableProps) {
+export function TotalsTable({ totals, shown, hrefOf, empty }: TotalsTableProps) {
   const { t } = useTranslation();
   const rows = useMemo(() => withSkews(totals), [totals]);
-  const columns = useMemo(() => totalColumns(t), [t]);
+  const columns = useMemo(() => totalColumns(t, shown), [t, shown]);
   return (
     <DataTable
       name="balance"
@@ -74,7 +75,7 @@ const fields: Readonly<Record<Measure, string>> = {
   reserved: 'reserved_bytes',
 };
 
-function totalColumns(t: Translate): readonly Column<TotalsRow>[] {
+function totalColumns(t: Translate, shown: readonly Measure[]): readonly Column<TotalsRow>[] {
   return [
     {
       id: 'server',
@@ -94,7 +95,7 @@ function totalColumns(t: Translate): readonly Column<TotalsRow>[] {
         </span>
       ),
     },
-    ...measures.map((measure, index): Column<TotalsRow> => ({
+    ...shown.map((measure, index): Column<TotalsRow> => ({
       id: measure,
       header: t(`placement:measure.${measure}`),
       width: 'minmax(5.75rem, 1fr)',

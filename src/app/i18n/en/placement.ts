@@ -182,6 +182,7 @@ export default {
     eligibleWithRoom: '{{server}} is eligible for a replica and has {{free}} free.',
     full_one: 'The stream already has its {{count}} replica on another server.',
     full_other: 'The stream already has its {{count}} replicas on other servers.',
+    roomUnknown: 'Its free storage is unknown, and so is the server that would be preferred.',
     firstChoice: 'This server is the preferred candidate.',
     fewerAssets: '{{first}} is preferred because it has fewer HA assets ({{few}} versus {{many}}).',
     moreRoom: '{{first}} is preferred because it has more free storage or fewer streams.',
@@ -216,7 +217,8 @@ export default {
     skewed_one: '{{servers}} is far from the average.',
     skewed_other: '{{servers}} are far from the average.',
     skewedMore: '{{servers}} and {{more}} more are far from the average.',
-    filtered: 'Totals cover the streams that match the filter. HA assets and reserved storage cover the entire server.',
+    filtered: 'Totals cover the streams that match the filter.',
+    wholeServer: 'HA assets and reserved storage cover the entire server.',
   },
   zones: {
     title: 'Replicas by zone',

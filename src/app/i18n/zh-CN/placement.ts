@@ -171,6 +171,7 @@ export default {
     eligible: '{{server}} 符合放置副本的条件。',
     eligibleWithRoom: '{{server}} 符合放置副本的条件，可用空间为 {{free}}。',
     full_other: '此流所需的 {{count}} 个副本已位于其他服务器上。',
+    roomUnknown: '其剩余存储空间未知，因此也无法得知哪台服务器会被优先选择。',
     firstChoice: '此服务器是首选。',
     fewerAssets: '{{first}} 的 HA 资产更少（{{few}} 个对 {{many}} 个），因此优先。',
     moreRoom: '{{first}} 的可用存储更多或流更少，因此优先。',
@@ -204,7 +205,8 @@ export default {
     skewed_zero: '没有明显偏离平均值的服务器。',
     skewed_other: '{{servers}} 明显偏离平均值。',
     skewedMore: '{{servers}} 及另外 {{more}} 台服务器明显偏离平均值。',
-    filtered: '合计仅包含符合筛选条件的流；HA 资产和已预留存储按整台服务器统计。',
+    filtered: '合计仅包含符合筛选条件的流。',
+    wholeServer: 'HA 资产和已预留存储按整台服务器统计。',
   },
   zones: {
     title: '各可用区的副本',

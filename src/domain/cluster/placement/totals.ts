@@ -22,6 +22,8 @@ export interface ColumnTotals {
 
 export const measures = ['copies', 'leaders', 'haAssets', 'bytes', 'reserved'] as const;
 export type Measure = (typeof measures)[number];
+/** Those that are counted from the streams. The others are reported by a server for all accounts together. */
+export const streamMeasures: readonly Measure[] = ['copies', 'leaders', 'bytes'];
 
 /** Each server's replicas, leaders and bytes for a set of rows. */
 export type Holdings = ReadonlyMap<

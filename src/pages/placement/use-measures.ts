@@ -1,0 +1,7 @@
+import { measures, streamMeasures, type Measure } from '../../domain/cluster/placement/totals';
+import { useTenant } from '../../state/use-tenant';
+
+/** What this page can know of each server. */
+export function useMeasures(): readonly Measure[] {
+  return useTenant() === null ? measures : streamMeasures;
+}
