@@ -5,7 +5,7 @@ import { expectCleanFrame } from './support/axe';
 import { startFrameService } from './support/frame-tokens';
 import { embed, startHost, type EmbedOptions, type Host } from './support/host';
 import { expect, test } from './support/test';
-import { startWorld, type World } from './support/world';
+import { heal, startWorld, type World } from './support/world';
 
 let world: World;
 let host: Host;
@@ -54,6 +54,20 @@ test("a tenant's pages finish loading, and lead to no page that it lacks", async
     await expect(frame.getByRole('heading', { level: 1 })).toHaveText('Streams');
     await call('navigate', `/${path}`);
     await expect(frame.getByText('This page is about the whole cluster'), path).toBeVisible();
+  }
+});
+
+test('a tenant is not told to repair a server', async ({ page }) => {
+  const { frame } = await openTenant(page, {});
+  await expect(frame.getByTestId('server-row')).toHaveCount(5);
+  await world.cluster.kill('n3');
+  try {
+    const finding = frame.getByTestId('finding').filter({ hasText: 'n3 is not responding' });
+    await expect(finding).toContainText('Only whoever runs the cluster can repair this.');
+    await finding.getByRole('link').click();
+    await expect(frame.getByTestId('incident-guide')).toContainText('Tell them if it lasts');
+  } finally {
+    await heal(world.cluster);
   }
 });
 

@@ -22,7 +22,7 @@ export function FrameShell() {
       {chrome === 'full' && <FrameTabs />}
       <FrameBanner />
       {chrome === 'full' && (rest.length > 0 || part !== null) && (
-        <div className="shrink-0 px-3 pt-3 sm:px-5">
+        <div className="hidden shrink-0 px-5 pt-3 sm:block">
           <Crumbs />
         </div>
       )}

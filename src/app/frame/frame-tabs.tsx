@@ -14,7 +14,7 @@ export function FrameTabs() {
   return (
     <nav
       aria-label={t('shell:navigation')}
-      className="flex shrink-0 gap-x-4 overflow-x-auto px-3 shadow-[inset_0_-1px_var(--line)] sm:flex-wrap sm:px-5"
+      className="flex shrink-0 flex-wrap gap-x-4 px-3 shadow-[inset_0_-1px_var(--line)] sm:px-5"
     >
       {groups.flat().map(({ screen, href }) => (
         <a
@@ -22,7 +22,7 @@ export function FrameTabs() {
           href={href(cluster)}
           aria-current={screen === here ? 'page' : undefined}
           className={clsx(
-            'flex h-10 shrink-0 items-center gap-2 border-b-2 focus-visible:focus-ring-inset',
+            'flex h-8 items-center gap-2 border-b-2 focus-visible:focus-ring-inset sm:h-10',
             screen === here ? 'border-accent text-text' : 'border-transparent text-text-2 hover:text-text',
           )}
         >

@@ -19,7 +19,8 @@ export default {
   },
   guide: { evidence: 'Evidence', impact: 'Impact', steps: 'Do now', avoid: 'Avoid', recovery: 'Recovery' },
   forProvider: {
-    all: 'Only whoever runs the cluster can repair this. Tell them if it lasts, and do not delete or recreate streams because of it.',
+    all: 'Only whoever runs the cluster can repair this.',
+    meanwhile: 'Tell them if it lasts, and do not delete or recreate streams because of it.',
     some: 'Any step on a server is for whoever runs the cluster.',
   },
   recovery: {

@@ -17,7 +17,8 @@ export default {
   },
   guide: { evidence: '证据', impact: '影响', steps: '立即处理', avoid: '避免', recovery: '恢复' },
   forProvider: {
-    all: '只有集群的运维人员能修复此问题。如果问题持续，请告知他们，不要因此删除或重建流。',
+    all: '只有集群的运维人员能修复此问题。',
+    meanwhile: '如果问题持续，请告知他们，不要因此删除或重建流。',
     some: '涉及服务器的步骤须由集群的运维人员执行。',
   },
   recovery: {

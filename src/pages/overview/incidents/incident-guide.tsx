@@ -5,7 +5,7 @@ import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/in
 import { useFlows } from '../../../state/flows';
 import { useTenant } from '../../../state/use-tenant';
 import { IconButton } from '../../../ui/button';
-import { formatMoment } from '../../../ui/locale';
+import { formatMoment, joinSentences } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { useTranslation } from '../../../ui/translate';
 import { describeFinding } from '../../../widgets/findings/finding-text';
@@ -13,6 +13,7 @@ import { findingTone, incidentTone, summariseIncident, triageText } from '../../
 import { IncidentAge } from './incident-rows';
 import { RecoveryList } from './recovery-list';
 import { SubjectLinks } from './subject-links';
+import { useIsProviders } from './use-is-providers';
 
 interface IncidentGuideProps {
   /** `undefined`: the address names an incident that is not listed. */
@@ -78,7 +79,7 @@ function Sections({ incident, isLive }: { readonly incident: Incident; readonly 
   const { evidence, risk, steps } = describeFinding(t, lead);
   const others = incident.findings.filter((one) => one !== lead);
   const isOpen = incident.phase === 'open';
-  const isProviders = isTenant && ['server', 'meta', 'cluster'].includes(lead.subjects[0].kind);
+  const isProviders = useIsProviders(incident);
   // What must not be done for a critical consequence matters as much as for the cause.
   const warned = [lead, ...others.filter(({ phase, severity }) => phase === 'open' && severity === 'P1')];
   return (
@@ -101,7 +102,7 @@ function Sections({ incident, isLive }: { readonly incident: Incident; readonly 
       )}
       {isOpen && isProviders && (
         <Section title={t('incidents:guide.steps')}>
-          <p>{t('incidents:forProvider.all')}</p>
+          <p>{joinSentences([t('incidents:forProvider.all'), t('incidents:forProvider.meanwhile')])}</p>
         </Section>
       )}
       {isOpen && !isProviders && (

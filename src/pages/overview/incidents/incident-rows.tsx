@@ -11,6 +11,7 @@ import { useTranslation } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
 import { incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
 import { formatAge } from '../../../widgets/format';
+import { useIsProviders } from './use-is-providers';
 
 export interface IncidentRowsProps {
   readonly incidents: readonly Incident[];
@@ -58,6 +59,7 @@ function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
   const { id, phase, severity, triage } = incident;
   const lead = leadFinding(incident);
   const { title, detail, firstStep } = summariseIncident(t, incident);
+  const step = useIsProviders(incident) ? t('incidents:forProvider.all') : firstStep;
   const tone = incidentTone(incident, isLive);
   const isAdvice = severity === 'advice';
   return (
@@ -88,7 +90,7 @@ function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
           {title}
         </a>
         {phase === 'open' && <span className="block text-text-2">{detail}</span>}
-        {phase === 'open' && isFirst && !isAdvice && triage === null && <span className="block">{firstStep}</span>}
+        {phase === 'open' && isFirst && !isAdvice && triage === null && <span className="block">{step}</span>}
         {triage !== null && <span className="type-small block text-text-2">{triageText(t, triage)}</span>}
       </span>
       {!isAdvice && (
