@@ -90,7 +90,7 @@ export function raftGroup(account: AccountId, group: string): Spec {
 
 /** Builds an account's `$JS.API` prefix from the pattern. `null` if the name is not a valid subject token. */
 export function accountPrefix(pattern: string, account: string): readonly string[] | null {
-  return isToken(account) ? tokens(pattern.replaceAll('{account}', account)) : null;
+  return isToken(account) ? tokens(pattern.replaceAll('{account}', () => account)) : null;
 }
 
 /** Adds the servers to wait for to a spec. */

@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 
 export interface KeyValue {
   readonly label: string;
+  /** The label is a name, whose case matters. */
+  readonly isName?: boolean;
   readonly value: ReactNode;
   /** The exact value if `value` is rounded. */
   readonly title?: string | undefined;
@@ -12,9 +14,9 @@ export interface KeyValue {
 export function KeyValues({ items, className }: { readonly items: readonly KeyValue[]; readonly className?: string }) {
   return (
     <dl className={clsx('grid grid-cols-[minmax(6rem,auto)_1fr] gap-x-4 gap-y-1.5', className)}>
-      {items.map((item) => (
-        <div key={item.label} className="contents">
-          <dt className="type-label pt-0.5 text-text-3">{item.label}</dt>
+      {items.map((item, index) => (
+        <div key={item.isName === true ? index : item.label} className="contents">
+          <dt className={clsx('type-label pt-0.5 text-text-3', item.isName === true && 'normal-case')}>{item.label}</dt>
           <dd title={item.title} className="min-w-0 break-words">
             {item.value}
           </dd>

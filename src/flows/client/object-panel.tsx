@@ -50,7 +50,11 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
             ...(misnamed
               ? [{ label: t('buckets:objects.misnamedLabel'), value: t('buckets:objects.misnamedBody') }]
               : []),
-            ...pairs.map(([label, value]) => ({ label: shorten(literal(label), 40), value: <Name text={value} /> })),
+            ...pairs.map(([label, value]) => ({
+              label: shorten(literal(label), 40),
+              isName: true,
+              value: <Name text={value} />,
+            })),
           ]}
         />
         {more > 0 && <p className="text-text-2">{t('buckets:objects.more', { count: more })}</p>}

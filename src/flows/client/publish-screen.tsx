@@ -69,14 +69,14 @@ export function PublishScreen({ stream: key }: { readonly stream: StreamKey }) {
     >
       <StreamGone stream={key} />
       <ConnectionNotice account={account} name={accountName} own={own} />
-      {store === null ? (
+      {store === null || stream === undefined ? (
         <Skeleton label={t('ui:loading')} lines={8} />
       ) : (
         <Publisher
           key={`${store}\n${key}`}
           draftKey={`${store}\n${key}`}
           stream={key}
-          model={stream ?? null}
+          model={stream}
           canSend={own === 'live'}
         />
       )}

@@ -61,6 +61,7 @@ function FullConfig({ detail }: { readonly detail: ConsumerInfoResult }) {
           <KeyValues
             items={others.map(([name, value]) => ({
               label: literal(name),
+              isName: true,
               value: (
                 <span className="type-mono break-all">
                   {literal(shorten(jsonText(value).replace(/\n\s*/g, ''), maxValueLength))}

@@ -38,7 +38,7 @@ export function accessSnippet({ account, name, pattern, system, parts }: Snippet
   const shares = (token: string) =>
     parts.map((part): Share =>
       part === 'api'
-        ? { kind: 'service', subject: '$JS.API.>', to: `${pattern.replaceAll('{account}', token)}.>` }
+        ? { kind: 'service', subject: '$JS.API.>', to: `${pattern.replaceAll('{account}', () => token)}.>` }
         : { kind: 'stream', subject: '$JS.EVENT.ADVISORY.>', to: `${token}.$JS.EVENT.ADVISORY.>` },
     );
   if (isPublicKey(account))
