@@ -54,6 +54,8 @@ const checks = {
     { files: ['src/testing/nats-permissions.full.real.test.ts'], env: { CONCLAVE_FULL: '1' } },
     { files: ['permissions-service.check'], kind: 'browser' },
   ],
+  // 40 texts with markup are shown literally in every field of a frame.
+  markup: { files: ['markup.check'], kind: 'browser' },
   // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
   modes: { files: [], env: { CONCLAVE_FULL: '1' }, kind: 'modes' },
   // Tries every property on new random cases.

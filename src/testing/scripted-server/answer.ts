@@ -165,6 +165,7 @@ function accountApi(cluster: ScriptedCluster, account: string, what: string, bod
     const consumers = stream.consumers.map((one) => consumerInfo(cluster, stream, one));
     return api('consumer_list', page('consumers', consumers, 256, body));
   }
+  if (what.startsWith('STREAM.PURGE.')) return api('stream_purge', { success: true, purged: 0 });
   const type = { INFO: 'account_info', 'STREAM.NAMES': 'stream_names', 'STREAM.LIST': 'stream_list' }[what];
   if (type === undefined) return { kind: 'replies', replies: [] };
   if (cluster.metaLeader === null) {

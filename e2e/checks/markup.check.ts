@@ -1,0 +1,4 @@
+import { markupTexts } from '../../src/testing/markup-texts';
+import { markupCases } from '../markup/cases';
+
+markupCases({ reported: markupTexts, stored: markupTexts });
