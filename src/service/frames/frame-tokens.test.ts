@@ -11,7 +11,7 @@ const namesake: Person = { ...alice, account: accountId('BILLING') };
 
 function setUp() {
   const world = { now: 0, isIssuerValid: true };
-  const tokens = new FrameTokens(() => world.now, { inAll: 3, ofPerson: 2 });
+  const tokens = new FrameTokens(() => world.now, { inAll: 4, ofAccount: 3, ofPerson: 2 });
   const order = (person = alice, cluster = 'eu') =>
     tokens.issue({ person, cluster, lifetime: 1000, isIssuerValid: () => Promise.resolve(world.isIssuerValid) });
   const issue = (person = alice, cluster = 'eu') => {
@@ -44,10 +44,12 @@ it('is revoked only in its own cluster, and ends with its issuer', async () => {
   expect(await us.holder()).toEqual(err('revoked'));
 });
 
-it('limits valid tokens for each person of each account, and in all, and never drops a valid one', async () => {
+it('limits valid tokens for each person, each account and in all, and never drops a valid one', async () => {
   const { world, tokens, order, issue } = setUp();
   const [first, second] = [issue(), issue()];
   expect(order()).toEqual(err('ofPerson'));
+  issue({ ...alice, name: 'bob' });
+  expect(order({ ...alice, name: 'carol' })).toEqual(err('ofAccount'));
   issue(namesake);
   expect(order(namesake)).toEqual(err('inAll'));
   tokens.revoke('eu', ({ id }) => id === second.id);

@@ -6,8 +6,8 @@ import { err, ok, type Result } from '../../lib/result';
 import { holderKey } from '../access/holder';
 import { digest } from '../access/secrets';
 
-/** Of tokens that are valid at one time. The second keeps one person from using up the first. */
-export const tokenLimits = { inAll: 20_000, ofPerson: 500 } as const;
+/** Of tokens that are valid at one time. No one account or person can use up the first. */
+export const tokenLimits = { inAll: 20_000, ofAccount: 1000, ofPerson: 500 } as const;
 /** For so long after its expiry, a token is still told from an unknown one, unless its place is needed (ms). */
 const rememberedFor: DurationMs = 24 * 3_600_000;
 
@@ -50,12 +50,15 @@ export class FrameTokens {
   issue(order: TokenOrder): Result<IssuedToken, keyof typeof tokenLimits> {
     const holder = holderKey(order.person);
     const now = this.now();
-    let ofPerson = 0;
+    const ofAccount: KeptToken[] = [];
     for (const [hash, token] of this.#kept) {
-      if (isCurrent(token, now)) ofPerson += Number(token.holder === holder);
-      else if (this.#kept.size >= this.limits.inAll || now >= token.expiresAt + rememberedFor) this.#kept.delete(hash);
+      if (isCurrent(token, now)) {
+        if (token.person.account === order.person.account) ofAccount.push(token);
+      } else if (this.#kept.size >= this.limits.inAll || now >= token.expiresAt + rememberedFor)
+        this.#kept.delete(hash);
     }
-    if (ofPerson >= this.limits.ofPerson) return err('ofPerson');
+    if (ofAccount.filter((token) => token.holder === holder).length >= this.limits.ofPerson) return err('ofPerson');
+    if (order.person.account !== undefined && ofAccount.length >= this.limits.ofAccount) return err('ofAccount');
     if (this.#kept.size >= this.limits.inAll) return err('inAll');
     const [id, expiresAt] = [randomUUID(), now + order.lifetime];
     const value = `${frameTokenPrefix}${randomBytes(32).toString('base64url')}`;

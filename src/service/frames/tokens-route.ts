@@ -27,6 +27,10 @@ const invalidQuery: HttpRefusal = {
 };
 const tooMany: Readonly<Record<keyof typeof tokenLimits, HttpRefusal>> = {
   inAll: { status: 503, text: `The service has ${String(tokenLimits.inAll)} valid frame tokens, which is its limit.` },
+  ofAccount: {
+    status: 429,
+    text: `This account has ${String(tokenLimits.ofAccount)} valid tokens, which is the limit.`,
+  },
   ofPerson: { status: 429, text: `This person has ${String(tokenLimits.ofPerson)} valid tokens, which is the limit.` },
 };
 
