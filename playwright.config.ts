@@ -14,8 +14,8 @@ const mode = isService ? throughService : {};
 
 export default defineConfig({
   testDir: 'e2e',
-  // Some tests run only in the full suite (`CI=true`).
-  grepInvert: [...(isFull ? [] : [/@full/]), ...(isService ? [/@page-only/] : [])],
+  // Some tests run only in the full suite (`CI=true`), and some only in a check.
+  grepInvert: [/@check/, ...(isFull ? [] : [/@full/]), ...(isService ? [/@page-only/] : [])],
   // Tests that wait for elections and polls leave room for others.
   workers: 4,
   projects: [

@@ -1,5 +1,5 @@
 import type { FrameLocator, Locator, Page } from '@playwright/test';
-import type { ConfirmRequest, Scope } from '../src/sdk/protocol';
+import type { ConfirmRequest, EmbedScope } from '../src/sdk/protocol';
 import { askApp, createStream, publishAsApp } from './support/account';
 import { startFrameService, type FrameService } from './support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host } from './support/host';
@@ -250,7 +250,7 @@ test('in a frame that is taller than the window, a dialog opens where the user i
   expect(await askApp(world.cluster, `CONSUMER.INFO.${name}.c`)).toMatchObject({ paused: true });
 });
 
-const offered: readonly (readonly [Scope, readonly string[], readonly string[]])[] = [
+const offered: readonly (readonly [EmbedScope, readonly string[], readonly string[]])[] = [
   ['messages', ['Backup…'], []],
   ['stream-create', ['Duplicate…'], []],
   ['publish', ['Publish…'], ['Fetch…']],

@@ -56,6 +56,8 @@ const checks = {
   ],
   // 40 texts with markup are shown literally in every field of a frame.
   markup: { files: ['markup.check'], kind: 'browser' },
+  // A frame and its host on two origins: every case with a host of the same site, of another, and with a sandbox.
+  embed: { files: ['embed.check'], kind: 'browser' },
   // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
   modes: { files: [], env: { CONCLAVE_FULL: '1' }, kind: 'modes' },
   // Tries every property on new random cases.

@@ -4,6 +4,7 @@ import base from '../../playwright.config';
 export default {
   ...base,
   projects: undefined,
+  grepInvert: [],
   workers: 1,
   testDir: '.',
   testMatch: '**/*.check.ts',

@@ -83,7 +83,10 @@ export interface Embedded extends Heard {
   readonly box: string;
   readonly frame: FrameLocator;
   /** Calls the SDK's handle. */
-  call<Name extends keyof Sdk.MountedConsole>(name: Name, ...args: Parameters<Sdk.MountedConsole[Name]>): Promise<void>;
+  readonly call: <Name extends keyof Sdk.MountedConsole>(
+    name: Name,
+    ...args: Parameters<Sdk.MountedConsole[Name]>
+  ) => Promise<void>;
   readonly state: () => Sdk.Status['state'] | undefined;
   readonly route: () => string | undefined;
   readonly codes: () => Sdk.ErrorCode[];

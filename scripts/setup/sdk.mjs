@@ -5,9 +5,8 @@ import ts from 'typescript';
 import { build } from 'vite';
 import { root } from './run.mjs';
 
-const name = 'conclave-embed';
 /** The entry is last. */
-const sources = ['protocol', 'mount', name].map((file) => `${root}/src/sdk/${file}.ts`);
+const sources = ['protocol', 'mount', 'conclave-embed'].map((file) => `${root}/src/sdk/${file}.ts`);
 
 /**
  * Adds the hosts' SDK to a build: one module, its types, and its hash for an `integrity` attribute.
@@ -17,15 +16,19 @@ export const sdkPlugin = {
   name: 'sdk',
   apply: 'build',
   async generateBundle() {
-    const code = await bundle();
-    const files = {
-      [`${name}.js`]: code,
-      [`${name}.js.sri`]: `sha384-${createHash('sha384').update(code).digest('base64')}\n`,
-      [`${name}.d.ts`]: sources.map(declarations).join(''),
-    };
-    for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
+    for (const [fileName, source] of Object.entries(await sdkFiles()))
+      this.emitFile({ type: 'asset', fileName, source });
   },
 };
+
+export async function sdkFiles() {
+  const code = await bundle();
+  return {
+    'conclave-embed.js': code,
+    'conclave-embed.js.sri': `sha384-${createHash('sha384').update(code).digest('base64')}\n`,
+    'conclave-embed.d.ts': sources.map(declarations).join(''),
+  };
+}
 
 /** A build of its own, so that it shares no chunk with the pages. */
 async function bundle() {

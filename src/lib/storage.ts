@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { sha256 } from './sha256';
 
 /** Storage for small preferences. Never for secrets. */
@@ -47,7 +48,7 @@ export function withMemoryFallback(open: () => Storage): PreferenceStorage {
 
 const browser = { lasting: withMemoryFallback(() => localStorage), tab: withMemoryFallback(() => sessionStorage) };
 let places: Readonly<Record<keyof typeof browser, PreferenceStorage>> = browser;
-let ownPrefix: string | null = null;
+let confined: { readonly prefix: string; readonly drafts: Map<string, string> } | null = null;
 
 /** Kept until the browser's data is cleared. */
 export const preferences = within(() => places.lasting, '');
@@ -59,16 +60,31 @@ export const tabStorage = within(() => places.tab, '');
  * those of one holder, and whatever is kept for the tab, such as drafts, ends with the document. `null`: so do preferences.
  */
 export function confineStorage(holder: string | null): void {
-  const hash = holder === null ? null : btoa(String.fromCharCode(...sha256(holder).slice(0, 12)));
-  ownPrefix = hash === null ? null : `conclave.frame.${hash}.`;
-  places = { lasting: ownPrefix === null ? inMemory() : within(() => browser.lasting, ownPrefix), tab: inMemory() };
+  const prefix =
+    holder === null ? null : `conclave.frame.${btoa(String.fromCharCode(...sha256(holder).slice(0, 12)))}.`;
+  confined = prefix === null ? null : { prefix, drafts: new Map(takeCarriedOver(prefix)) };
+  places = {
+    lasting: prefix === null ? inMemory() : within(() => browser.lasting, prefix),
+    tab: inMemory(confined?.drafts),
+  };
+}
+
+/** Call just before a reload. What a frame keeps for the tab then reaches the next document, if it has the same holder. */
+export function carryOverConfined(): void {
+  if (confined !== null) browser.tab.set(confined.prefix, JSON.stringify([...confined.drafts]));
+}
+
+function takeCarriedOver(key: string): readonly [string, string][] {
+  const text = browser.tab.get(key);
+  browser.tab.remove(key);
+  return v.parse(v.fallback(v.pipe(v.string(), v.parseJson(), v.array(v.tuple([v.string(), v.string()]))), []), text);
 }
 
 /** Removes all that was kept since {@link confineStorage}, and the holder's earlier preferences. */
 export function forgetConfined(): void {
-  const prefix = ownPrefix;
+  const prefix = confined?.prefix;
   confineStorage(null);
-  if (prefix === null || isStorageBlocked()) return;
+  if (prefix === undefined || isStorageBlocked()) return;
   for (const key of Object.keys(localStorage)) if (key.startsWith(prefix)) localStorage.removeItem(key);
 }
 
@@ -89,8 +105,7 @@ function within(storage: () => PreferenceStorage, prefix: string): PreferenceSto
   };
 }
 
-function inMemory(): PreferenceStorage {
-  const memory = new Map<string, string>();
+function inMemory(memory = new Map<string, string>()): PreferenceStorage {
   return {
     get: (key) => memory.get(key) ?? null,
     set: (key, value) => void memory.set(key, value),

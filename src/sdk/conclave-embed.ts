@@ -1,5 +1,5 @@
 import { mount, type MountedConsole, type MountOptions } from './mount';
-import type { AuditEvent, Edge, EmbedError, Locale, Navigated, Scope, Status, Theme } from './protocol';
+import type { AuditEvent, Edge, EmbedError, Locale, Navigated, EmbedScope, Status, EmbedTheme } from './protocol';
 
 export * from './mount';
 export type * from './protocol';
@@ -39,7 +39,7 @@ function elementClass(): CustomElementConstructor {
     #getToken: ConclaveConsoleElement['getToken'];
     #onConfirm: ConclaveConsoleElement['onConfirm'];
     /** What the frame shows now, and will show if it starts again. */
-    readonly #shown: { route?: string; theme?: Theme | Theme['mode']; locale?: Locale } = {};
+    readonly #shown: { route?: string; theme?: EmbedTheme | EmbedTheme['mode']; locale?: Locale } = {};
     #isWanted = true;
     #isRevoked = false;
     #isStale = false;
@@ -85,7 +85,8 @@ function elementClass(): CustomElementConstructor {
     }
 
     attributeChangedCallback(name: string, before: string | null, value: string | null) {
-      if (value === before) return;
+      // The user may have left the route that the attribute still names.
+      if (value === before && name !== 'route') return;
       if (name === 'route') this.navigate(value ?? '/');
       else if (themeAttributes.includes(name))
         this.setTheme({
@@ -103,7 +104,7 @@ function elementClass(): CustomElementConstructor {
       this.#mounted?.navigate(route);
     }
 
-    setTheme(theme: Theme | Theme['mode']) {
+    setTheme(theme: EmbedTheme | EmbedTheme['mode']) {
       this.#shown.theme = theme;
       this.#mounted?.setTheme(theme);
     }
@@ -160,7 +161,7 @@ function elementClass(): CustomElementConstructor {
         ...this.#shown,
         src: this.#text('src') ?? '',
         // oxlint-disable-next-line typescript/consistent-type-assertions -- the frame leaves out those that it does not know
-        scopes: this.#words('scopes') as Scope[] | undefined,
+        scopes: this.#words('scopes') as EmbedScope[] | undefined,
         servers: this.#words('servers'),
         chrome: this.#text('chrome') === 'full' ? 'full' : 'none',
         autoHeight: this.hasAttribute('auto-height'),

@@ -9,9 +9,9 @@ import type {
   Locale,
   Message,
   Navigated,
-  Scope,
+  EmbedScope,
   Status,
-  Theme,
+  EmbedTheme,
   Token,
   TokenError,
   TokenRequest,
@@ -23,8 +23,8 @@ export interface MountOptions {
   /** Called at the start and before each expiry. To refuse, return or throw a `TokenError`. Other errors are `unavailable`. */
   readonly getToken: (request: TokenRequest) => Promise<Token | TokenError> | Token | TokenError;
   /** Default: `['read']`. */
-  readonly scopes?: readonly Scope[] | undefined;
-  readonly theme?: Theme | Theme['mode'] | undefined;
+  readonly scopes?: readonly EmbedScope[] | undefined;
+  readonly theme?: EmbedTheme | EmbedTheme['mode'] | undefined;
   readonly locale?: Locale | undefined;
   /** Relative to the cluster, such as `/streams`. */
   readonly route?: string | undefined;
@@ -48,7 +48,7 @@ export interface MountOptions {
 
 export interface MountedConsole {
   readonly navigate: (route: string) => void;
-  readonly setTheme: (theme: Theme | Theme['mode']) => void;
+  readonly setTheme: (theme: EmbedTheme | EmbedTheme['mode']) => void;
   readonly setLocale: (locale: Locale) => void;
   /** For a frame that is covered. One that is hidden or scrolled away is noticed without this. */
   readonly setVisible: (visible: boolean) => void;
@@ -305,7 +305,7 @@ export function mount(element: Element | ShadowRoot, options: MountOptions): Mou
   };
 }
 
-function fullTheme(theme: Theme | Theme['mode']): Theme {
+function fullTheme(theme: EmbedTheme | EmbedTheme['mode']): EmbedTheme {
   return typeof theme === 'string' ? { mode: theme } : theme;
 }
 

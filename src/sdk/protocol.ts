@@ -15,7 +15,7 @@ export type Message<Payloads> = {
 }[keyof Payloads & string];
 
 /** A group of operations. A frame offers those that both its host and its token allow. */
-export type Scope =
+export type EmbedScope =
   | 'read'
   | 'messages'
   | 'publish'
@@ -25,7 +25,7 @@ export type Scope =
   | 'stream-edit'
   | 'stream-delete';
 
-export interface Theme {
+export interface EmbedTheme {
   readonly mode: 'light' | 'dark' | 'system';
   /** A CSS colour, such as `#7c3aed`. */
   readonly accent?: string | undefined;
@@ -42,11 +42,11 @@ export interface Locale {
 }
 
 export interface EmbedConfig {
-  readonly scopes: readonly Scope[];
+  readonly scopes: readonly EmbedScope[];
   readonly route?: string | undefined;
   readonly chrome: 'full' | 'none';
   readonly autoHeight?: boolean | undefined;
-  readonly theme?: Theme | undefined;
+  readonly theme?: EmbedTheme | undefined;
   readonly locale?: Locale | undefined;
   /** WebSocket addresses, each listed in Conclave's `config.json`. Empty: the first one there. The service ignores them. */
   readonly servers: readonly string[];
@@ -70,7 +70,7 @@ export interface TokenRequest {
   /** The key to which a `nats-jwt` must be bound. The service has none. */
   readonly userPublicKey?: string;
   readonly reason: 'start' | 'expiring' | 'expired' | 'refused';
-  readonly scopes: readonly Scope[];
+  readonly scopes: readonly EmbedScope[];
 }
 
 export interface Navigated {
@@ -81,14 +81,14 @@ export interface Navigated {
   readonly replace: boolean;
 }
 
-export type Severity = 'ok' | 'busy' | 'warn' | 'crit' | 'unknown';
+export type EmbedSeverity = 'ok' | 'busy' | 'warn' | 'crit' | 'unknown';
 
 export interface Status {
   readonly state: 'connecting' | 'live' | 'stale' | 'offline' | 'auth';
   /** When this state began, in milliseconds since 1970. */
   readonly sinceMs: number;
   readonly cluster?: string;
-  readonly worst?: Severity;
+  readonly worst?: EmbedSeverity;
 }
 
 export interface ConfirmRequest {
@@ -168,7 +168,7 @@ export interface HostPayloads {
   readonly token: Token;
   readonly 'token-error': TokenError;
   readonly navigate: { readonly route: string };
-  readonly theme: Theme;
+  readonly theme: EmbedTheme;
   readonly locale: Locale;
   readonly visibility: { readonly visible: boolean };
   readonly focus: { readonly edge: Edge };

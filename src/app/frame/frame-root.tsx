@@ -44,7 +44,7 @@ export function FrameRoot({ problems, pages, onRetry, onDismiss }: FrameRootProp
           notes.map(({ source, problem }) => (
             <div key={source} data-problem={problem.code}>
               <Banner
-                tone="unknown"
+                tone="warn"
                 {...problemText(problem, t)}
                 action={action(t('ui:close'), () => onDismiss(source))}
               />
@@ -65,7 +65,7 @@ function Obstacles({ problems, action }: { readonly problems: readonly Problem[]
         const { title, body } = problemText(problem, t);
         return (
           <div key={problem.code} role="alert" data-problem={problem.code} className="flex gap-2.5">
-            <Mark tone="unknown" className="mt-1" />
+            <Mark tone="warn" className="mt-1" />
             <div className="flex min-w-0 flex-col gap-1">
               <h1 className="type-strong">{title}</h1>
               <p className="text-text-2">{body}</p>

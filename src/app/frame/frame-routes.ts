@@ -1,13 +1,13 @@
 import { createBrowserHistory, createMemoryHistory, type AnyRouter, type RouterHistory } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
+import { makeRouter } from '../router';
 import type { Send } from './host-link';
-
-type FrameRouter = Pick<AnyRouter, 'getMatchedRoutes' | 'load'> & { readonly history: RouterHistory };
 
 const home = '/overview';
 const inCluster = /^\/c\/[^/?]+(?=\/[^?])/u;
 
 /** The route is in the fragment. The library's own history for that would add the document's `?embed=1` to every route. */
-export function frameHistory(): RouterHistory {
+function frameHistory(): RouterHistory {
   return createBrowserHistory({
     parseLocation: () => createMemoryHistory({ initialEntries: [location.hash.slice(1) || '/'] }).location,
     createHref: (href) => `${location.pathname}${location.search}#${href}`,
@@ -34,7 +34,8 @@ export function knownRoute(router: Pick<AnyRouter, 'getMatchedRoutes'>, route: s
 
 /** Keeps the routes of frame and host in step, without adding to the browser's history, which they share. */
 export class FrameRoutes {
-  readonly #router: FrameRouter;
+  readonly #history = frameHistory();
+  readonly #table = makeRouter(() => null, createMemoryHistory());
   readonly #send: Send;
   #cluster: string | null = null;
   /** Where the frame is, or will be once its cluster is known. */
@@ -43,10 +44,8 @@ export class FrameRoutes {
   /** The host's `navigate` that the next report answers. */
   #answering: string | undefined;
   #isUsersMove = false;
-  #loaded: Promise<void> | null = null;
 
-  constructor(router: FrameRouter, send: Send) {
-    this.#router = router;
+  constructor(send: Send) {
     this.#send = send;
     // Without this API, links add entries, as they do in any frame.
     if (!('navigation' in window)) addEventListener('hashchange', () => (this.#isUsersMove = true));
@@ -61,7 +60,7 @@ export class FrameRoutes {
 
   /** Follows the host. Returns whether the route exists; if not, the host is sent the one that stays. */
   go(wanted: string, id?: string): boolean {
-    const route = knownRoute(this.#router, wanted);
+    const route = knownRoute(this.#table, wanted);
     if (route === null) {
       if (this.#reported !== null) this.#send('navigated', { ...this.#reported, replace: true }, id);
       return false;
@@ -75,18 +74,19 @@ export class FrameRoutes {
     return true;
   }
 
-  /** Resolves when the router can be rendered. */
-  enter(cluster: string): Promise<void> {
+  /** Resolves with a router that is ready to render. Always a new one: once rendered, a router cannot load unmounted. */
+  async enter(cluster: string, root: () => ReactNode): Promise<AnyRouter> {
     this.#cluster = cluster;
     this.#show();
-    // Once the router has been rendered, a load waits for the next render, and so for its caller.
-    return (this.#loaded ??= this.#router.load());
+    const router = makeRouter(root, this.#history);
+    await router.load();
+    return router;
   }
 
   /** Leaves no name in the address. */
   leave(): void {
     this.#cluster = null;
-    this.#router.history.replace('/');
+    this.#history.replace('/');
   }
 
   /** Call with each page that is rendered. Returns whether the user has moved to it. */
@@ -106,6 +106,6 @@ export class FrameRoutes {
   }
 
   #show(): void {
-    if (this.#cluster !== null) this.#router.history.replace(`/c/${encodeURIComponent(this.#cluster)}${this.#route}`);
+    if (this.#cluster !== null) this.#history.replace(`/c/${encodeURIComponent(this.#cluster)}${this.#route}`);
   }
 }

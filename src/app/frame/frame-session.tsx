@@ -1,4 +1,4 @@
-import { RouterProvider } from '@tanstack/react-router';
+import { RouterProvider, type AnyRouter } from '@tanstack/react-router';
 import type { DurationMs } from '../../domain/base/time';
 import { confineStorage, forgetConfined, isStorageBlocked } from '../../lib/storage';
 import type { EmbedConfig } from '../../sdk/protocol';
@@ -10,11 +10,10 @@ import { watchOwnActions } from '../../state/own-actions';
 import { queries } from '../../state/queries';
 import type { TokenSignIn } from '../../state/token-sign-in';
 import { workInProgress } from '../../state/work-in-progress';
-import { makeRouter } from '../router';
 import { LeaveGuard } from '../shell/leave-guard';
 import { auditCopier } from './audit-copies';
 import { fetchClockOffset } from './clock-offset';
-import { frameHistory, FrameRoutes, routeInAddress } from './frame-routes';
+import { FrameRoutes, routeInAddress } from './frame-routes';
 import { FrameShell } from './frame-shell';
 import { statusOf, type FrameStatus } from './frame-status';
 import type { FrameView } from './frame-view';
@@ -28,7 +27,7 @@ import { TokenKeeper, type TokenState } from './token-keeper';
 /** How long a frame that is signed in waits for its cluster before it says so (ms). */
 const patience: DurationMs = 10_000;
 
-export interface SessionParts {
+export interface FrameParts {
   readonly config: EmbedConfig;
   readonly signIn: TokenSignIn;
   readonly flows: Flows;
@@ -42,8 +41,7 @@ export type SessionMessage = Exclude<HostMessage, { type: 'theme' | 'locale' | '
 
 /** A frame's life from its first request for a token until the host revokes it. */
 export class FrameSession {
-  readonly #parts: SessionParts;
-  readonly #router = makeRouter(() => this.#shell(), frameHistory());
+  readonly #parts: FrameParts;
   readonly #routes: FrameRoutes;
   readonly #questions: HostQuestions;
   readonly #keeper: TokenKeeper;
@@ -52,17 +50,17 @@ export class FrameSession {
   /** Whose data this document has shown. */
   #holder: string | null = null;
   /** The cluster whose pages are shown, or about to be. */
-  #entered: { readonly key: string; isDrawn: boolean } | null = null;
+  #entered: { readonly key: string; router?: AnyRouter } | null = null;
   #waiting: ReturnType<typeof setTimeout> | null = null;
   #isVisible = true;
   #isRevoked = false;
 
-  constructor(parts: SessionParts) {
+  constructor(parts: FrameParts) {
     const { config, signIn, view, send } = parts;
     const { scopes, chrome, autoHeight = false } = config;
     const { client } = signIn;
     this.#parts = parts;
-    this.#routes = new FrameRoutes(this.#router, send);
+    this.#routes = new FrameRoutes(send);
     this.#questions = new HostQuestions(send);
     const confirm = config.confirm === true ? this.#questions.ask.bind(this.#questions) : null;
     frameSettings.setState({ scopes, chrome, autoHeight, confirm }, true);
@@ -170,17 +168,19 @@ export class FrameSession {
       confineStorage(holder);
       if (isStorageBlocked()) this.#parts.view.setProblem('storage', 'storage-blocked');
     }
-    const entered = { key, isDrawn: false };
+    const entered = { key };
     this.#entered = entered;
     // Only a new document is sure to hold nothing of the previous person.
     if (holder !== this.#holder) {
       location.reload();
       return;
     }
-    void this.#routes.enter(key).then(() => {
-      entered.isDrawn = true;
-      this.#draw();
-    });
+    void this.#routes
+      .enter(key, () => this.#shell())
+      .then((router) => {
+        if (this.#entered === entered) this.#entered = { key, router };
+        this.#draw();
+      });
   }
 
   /** Drops all that was shown. Drafts stay in memory, for when the same person is signed in again. */
@@ -198,11 +198,12 @@ export class FrameSession {
 
   #draw(): void {
     const { signIn, flows, view } = this.#parts;
-    if (this.#entered?.isDrawn !== true) return;
+    const router = this.#entered?.router;
+    if (router === undefined) return;
     view.showPages(
       <EngineProvider client={signIn.client} isShown={this.#isVisible}>
         <FlowsProvider flows={flows}>
-          <RouterProvider router={this.#router} />
+          <RouterProvider router={router} />
         </FlowsProvider>
       </EngineProvider>,
     );

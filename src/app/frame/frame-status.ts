@@ -12,7 +12,8 @@ export type FrameStatus = Omit<Status, 'sinceMs'>;
 export function statusOf(token: TokenState, engine: EngineState, cluster: ClusterRow | null): FrameStatus {
   if (!token.isSignedIn) {
     const why = token.failed ?? token.lost;
-    return { state: why === null ? 'connecting' : why === 'unreachable' ? 'offline' : 'auth' };
+    if (why === null) return { state: 'connecting' };
+    return { state: why === 'unreachable' || why === 'origin-refused' ? 'offline' : 'auth' };
   }
   if (cluster === null) return { state: 'connecting' };
   if (stalenessOf(engine) === null) return { state: 'live', cluster: cluster.name, worst: worstState(cluster).mark };

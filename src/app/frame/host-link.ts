@@ -27,7 +27,7 @@ export interface HostPort {
   start(): void;
 }
 
-export interface Greeting {
+export interface HostGreeting {
   readonly build: string;
   /** The origins that may be hosts. */
   readonly origins: readonly string[];
@@ -54,7 +54,7 @@ export class HostLink {
     this.#window = window;
   }
 
-  greet(greeting: Greeting): void {
+  greet(greeting: HostGreeting): void {
     const ignore = () => greeting.onIgnored((this.#ignored += 1));
     let hellos = 0;
     const hello = () => {
@@ -121,7 +121,11 @@ export class HostLink {
 
 export type Send = HostLink['send'];
 
-function refusalOf({ origins, outerOrigins }: Greeting, origin: string, version: number): [ProblemCode, string] | null {
+function refusalOf(
+  { origins, outerOrigins }: HostGreeting,
+  origin: string,
+  version: number,
+): [ProblemCode, string] | null {
   if (!origins.includes(origin)) return ['foreign-origin', origin];
   if (outerOrigins?.every((outer) => origins.includes(outer)) !== true) return ['nested-frame', ''];
   if (protocolVersions.some((known) => known === version)) return null;

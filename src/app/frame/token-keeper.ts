@@ -134,7 +134,8 @@ export class TokenKeeper {
     const taken = await this.#deps.signIn.take({ kind, value });
     if (this.#isStopped) return this.#deps.signIn.signOut();
     if (!taken.ok) {
-      this.#reason = taken.error === 'expired' ? 'expired' : taken.error === 'unreachable' ? this.#reason : 'refused';
+      const isJudged = taken.error !== 'unreachable' && taken.error !== 'originRefused';
+      if (isJudged) this.#reason = taken.error === 'expired' ? 'expired' : 'refused';
       this.#fail(refusalCodes[taken.error]);
       return;
     }

@@ -16,6 +16,8 @@ const types = /** @type {Record<string, string>} */ ({
   '.woff2': 'font/woff2',
   '.woff': 'font/woff',
   '.txt': 'text/plain; charset=utf-8',
+  '.ts': 'text/plain; charset=utf-8',
+  '.sri': 'text/plain; charset=utf-8',
 });
 const compressible = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt']);
 

@@ -1,0 +1,4 @@
+import { embedCases } from '../embed/cases';
+import { hostVariants } from '../support/host';
+
+embedCases(hostVariants);

@@ -1,0 +1,4 @@
+import { embedCases } from './embed/cases';
+
+// `npm run check:embed` runs these with every kind of host.
+embedCases(['sandboxed']);
