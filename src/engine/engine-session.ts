@@ -28,6 +28,7 @@ import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
 import type { RuleSourcesDeps } from './rule-sources';
 import { SessionHistory } from './session-history';
 import { clusterKey, clusterRow, type EngineView } from './topics';
+import type { TrendView } from './trend-view';
 import type { UsageView } from './usage-view';
 import type { WatchedData } from './watch-board';
 import { pollWatched } from './watched-polls';
@@ -38,6 +39,7 @@ export interface SessionDeps {
   readonly request: ConnectRequest;
   /** Set if the user sees only its own account. */
   readonly tenancy?: Tenancy;
+  readonly trends?: TrendView;
   readonly onView: (view: EngineView) => void;
   /** Part of {@link EngineSession.status} changed. */
   readonly onStatus: () => void;
@@ -83,6 +85,7 @@ export class EngineSession {
     });
     this.history = new SessionHistory({
       since: engine.clock.now(),
+      trends: deps.trends,
       evacuation: () => this.#commands?.evacuation().get(''),
       onChange: () => this.host.flush(),
       onError,

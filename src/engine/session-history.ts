@@ -16,6 +16,8 @@ export interface SessionHistoryDeps {
   readonly since: LocalMs;
   /** The evacuation that this session drives or drove. */
   readonly evacuation: () => EvacuationRun | undefined;
+  /** Replaces the cluster's trends. */
+  readonly trends?: TrendView | undefined;
   /** A part has been loaded. */
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
@@ -42,12 +44,12 @@ export class SessionHistory {
   earlierEvacuation: EvacuationRun | null = null;
   readonly #ownEvacuation: SessionHistoryDeps['evacuation'];
 
-  constructor({ since, evacuation, onChange, onError }: SessionHistoryDeps) {
+  constructor({ since, evacuation, trends, onChange, onError }: SessionHistoryDeps) {
     this.since = since;
     this.#ownEvacuation = evacuation;
     this.lag = new Lazy(async () => new (await import('./lag-view')).LagView(), onChange, onError);
     this.incidents = new Lazy(async () => new (await import('./incident-view')).IncidentView(), onChange, onError);
-    this.trends = new Lazy(async () => new (await import('./trend-view')).TrendView(), onChange, onError);
+    this.trends = new Lazy(async () => trends ?? new (await import('./trend-view')).TrendView(), onChange, onError);
   }
 
   get evacuation(): EvacuationRun | null {

@@ -1,4 +1,5 @@
 import { findTenancy } from '../collect/tenancy';
+import { TrendHistory } from '../domain/cluster/trends/history';
 import type { ConnectProblem } from '../domain/session/access/errors';
 import { ok, type Result } from '../lib/result';
 import { memoryAuditStore } from './audit-store';
@@ -6,6 +7,7 @@ import { memoryDocumentStore } from './document-store';
 import type { SessionDeps } from './engine-session';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
+import { TenantTrends } from './tenant/tenant-trends';
 
 /**
  * Makes the session a tenant's, unless its user sees the whole cluster. A tenant's session stores nothing and reads
@@ -22,5 +24,6 @@ export async function forTenant(deps: SessionDeps, signal: AbortSignal): Promise
     documents: memoryDocumentStore(),
     history: null,
   };
-  return ok({ ...deps, engine: { ...deps.engine, ...stores }, tenancy: found.value });
+  const trends = new TenantTrends(new TrendHistory(), found.value.account.id);
+  return ok({ ...deps, engine: { ...deps.engine, ...stores }, tenancy: found.value, trends });
 }

@@ -89,6 +89,8 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
     expect(named(rows, 'R3')?.replicas.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
     await page.watch('consumers').until(([one]) => one?.name === 'C' && one.pending === 1, 'the consumer');
     await page.watch('advisoryCoverage').until(([one]) => one?.state === 'received', 'the advisories');
+    const trend = page.watch('trend', { trend: { kind: 'cluster', id: '', range: 'minutes' } });
+    await trend.until(([one]) => (one?.lines.storage?.latest ?? 0) > 0, 'the account’s storage');
     const isSettled = ([one]: readonly ClusterRow[]) => one?.store != null && one.summary.mark === 'ok';
     expect(only(await page.watch('cluster').until(isSettled, 'a healthy cluster'))).toMatchObject({
       ...{ name: 'C1', tenant: account, metas: [], accounts: [{ id: account, access: 'connection' }] },
@@ -164,5 +166,11 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
     await cluster.add('n4');
     const removal = { kind: 'streamPeerRemove', stream: keyOf('R3'), server: serverName('n3') } as const;
     expect(await run(later.page, removal)).toMatchObject({ kind: 'verified' });
+
+    // No stream names n3 any more, so only the list of names shows that something is missing.
+    const { page, streams } = await open('read');
+    await streams.until((rows) => named(rows, 'R1')?.health === 'unreachable', 'R1 on a server that is not known');
+    const isOutage = ([one]: readonly ClusterRow[]) => one?.summary.unreachable === 1;
+    expect(only(await page.watch('cluster').until(isOutage, 'the outage')).summary.stranded).toBe(0);
   });
 });

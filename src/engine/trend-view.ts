@@ -44,7 +44,10 @@ export class TrendView {
   }
 
   observe(model: ClusterModel): void {
-    const replicas = [...model.servers.values()].reduce((sum, { totals }) => sum + (totals?.streams ?? 0), 0);
+    const replicas = [...model.servers.values()].reduce(
+      (sum, { totals, replicaCount }) => sum + (totals?.streams ?? replicaCount ?? 0),
+      0,
+    );
     this.history.observe(model, { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) });
     this.forgetUnwatched();
   }

@@ -74,7 +74,7 @@ export default {
   failure: {
     notPermitted: {
       title: 'This user cannot list connections',
-      body: 'Listing them requires permission to publish to $SYS.REQ.SERVER.*.CONNZ, and for an observer an import of that subject. Observers do not have it by default, because it reveals the addresses and users of all clients.',
+      body: 'Listing them requires permission to publish to $SYS.REQ.SERVER.*.CONNZ, and for an observer an import of that subject. Observers do not have it by default, because it reveals the addresses and users of all clients. A tenant needs $SYS.REQ.ACCOUNT.PING.CONNZ instead.',
     },
     noResponse: {
       title: 'The connections are unknown',

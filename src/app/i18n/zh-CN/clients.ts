@@ -68,7 +68,7 @@ export default {
   failure: {
     notPermitted: {
       title: '此用户无法列出连接',
-      body: '列出连接需要向 $SYS.REQ.SERVER.*.CONNZ 发布的权限，观察者还需要导入该主题。观察者默认没有此权限，因为它会暴露所有客户端的地址和用户。',
+      body: '列出连接需要向 $SYS.REQ.SERVER.*.CONNZ 发布的权限，观察者还需要导入该主题。观察者默认没有此权限，因为它会暴露所有客户端的地址和用户。租户需要的则是 $SYS.REQ.ACCOUNT.PING.CONNZ。',
     },
     noResponse: {
       title: '连接未知',

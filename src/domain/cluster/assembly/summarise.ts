@@ -1,6 +1,7 @@
 import type { PeerId, ServerName } from '../../base/ids';
 import type { ClusterModel, HealthMark, StreamModel } from '../model/cluster-model';
 import type { StreamRows } from '../model/failure-groups';
+import { isMetaHidden } from '../model/hidden-meta';
 import { worstMark } from '../model/marks';
 import { isInLameDuck, isNotResponding, isOutOfService } from '../model/presence';
 import { resilience } from '../model/resilience';
@@ -55,11 +56,11 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
 }
 
 /**
- * A stream known only by name is unavailable only while a server that may hold it is not responding. An unnamed peer
+ * A stream known only by name is unavailable only while a server that may hold it is not responding. An unnamed or hidden peer
  * may hold it too.
  */
-function isStranded({ replicas }: StreamModel, parts: SummaryInput): boolean {
-  if (replicas.length === 0) return unnamedPeersIn(parts).length === 0;
+function isStranded({ replicas, domain }: StreamModel, parts: SummaryInput): boolean {
+  if (replicas.length === 0) return unnamedPeersIn(parts).length === 0 && !isMetaHidden(parts, domain);
   return replicas.every(({ server }) => server !== null && parts.servers.has(server));
 }
 
