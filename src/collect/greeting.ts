@@ -26,10 +26,10 @@ export interface GreetingDeps extends Omit<DiscoverDeps, 'onStatsz'> {
 }
 
 /** What comes before the polls: subscribes to events, identifies the user and discovers the servers. */
-export type Greeting = (deps: GreetingDeps) => Promise<Result<Identity, DiscoveryProblem>>;
+export type Greeter = (deps: GreetingDeps) => Promise<Result<Identity, DiscoveryProblem>>;
 
 /** For a user who sees the whole cluster. */
-export const greetCluster: Greeting = async (deps) => {
+export const greetCluster: Greeter = async (deps) => {
   const { transport, clock, take, signal, missing, onDenied } = deps;
   signal.addEventListener('abort', subscribeToEvents(transport, take, onDenied));
   const [self, found] = await Promise.all([

@@ -9,7 +9,7 @@ import { anyTail, isToken, subject, tokens } from '../transport/subject';
 import type { Transport } from '../transport/transport';
 import type { NamedAccount } from './account-access-probe';
 import { discover } from './discover';
-import type { Greeting, GreetingDeps } from './greeting';
+import type { Greeter, GreetingDeps } from './greeting';
 import { isInboxRefused, toIdentity } from './identity';
 import { requestOwnUser, type OwnUser } from './own-user';
 import { accountStreams } from './requests';
@@ -18,7 +18,7 @@ import type { RoundSpec } from './round';
 /** How a user of an ordinary account sees that account: through its import of `$SYS.REQ.ACCOUNT.<account>.JSZ`. */
 export interface Tenancy {
   readonly account: NamedAccount;
-  readonly greet: Greeting;
+  readonly greet: Greeter;
   /** The round that tells the same about this account alone. `null`: there is none. */
   readonly narrow: (spec: RoundSpec) => RoundSpec | null;
   /** Describes the main connection as the account's own. */
@@ -106,7 +106,7 @@ function tenancyOf(transport: Transport, own: OwnUser): Tenancy {
   };
 }
 
-async function greetTenant(deps: GreetingDeps, account: NamedAccount, own: OwnUser): ReturnType<Greeting> {
+async function greetTenant(deps: GreetingDeps, account: NamedAccount, own: OwnUser): ReturnType<Greeter> {
   const { transport, take, signal, access, missing } = deps;
   const ends = advisories.map((what) =>
     transport.subscribe(subject('$JS', 'EVENT', 'ADVISORY', ...tokens(what), anyTail), {

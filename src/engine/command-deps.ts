@@ -10,7 +10,7 @@ import type { ConnectRequest } from './protocol';
 import type { SessionHistory } from './session-history';
 
 /** The parts of a session that its commands use. */
-export interface SessionParts extends Pick<CommandDeps, 'transport' | 'tenant' | 'exclusively'> {
+export interface CommandSources extends Pick<CommandDeps, 'transport' | 'tenant' | 'exclusively'> {
   readonly engine: EngineDeps;
   readonly request: ConnectRequest;
   readonly collector: Collector;
@@ -23,7 +23,7 @@ export interface SessionParts extends Pick<CommandDeps, 'transport' | 'tenant' |
   readonly onAttach: (account: AccountId, own: Transport | null) => void;
 }
 
-export function commandDeps(parts: SessionParts): CommandDeps {
+export function commandDeps(parts: CommandSources): CommandDeps {
   const { engine, transport, tenant, exclusively, request, collector, host, history, identity } = parts;
   return {
     ...{ transport, tenant, exclusively, clock: engine.clock },

@@ -12,7 +12,7 @@ export interface AddedUser {
 
 export const inboxOf = (name: string) => `_INBOX_${name}`;
 
-export function loginOf(name: string): Required<Login> {
+export function loginOf(name: string): Login {
   return { user: name, password: `${name}-password`, inboxPrefix: inboxOf(name) };
 }
 
