@@ -35,7 +35,8 @@ for (const link of links)
     event.preventDefault();
     if (link.href !== location.href) history.pushState(null, '', link.href);
     showAddress();
-    frame.focus();
+    // With the keyboard, go on in the frame.
+    if (event.detail === 0) frame.focus();
   });
 addEventListener('popstate', showAddress);
 frame.addEventListener('conclave-navigated', ({ detail: { route, replace } }) => {
