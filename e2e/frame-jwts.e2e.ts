@@ -111,7 +111,7 @@ test('across the expiry of two JWTs, the page shows no break and its jobs go on'
         if (alert.textContent !== '') note(alert.textContent);
     }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
   });
-  await page.locator('conclave-console').evaluate((element) => {
+  await page.locator('conclave-console').evaluate((element: HTMLElement) => {
     const note = Reflect.get(window, 'noteBreak') as (what: string) => void;
     element.addEventListener('conclave-status', ({ detail }) => detail.state !== 'live' && note(detail.state));
   });

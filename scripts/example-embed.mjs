@@ -38,7 +38,7 @@ await runDemo(embedOptions, embedUsage, async (options) => {
   const embed = { origins: [`http://localhost:${port}`] };
   const { cluster, conclave, account, tokens } = await (options.isStatic ? withJwts : withService)(binary, embed);
   const host = await startHost({ port, conclave, tokens, person: { ...ada, account } });
-  atEnd(host.close);
+  atEnd(() => host.close());
   perform = async ({ action, server }) => {
     // The example's data and its list of servers last for one run.
     if (action === 'reset' || action === 'add') throw new Error(`${action} is only for the demo of: npm start`);
