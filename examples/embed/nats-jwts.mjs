@@ -11,7 +11,7 @@ import { tenantPermissions } from './permissions.mjs';
  */
 export function natsJwts({ signingKeyOf, lifetime = 600 }) {
   return {
-    async issue({ name, account, scopes, subjects }, userPublicKey) {
+    async issue({ name, account, scopes, subjects = [] }, userPublicKey) {
       // Only the frame has the seed of this key, so the JWT is of no use to anyone who sees it on its way.
       if (userPublicKey === undefined) throw new Error('The frame sent no key. Is it served by the service?');
       const exp = Math.floor(Date.now() / 1000) + Math.min(lifetime, 600);

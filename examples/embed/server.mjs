@@ -12,7 +12,7 @@ import { createServer } from 'node:http';
  * @property {string} account its public key in operator mode, otherwise its name
  * @property {'viewer' | 'operator' | 'administrator'} role only for the service
  * @property {readonly string[]} scopes
- * @property {readonly string[]} subjects to which the person may publish; only for JWTs
+ * @property {readonly string[]} [subjects] to which the person may publish; only for JWTs
  *
  * @typedef {{ id?: string, kind: string, value: string, expiresAt: number }} Token
  *
