@@ -18,7 +18,7 @@ for (const line of [newestLine, '2.10'] as const) {
   test(`on ${line}, each role and scope has what the manual says, in the cluster and in one account`, async () => {
     const world = await startTwoAccounts(line, grants);
     try {
-      const owner = await world.visitAs('administrator');
+      const owner = await world.visitFrame({ name: 'owner', role: 'administrator', expiresIn: 3600 });
       await owner.watch('incidents');
       const { id: incident } = await waitFor(() => owner.rows<Incident>('incidents')[0], { what: 'an incident' });
       const foreign = await world.prepare(bravo, owner);
@@ -33,8 +33,8 @@ for (const line of [newestLine, '2.10'] as const) {
           : world.visitAs(account ? `${role}@${account}` : role));
         const expected = manualAnswers(rights, own ? 'frame' : 'person');
         const refused = account ? foreignAnswers(expected) : {};
-        expect.soft(await askForAll(page, await world.prepare(alpha, owner, incident)), who).toEqual(expected);
-        if (account) expect.soft(await askForAll(page, foreign, namesAccount), `${who}, in another`).toEqual(refused);
+        expect(await askForAll(page, await world.prepare(alpha, owner, incident)), who).toEqual(expected);
+        if (account) expect(await askForAll(page, foreign, namesAccount), `${who}, in another`).toEqual(refused);
         page.socket.close();
         const answers = [...Object.values(expected), ...Object.values(refused)];
         const allowed = answers.filter((answer) => answer === 'allowed').length;
