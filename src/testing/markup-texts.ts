@@ -8,7 +8,7 @@ export const markupTexts: readonly string[] = [
   '<script>hurt()</script>',
   '<iframe/srcdoc="<img/src=hurt>">',
   '<b>bold</b><u>under</u>',
-  '<base/href=/hurt/><!--',
+  '<base/href=hurt><!--',
   '</title></textarea><h6>hurt</h6>',
   // SVG and MathML
   '<svg/onload=hurt()>',
