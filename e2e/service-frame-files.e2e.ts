@@ -1,0 +1,82 @@
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { createStream } from './support/account';
+import { bearer, startFrameService } from './support/frame-tokens';
+import { embed, startHost, type Host } from './support/host';
+import { clientUrl } from './support/service';
+import { ask } from './support/service-client';
+import { expect, test } from './support/test';
+
+const patient = { timeout: 60_000 };
+const scopes = ['read', 'messages', 'publish'] as const;
+
+let cluster: Cluster;
+let host: Host;
+
+test.beforeAll(async () => {
+  const { path } = await ensureNatsServer({ line: newestLine });
+  cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], websocket: false });
+  await cluster.waitUntilHealthy();
+  await createStream(cluster, {
+    name: 'OBJ_files',
+    subjects: ['$O.files.C.>', '$O.files.M.>'],
+    allow_rollup_hdrs: true,
+  });
+  host = await startHost();
+});
+test.afterAll(async () => {
+  await host.close();
+  await cluster.dispose();
+});
+
+async function openFrame(page: Page, route: string) {
+  const { admin, app } = cluster.logins;
+  const options = { urls: cluster.servers.map(clientUrl), login: admin, accounts: [app] };
+  const service = await startFrameService(options, host.origins);
+  const getToken = () => service.issue({ account: 'APP', scopes });
+  return { service, ...(await embed(page, host, { src: service.url, route, scopes, getToken })) };
+}
+
+test('a frame uploads and downloads with neither a cookie nor a token in a URL', async ({ page, context }) => {
+  const urls: string[] = [];
+  context.on('request', (request) => urls.push(request.url()));
+  page.on('websocket', (socket) => urls.push(socket.url()));
+  const { service, frame } = await openFrame(page, '/objects/APP/files');
+  const buffer = randomBytes(1_000_000);
+  await frame.getByRole('button', { name: 'Upload file…' }).click(patient);
+  await frame.getByRole('dialog').getByLabel('File').setInputFiles({ name: 'a.bin', mimeType: 'text/plain', buffer });
+  await frame.getByRole('button', { name: 'Upload', exact: true }).click();
+  await expect(frame.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', patient);
+
+  await frame.getByTestId('object-row').click();
+  const saved = page.waitForEvent('download');
+  await frame.getByRole('button', { name: 'Download', exact: true }).click();
+  const download = await saved;
+  expect(download.suggestedFilename()).toBe('a.bin');
+  expect(buffer.equals(await readFile(await download.path()))).toBe(true);
+  expect(await context.cookies()).toEqual([]);
+  expect(urls.some((url) => url.includes('conclave-frame_'))).toBe(false);
+
+  const { pathname } = new URL(urls.findLast((url) => url.includes('/blobs/'))!);
+  const statusFor = async (account: string | null) =>
+    (await ask(service, 'GET', `${pathname}?check`, bearer((await service.issue({ account })).value))).status;
+  // All three are called alice.
+  expect([await statusFor('APP'), await statusFor('ORDERS'), await statusFor(null)]).toEqual([200, 404, 404]);
+});
+
+test('a frame says that the service is away, and comes back by itself with a new token', async ({ page }) => {
+  const { service, frame, state, requests } = await openFrame(page, '/objects');
+  const bucket = frame.getByRole('link', { name: 'files', exact: true });
+  await expect(bucket).toBeVisible(patient);
+  await expect.poll(state, patient).toBe('live');
+  await service.stop('SIGKILL');
+  await expect.poll(state, patient).toBe('offline');
+  await service.start();
+  await expect.poll(state, patient).toBe('live');
+  expect(requests.map(({ reason }) => reason)).toEqual(['start', 'refused']);
+  await expect(bucket).toBeVisible(patient);
+});
