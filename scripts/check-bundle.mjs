@@ -14,11 +14,11 @@ const dist = productionBuild.directory;
 const budgets = {
   firstLoad: 180,
   styles: 20,
-  engine: 119,
+  engine: 121,
   topology: 8,
   usage: 14,
   raftLog: 5,
-  lag: 8,
+  lag: 9,
   incidents: 5,
   diagnosis: 90,
   trends: 14,

@@ -86,7 +86,8 @@ test('the frame', async ({ page, context }) => {
   } finally {
     await stopServices();
     await traffic.stop();
-    await Promise.all([world.dispose(), bare.close(), host.close()]);
+    host.close();
+    await Promise.all([world.dispose(), bare.close()]);
   }
 });
 

@@ -248,7 +248,8 @@ describeLines('2.10')('what NATS users may do on %s', (line) => {
     for (const row of requestRows) {
       for (const user of row.served) {
         const what = `${user}: ${row.subject}`;
-        if (row.changes && !outsiders.includes(user)) await reset();
+        // A stream has one snapshot at a time, and nobody reads these to their end.
+        if (row.subject.includes('SNAPSHOT') || (row.changes && !outsiders.includes(user))) await reset();
         if (/STEPDOWN|PEER/.test(row.subject)) await settled();
         const before = row.changes ? await state() : null;
         const { verdict, text } = await send(user, row);
