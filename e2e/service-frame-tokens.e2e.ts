@@ -217,3 +217,12 @@ test("a person's account comes from their line or address, and a change closes t
   const browser = await signIn(service, address.stdout.trim());
   expect((await helloOf(await openSocket(service, browser, 'unknown'))).person?.account).toBe('ORDERS');
 });
+
+test('an account prefix that is the same for all accounts allows no tenants', async () => {
+  service = await startFrameService({ ...world.serviceOptions('admin'), config: { accountPrefix: 'APP.$JS.API' } });
+  await expect(service.issue(tenant)).rejects.toThrow('lacks {account}');
+  await service.issue({ account: null });
+  const token = newToken();
+  appendFileSync(service.tokensFile, `bob:viewer@ORDERS:${hashToken(token)}\n`);
+  await expect.poll(async () => (await knock(service, bearer(token))).body).toContain('lacks {account}');
+});

@@ -66,3 +66,10 @@ it('stops using a friendly name as a prefix once it may be that of another accou
   await access.probe(accounts, false);
   expect(prefixes()).toEqual(['KEY1', 'KEY2', 'bank', 'KEY3']);
 });
+
+it('never uses a friendly name in the form of a public key as a prefix', async () => {
+  const access = accessOver(connection());
+  const id = accountId('KEY1');
+  await access.probe([{ id, name: 'A'.repeat(56) }], false);
+  expect(access.route(id, hub)?.prefix[0]).toBe('KEY1');
+});

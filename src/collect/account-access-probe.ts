@@ -188,7 +188,9 @@ export class AccountAccessProbe {
     const ways: ApiRoute[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
     // A tenant's main connection is its account's own.
     if (own === transport) return ways;
-    for (const text of new Set(this.#ambiguous.has(name) ? [id] : [name, id])) {
+    // A name in the form of a public key may be the key of an account that is not listed yet.
+    const isNameUsable = !this.#ambiguous.has(name) && !/^A[A-Z2-7]{55}$/u.test(name);
+    for (const text of new Set(isNameUsable ? [name, id] : [id])) {
       const prefix = accountPrefix(pattern, text);
       if (prefix) ways.push({ transport, prefix, over: 'prefix' });
     }

@@ -12,6 +12,8 @@ export interface ServedCluster extends ClusterTag {
   readonly webhook: Webhook | null;
   /** The origins that may frame its `embed.html`. */
   readonly frameOrigins: readonly string[];
+  /** Its `accountPrefix` leads every account to the same API, so it can have no tenants. */
+  readonly hasSharedPrefix: boolean;
 }
 
 export type ServedClusters = readonly [ServedCluster, ...ServedCluster[]];

@@ -313,6 +313,13 @@ describe('the engine', () => {
     expect(engines).toHaveLength(1);
   });
 
+  it('is still watched in a frame that its host does not show', () => {
+    const { client } = beginTimed();
+    client.visible(true, false);
+    seconds(4);
+    expect(health(client)).not.toBe('answering');
+  });
+
   it('counts as stopped if its script fails to load: an error, or no hello within 20 s', () => {
     const { client, engine } = begin();
     engine.listener.error();

@@ -130,11 +130,11 @@ export class EngineClient {
     return this.#watches.subscribe(topic, filter, listener);
   }
 
-  /** Call whenever the page's visibility changes. */
-  visible(on: boolean): void {
-    this.#isVisible = on;
+  /** Call whenever visibility changes. A frame that is not shown stays watched, because its host shows its status. */
+  visible(on: boolean, isShown = true): void {
+    this.#isVisible = on && isShown;
     this.#watchdog.visible(on);
-    this.#port?.post({ type: 'visible', on });
+    this.#port?.post({ type: 'visible', on: this.#isVisible });
   }
 
   /** Restarts the engine after the watchdog has given up on it. */

@@ -15,7 +15,7 @@ interface EngineProviderProps {
 export function EngineProvider({ client, isShown = true, children }: EngineProviderProps) {
   useEffect(() => {
     const tell = () => {
-      client.visible(isShown && document.visibilityState === 'visible');
+      client.visible(document.visibilityState === 'visible', isShown);
     };
     tell();
     document.addEventListener('visibilitychange', tell);

@@ -34,6 +34,10 @@ export class NatsTokenSignIn implements TokenSignIn {
     client.state.subscribe((state) => this.#watch(state));
   }
 
+  get holder(): string | null {
+    return this.#holder;
+  }
+
   /** A worker that replaces a crashed one has another key. */
   readonly publicKey = async (): Promise<string | null> => {
     // A frame has no button to start it again, and its callers back off.

@@ -29,6 +29,8 @@ export type TokenRefusal =
 /** Signs a frame in with its host's tokens. Each home of the engine has one. */
 export interface TokenSignIn {
   readonly client: EngineClient;
+  /** Equal for all tokens of one person. Only where the engine does not name the person itself. */
+  readonly holder?: string | null;
   /** The key to which the host is to bind a JWT. `null`: tokens are not bound to a key. */
   readonly publicKey: () => Promise<string | null>;
   /** The first token signs in. A later one replaces it, and the page shows no break. */

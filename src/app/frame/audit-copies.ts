@@ -14,7 +14,7 @@ export function auditCopier(client: EngineClient, send: Send): ActionWatcher {
     const action = {
       v: 1,
       id: randomId(),
-      actor: person?.name ?? status?.identity?.user ?? '',
+      actor: person?.name ?? status?.identity?.userName ?? status?.identity?.user ?? '',
       cluster: client.rows('cluster').listing.getState().rows[0]?.name ?? '',
       action: command.kind,
       target: [...(account === null ? [] : [account]), ...names].join('/'),

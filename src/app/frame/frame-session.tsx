@@ -146,7 +146,7 @@ export class FrameSession {
     if (cluster === null) this.#leave();
     else if (cluster.key !== this.#entered?.key) {
       const { person, status } = engine;
-      const holder = [cluster.tenant ?? status?.identity?.account ?? '', person?.name ?? ''];
+      const holder = [cluster.tenant ?? status?.identity?.account ?? '', person?.name ?? signIn.holder ?? ''];
       this.#enter(cluster.key, JSON.stringify(holder));
     }
     reportStatus(statusOf(this.#token, engine, cluster));

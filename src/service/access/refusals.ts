@@ -20,3 +20,8 @@ export function noRole(name: string): HttpRefusal {
 function refusal(status: number, reason: SignInRefusal, text: string): HttpRefusal {
   return { status, text, headers: { [signInHeaders.reason]: reason } };
 }
+
+export const noTenants: HttpRefusal = {
+  status: 403,
+  text: 'This cluster cannot have tenants: its "accountPrefix" lacks {account}, so it leads all accounts to the same API.',
+};

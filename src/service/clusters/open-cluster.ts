@@ -84,6 +84,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   return {
     served: {
       ...{ id, label, holder, webhook, frameOrigins },
+      hasSharedPrefix: !settings.accountPrefix.includes('{account}'),
       files: { awaited: new AwaitedRanges(clock), downloads },
       tenantGuard: new TenantGuard(clock),
     },

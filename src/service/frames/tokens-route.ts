@@ -2,6 +2,7 @@ import { text } from 'node:stream/consumers';
 import type { Person } from '../../domain/session/access/roles';
 import { err, ok, type Result } from '../../lib/result';
 import type { Admission, HttpRefusal } from '../access/admission';
+import { noTenants } from '../access/refusals';
 import type { HttpCall } from '../http/place';
 import { refuse, sendJson } from '../http/reply';
 import { tokenLimits, type FrameTokens, type IssuedToken } from './frame-tokens';
@@ -55,6 +56,7 @@ async function issue(
   const asked = readTokenRequest(await text(request));
   if (!asked.ok) return err({ status: 400, text: asked.error });
   if (!isWithin(issuer.person, asked.value.person)) return err(otherAccount);
+  if (asked.value.person.account !== undefined && cluster.hasSharedPrefix) return err(noTenants);
   const issued = tokens.issue({ ...asked.value, cluster: cluster.id, isIssuerValid: issuer.isStillValid });
   return issued.ok ? issued : err(tooMany[issued.error]);
 }

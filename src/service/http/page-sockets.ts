@@ -5,6 +5,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { frameProtocol } from '../../domain/session/access/frame-tokens';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { noTenants } from '../access/refusals';
 import { holderKey, rightsKey } from '../access/holder';
 import { limitsOf, tenantLimits } from '../guard/limits';
 import type { ServedClusters } from '../served-cluster';
@@ -56,6 +57,10 @@ export class PageSockets {
       return;
     }
     const { person } = admitted.value;
+    if (person.account !== undefined && cluster.hasSharedPrefix) {
+      refuse(connection, noTenants);
+      return;
+    }
     socketServer(limitsOf(person).messageBytes).handleUpgrade(request, connection, head, (socket) => {
       const close = servePageSocket(socket, target.searchParams.get('build'), cluster, person);
       const page: OpenPage = { admission: admitted.value, close, isResponding: true };
