@@ -1,9 +1,11 @@
-import { expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { signInHeaders } from '../domain/session/access/sign-in';
 import { err, ok } from '../lib/result';
 import { FrameAccess } from './frame-access';
-import { presentation } from './service-request';
+import { presentation, presentFrameToken } from './service-request';
 import type { TokenRefusal } from './token-sign-in';
+
+afterEach(() => presentFrameToken(null));
 
 const token = (name: string) => ({ kind: 'service', value: `conclave-frame_${name}` }) as const;
 const fromService = (status: number, headers: Readonly<Record<string, string>>) =>

@@ -11,8 +11,8 @@ interface Presentation {
 /** `null`: the page is no frame. Empty: it has no token now. */
 let frameToken: string | null = null;
 
-/** From now on, the service judges this page by this token alone, and refuses it if it is empty. */
-export function presentFrameToken(token: string): void {
+/** From now on, the service judges this page by this token alone, and refuses it if it is empty. `null` undoes that. */
+export function presentFrameToken(token: string | null): void {
   frameToken = token;
 }
 
