@@ -56,6 +56,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
+  frameSettings.setState(null, true);
   vi.useRealTimers();
 });
 
