@@ -39,14 +39,22 @@ const tenantPages = {
 };
 const clusterPages = ['meta', 'topology', 'access', 'expected', 'walls', 'rolling-restart', 'servers/n1/take-out'];
 
+const scrollingSideways = (grids: readonly Element[]) =>
+  grids.filter((grid) => grid.scrollWidth > grid.clientWidth).map(({ ariaLabel }) => ariaLabel);
+
 test("a tenant's pages finish loading, and lead to no page that it lacks", async ({ page }) => {
+  await page.setViewportSize({ width: 1060, height: 800 });
   const { frame, call } = await openTenant(page, { chrome: 'full', theme: { mode: 'light', accent: '#ffd400' } });
   for (const [route, shown] of Object.entries(tenantPages)) {
     await call('navigate', route);
     await expect(frame.locator(shown).first(), route).toBeVisible();
     await expect(frame.locator('[aria-busy="true"], .appear-late'), route).toHaveCount(0);
     await expect(frame.locator(clusterPages.map((path) => `a[href*="/C1/${path}"]`).join()), route).toHaveCount(0);
-    await expect(frame.locator('body'), route).not.toContainText(/\bCPU\b|HA assets|All accounts|webhook/iu);
+    await expect(frame.locator('body'), route).not.toContainText(
+      /\bCPU\b|HA assets|All accounts|webhook|this browser|sign-ins/iu,
+    );
+    const grids = frame.getByRole('grid');
+    await expect.poll(() => grids.evaluateAll(scrollingSideways), route).toEqual([]);
     if (route === '/overview' || route === '/streams/ORDERS/ORDERS') await expectCleanFrame(page, route);
   }
   for (const path of clusterPages) {
@@ -58,7 +66,7 @@ test("a tenant's pages finish loading, and lead to no page that it lacks", async
 });
 
 test('a tenant is not told to repair a server', async ({ page }) => {
-  const { frame } = await openTenant(page, {});
+  const { frame, call, route } = await openTenant(page, {});
   await expect(frame.getByTestId('server-row')).toHaveCount(5);
   await world.cluster.kill('n3');
   try {
@@ -66,6 +74,16 @@ test('a tenant is not told to repair a server', async ({ page }) => {
     await expect(finding).toContainText('Only whoever runs the cluster can repair this.');
     await finding.getByRole('link').click();
     await expect(frame.getByTestId('incident-guide')).toContainText('Tell them if it lasts');
+
+    // A guide that the host opens leaves the focus in the host.
+    await expect.poll(route).toContain('?');
+    const guide = route()!;
+    await call('navigate', '/streams');
+    await expect(frame.getByTestId('incident-guide')).toBeHidden();
+    await page.locator('#before').focus();
+    await call('navigate', guide);
+    await expect(frame.getByTestId('incident-guide')).toBeVisible();
+    await expect(page.locator('#before')).toBeFocused();
   } finally {
     await heal(world.cluster);
   }

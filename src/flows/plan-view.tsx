@@ -51,10 +51,11 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   const isTenant = useTenant() !== null;
   const account = accountOf(command);
   const isAccess = reason === 'noAccess' || reason === 'accountNotLive' || reason === 'notPermitted';
+  const hasTenantWording = isTenant && (reason === 'noAccess' || reason === 'tooFewServers');
   return (
     <Notice
       tone="warn"
-      title={t(isTenant && reason === 'noAccess' ? 'rights:noAccess' : `actions:refused.${reason}`)}
+      title={t(hasTenantWording ? `rights:${reason}` : `actions:refused.${reason}`)}
       {...(isAccess && account !== null ? { actions: <AccessLink account={account} /> } : {})}
     />
   );

@@ -103,11 +103,17 @@ export const destinations: readonly Destination[] = [
   { screen: 'expected', key: 'e', href: paths.expected },
 ];
 
-/** The screens that have a tab of their own on a phone. The others are listed under "More". */
-export const phoneTabs = ['overview', 'streams', 'servers', 'lag'] as const satisfies readonly Screen[];
+const tabScreens = ['overview', 'streams', 'servers', 'lag', 'consumers'] as const satisfies readonly Screen[];
 
-export function hasPhoneTab(screen: Screen | null): boolean {
-  return phoneTabs.some((tab) => tab === screen);
+export interface PhoneTab extends NavItem {
+  readonly screen: (typeof tabScreens)[number];
+}
+
+/** The four of the offered screens that have a tab of their own on a phone. The others are listed under "More". */
+export function phoneTabsOf(offered: readonly NavItem[]): readonly PhoneTab[] {
+  return tabScreens
+    .flatMap((screen) => offered.filter((item) => item.screen === screen).map((item) => ({ ...item, screen })))
+    .slice(0, 4);
 }
 
 /** Responding and total peers of the first meta group. */

@@ -11,7 +11,7 @@ import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';
 import { Brand } from './logo';
-import { hasPhoneTab, navItems, phoneTabs, type NavItem } from './nav';
+import type { NavItem } from './nav';
 import { useRouteInfo } from './route-info';
 import { SessionPanel } from './session-panel';
 import { useScreens } from './use-screens';
@@ -45,25 +45,22 @@ const tabClass = (isCurrent: boolean) =>
 export function BottomBar({ cluster, onMenu }: { readonly cluster: string; readonly onMenu: () => void }) {
   const { t } = useTranslation();
   const here = useRouteInfo().screen;
-  const isUnderMore = here !== null && !hasPhoneTab(here);
+  const { phoneTabs } = useScreens();
+  const isUnderMore = here !== null && phoneTabs.every(({ screen }) => screen !== here);
   return (
     <nav aria-label={t('shell:navigation')} className="flex h-14 shrink-0 border-t border-line bg-panel md:hidden">
-      {phoneTabs.flatMap((tab) =>
-        navItems
-          .filter(({ screen }) => screen === tab)
-          .map(({ icon: Icon, href }) => (
-            <a
-              key={tab}
-              href={href(cluster)}
-              aria-current={tab === here ? 'page' : undefined}
-              className={tabClass(tab === here)}
-            >
-              <Icon size={18} strokeWidth={1.75} aria-hidden />
-              <span className="max-w-full truncate">{t(`shell:tab.${tab}`)}</span>
-              {tab === 'overview' && <ProblemBadge className="absolute top-1.5 left-[calc(50%+0.75rem)]" />}
-            </a>
-          )),
-      )}
+      {phoneTabs.map(({ screen, icon: Icon, href }) => (
+        <a
+          key={screen}
+          href={href(cluster)}
+          aria-current={screen === here ? 'page' : undefined}
+          className={tabClass(screen === here)}
+        >
+          <Icon size={18} strokeWidth={1.75} aria-hidden />
+          <span className="max-w-full truncate">{t(`shell:tab.${screen}`)}</span>
+          {screen === 'overview' && <ProblemBadge className="absolute top-1.5 left-[calc(50%+0.75rem)]" />}
+        </a>
+      ))}
       <button
         type="button"
         aria-haspopup="dialog"

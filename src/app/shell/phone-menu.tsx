@@ -1,7 +1,6 @@
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
-import { hasPhoneTab } from './nav';
 import { NavList } from './navigation';
 import { SessionPanel } from './session-panel';
 import { useScreens } from './use-screens';
@@ -15,8 +14,9 @@ export interface PhoneMenuProps {
 /** Phone drawer with the screens that have no tab, and the controls of the sidebar and the top bar. */
 export function PhoneMenu({ cluster, onClose, onJump }: PhoneMenuProps) {
   const { t } = useTranslation();
-  const groups = useScreens()
-    .groups.map((group) => group.filter(({ screen }) => !hasPhoneTab(screen)))
+  const { groups: offered, phoneTabs } = useScreens();
+  const groups = offered
+    .map((group) => group.filter(({ screen }) => phoneTabs.every((tab) => tab.screen !== screen)))
     .filter((group) => group.length > 0);
   return (
     <Dialog title={t('shell:more')} closeLabel={t('ui:close')} onClose={onClose} place="drawer">

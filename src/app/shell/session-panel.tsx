@@ -1,8 +1,10 @@
 import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
+import { useAccountNames } from '../../state/use-account-names';
 import { useConnect } from '../../state/use-connect';
 import { useStatus } from '../../state/use-engine-state';
 import { useMissingRole, usePerson } from '../../state/use-person';
+import { useTenant } from '../../state/use-tenant';
 import { IconButton } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
@@ -50,6 +52,10 @@ function SignedInUser() {
   const { t } = useTranslation();
   const status = useStatus();
   const identity = status?.identity ?? null;
+  const tenant = useTenant();
+  const nameOf = useAccountNames();
+  // The service's NATS user is not the tenant's.
+  if (tenant !== null) return <Name text={nameOf(tenant)} className="type-small truncate text-text-2" />;
   const describeUser = (who: string | undefined, account: string | null | undefined) =>
     who === undefined
       ? t('shell:unknownUser')

@@ -4,6 +4,7 @@ import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { useContextLabel } from '../../state/served-cluster';
 import { useTenant } from '../../state/use-tenant';
 import { joinFacts } from '../../ui/locale';
+import { offerFocus } from '../../ui/offer-focus';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { crumbsOf, useRouteInfo } from './route-info';
@@ -74,8 +75,7 @@ export function useRouteAnnouncer(): void {
     if (first) return;
     announcer.textContent = document.title;
     main?.toggleAttribute('data-quiet', !byKey.current);
-    // A frame that follows its host's navigation leaves the focus there.
-    if (parent === window || document.hasFocus()) main?.focus({ preventScroll: true });
+    offerFocus(main, { preventScroll: true });
     main?.scrollTo({ top: 0 });
   }, [pathname]);
 }

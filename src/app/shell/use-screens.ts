@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useFrame } from '../../state/frame';
 import { useTenant } from '../../state/use-tenant';
 import { useTranslation } from '../../ui/translate';
-import { destinations, navGroups, type Destination, type NavItem } from './nav';
+import { destinations, navGroups, phoneTabsOf, type Destination, type NavItem, type PhoneTab } from './nav';
 import type { ScreenName } from './route-info';
 
 /** Nothing on these is about one account. */
@@ -12,6 +12,7 @@ const byTheWay: readonly ScreenName[] = ['servers', 'what-if'];
 
 export interface OfferedScreens {
   readonly groups: readonly (readonly NavItem[])[];
+  readonly phoneTabs: readonly PhoneTab[];
   readonly destinations: readonly Destination[];
   readonly nameOf: (screen: ScreenName) => string;
 }
@@ -25,8 +26,10 @@ export function useScreens(): OfferedScreens {
     // A wall's preview is a frame, which cannot be nested.
     const omitted = isTenant ? [...aboutCluster, ...byTheWay] : hasHost ? ['walls'] : [];
     const isOffered = ({ screen }: Destination) => !omitted.includes(screen);
+    const groups = navGroups.map((group) => group.filter(isOffered));
     return {
-      groups: navGroups.map((group) => group.filter(isOffered)),
+      groups,
+      phoneTabs: phoneTabsOf(groups.flat()),
       destinations: destinations.filter(isOffered),
       nameOf: (screen) => t(`shell:nav.${isTenant && screen === 'accounts' ? 'account' : screen}`),
     };

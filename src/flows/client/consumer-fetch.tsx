@@ -83,7 +83,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
       {rows.length === 0 ? (
         <EmptyState title={t('client:fetch.none')} />
       ) : (
-        <ul aria-label={t('client:fetch.list')} className="flex max-h-[70vh] flex-col overflow-y-auto">
+        <ul aria-label={t('client:fetch.list')} className="flex max-h-[calc(70*var(--vh))] flex-col overflow-y-auto">
           {rows.map((row) => (
             <DeliveryRow
               key={row.id}

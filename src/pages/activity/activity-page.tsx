@@ -22,7 +22,11 @@ export function ActivityPage() {
   const [search] = usePageSearch(eventSearch);
   const showsAll = !isFiltered(search);
   return (
-    <Page title={t('audit:title')} lead={t('audit:lead')} actions={<EventFilters />}>
+    <Page
+      title={t('audit:title')}
+      lead={t(hasIncidents ? 'audit:lead' : 'audit:leadWithoutIncidents')}
+      actions={<EventFilters />}
+    >
       {showsAll && hasIncidents && <IncidentsPanel />}
       <EventsPanel />
       {showsAll && <AuditLog />}

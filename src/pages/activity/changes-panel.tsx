@@ -1,10 +1,11 @@
 import { useMemo } from 'react';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
+import { useFrame } from '../../state/frame';
 import { useAccountNames } from '../../state/use-account-names';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
-import { formatMoment, formatNumber } from '../../ui/locale';
+import { formatMoment, formatNumber, joinSentences } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { commandMessageKey, commandTargetPath, describeOutcome } from '../../widgets/command-text';
@@ -32,6 +33,7 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
     () => withPersonExported([...changeColumns(t, nameOf, hasPeople), ...(isPublished ? [publishedColumn(t)] : [])]),
     [t, nameOf, hasPeople, isPublished],
   );
+  const keeper = useFrame() === null ? 'page' : 'frame';
   const newest = useMemo(() => entries.toSorted((a, b) => (a.id < b.id ? 1 : -1)), [entries]);
   return (
     <Panel title={title} meta={formatNumber(entries.length)} padding="none">
@@ -52,7 +54,9 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
         })}
         empty={
           isRead ? (
-            <EmptyState title={t('audit:none')}>{t('audit:noneBody')}</EmptyState>
+            <EmptyState title={t('audit:none')}>
+              {joinSentences([t('audit:noneBody'), t(`audit:kept.${keeper}`)])}
+            </EmptyState>
           ) : (
             <EmptyState title={t('audit:unread')}>{t('audit:unreadBody')}</EmptyState>
           )

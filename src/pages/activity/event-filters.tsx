@@ -15,6 +15,7 @@ export function EventFilters() {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [search, set] = usePageSearch(eventSearch);
+  const groups = activityGroups.filter((group) => group !== 'logins' || cluster?.tenant === undefined);
   const thing = thingOf(search);
   return (
     <>
@@ -31,7 +32,7 @@ export function EventFilters() {
         value={search.kind}
         options={[
           { value: '' as const, label: t('activity:groups.all') },
-          ...activityGroups.map((value) => ({ value, label: t(`activity:groups.${value}`) })),
+          ...groups.map((value) => ({ value, label: t(`activity:groups.${value}`) })),
         ]}
         onValue={(kind) => set({ kind })}
       />

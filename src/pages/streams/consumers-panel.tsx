@@ -76,7 +76,8 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
 function onStreamPage(column: Column<ConsumerRow>): readonly Column<ConsumerRow>[] {
   if (column.id === 'stream') return [];
   if (column.id === 'unprocessed') return [{ ...column, priority: 2 }];
-  return [column.id === 'drain' ? { ...column, priority: 3 } : column];
+  if (column.id === 'last_delivery') return [{ ...column, isOptional: true }];
+  return [column.id === 'drain' ? { ...column, priority: 3, isOptional: true } : column];
 }
 
 /** The list's columns, and those that need a consumer's whole model. Read-only documents have no actions. */

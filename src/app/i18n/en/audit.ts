@@ -2,11 +2,17 @@
 export default {
   title: 'Activity',
   lead: 'Incidents, who did what, and the changes made with Conclave.',
+  leadWithoutIncidents: 'Who did what, and the changes made with Conclave.',
   changes: 'Audit log',
-  events: 'Cluster events',
+  events: 'Events',
   none: 'No changes made yet',
-  noneBody:
-    'Each change is logged here before it is sent, followed by its outcome. The log is stored by the Conclave service, or without one in this browser.',
+  noneBody: 'Each change is logged here before it is sent, followed by its outcome.',
+  kept: {
+    page: 'The log is stored in this browser.',
+    page_service: 'The log is stored by the Conclave service.',
+    frame: 'The log is kept until this page is closed or reloaded.',
+    frame_service: 'The log is stored by the Conclave service.',
+  },
   unread: 'The audit log has not been loaded yet',
   unreadBody: 'Earlier changes are unknown until it loads.',
   time: 'Time',

@@ -11,5 +11,7 @@ export default {
   framed: 'Read-only inside another page',
   askForAccess: 'Ask whoever runs this cluster to check Conclave’s access to your account.',
   noAccess: 'Conclave cannot reach the JetStream API of your account.',
+  tooFewServers:
+    'Too few servers are eligible for this many replicas. Choose fewer replicas or other placement tags, or ask whoever runs this cluster.',
   noConnection: 'Conclave has no connection to your account.',
 } as const;

@@ -12,6 +12,7 @@ export default {
     streams: 'Streams',
     servers: 'Servers',
     lag: 'Lag',
+    consumers: 'Consumers',
   },
   openProblems_one: '{{count}} open problem',
   openProblems_other: '{{count}} open problems',

@@ -9,5 +9,6 @@ export default {
   framed: '在其他页面中只读',
   askForAccess: '请联系此集群的运维人员，检查 Conclave 对你的账户的访问权限。',
   noAccess: 'Conclave 无法访问你的账户的 JetStream API。',
+  tooFewServers: '符合条件的服务器少于所需的副本数。请减少副本数或改用其他放置标签，或联系此集群的运维人员。',
   noConnection: 'Conclave 没有到你的账户的连接。',
 } as const;

@@ -11,6 +11,7 @@ export default {
     streams: '流',
     servers: '服务器',
     lag: '滞后',
+    consumers: '消费者',
   },
   openProblems_other: '{{count}} 个未解决的问题',
   worst: {

@@ -7,6 +7,7 @@ import { useTenant } from '../../../state/use-tenant';
 import { IconButton } from '../../../ui/button';
 import { formatMoment, joinSentences } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
+import { offerFocus } from '../../../ui/offer-focus';
 import { useTranslation } from '../../../ui/translate';
 import { describeFinding } from '../../../widgets/findings/finding-text';
 import { findingTone, incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
@@ -28,7 +29,7 @@ export function IncidentGuide({ incident, isLive, onClose }: IncidentGuideProps)
   const { TriageActions } = useFlows();
   const headingId = useId();
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), [incident?.id]);
+  useEffect(() => offerFocus(heading.current), [incident?.id]);
   return (
     <aside
       aria-labelledby={headingId}
