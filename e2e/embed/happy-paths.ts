@@ -63,6 +63,18 @@ export function happyPaths(stage: Stage): void {
     expect(await page.evaluate(() => history.length)).toBe(entries);
   });
 
+  test("a link that is opened in a new tab leads to the host's page, and to no other site", async ({ page }) => {
+    const { frame } = await open(page, { linkBase: '/jetstream/' });
+    const opened = page.context().waitForEvent('page');
+    await streamLink(frame).click({ modifiers: ['ControlOrMeta'] });
+    const tab = await opened;
+    await expect(tab).toHaveURL(`${rig.host.origin(variant)}/jetstream/streams/ORDERS/NEW`);
+
+    const unlisted = new URLSearchParams({ embed: '1', 'link-base': `${rig.service.url}/elsewhere` });
+    await tab.goto(`${rig.service.url}/embed.html?${String(unlisted)}`);
+    await expect(tab.getByRole('alert')).toContainText('This page belongs inside another page');
+  });
+
   test('theme and locale follow the host', async ({ page }) => {
     const embedded = await open(page, { theme: { mode: 'dark', accent: '#7c3aed' }, route: '/streams/ORDERS/NEW' });
     const html = embedded.frame.locator('html');
@@ -190,7 +202,7 @@ export function happyPaths(stage: Stage): void {
       async ({ src, sdk }) => {
         const seen: string[] = [];
         const element = document.createElement('conclave-console');
-        for (const [name, value] of Object.entries({ src, theme: 'dark', route: '/streams' }))
+        for (const [name, value] of Object.entries({ src, theme: 'dark', route: '/streams', 'auto-height': 'false' }))
           element.setAttribute(name, value);
         element.getToken = Reflect.get(window, 'issue') as ConclaveConsoleElement['getToken'];
         document.body.addEventListener('conclave-navigated', ({ detail }) => seen.push(detail.route));

@@ -4,7 +4,7 @@ import type { AuditEvent, Edge, EmbedError, Locale, Navigated, EmbedScope, Statu
 export * from './mount';
 export type * from './protocol';
 
-/** `<conclave-console src scopes theme accent density lang time-zone route chrome auto-height servers label>`. */
+/** `<conclave-console src scopes theme accent density lang time-zone route link-base chrome auto-height servers label>`. */
 export interface ConclaveConsoleElement extends HTMLElement, Omit<MountedConsole, 'focus' | 'destroy'> {
   /** The frame starts when this is set. */
   getToken: MountOptions['getToken'] | undefined;
@@ -28,7 +28,7 @@ declare global {
 const themeAttributes = ['theme', 'accent', 'density'];
 const localeAttributes = ['lang', 'time-zone'];
 /** A change of one of these starts the frame again. */
-const startAttributes = ['src', 'scopes', 'chrome', 'auto-height', 'servers', 'label'];
+const startAttributes = ['src', 'scopes', 'link-base', 'chrome', 'auto-height', 'servers', 'label'];
 
 /** A function, because a server that renders the host's page has no `HTMLElement`. */
 function elementClass(): CustomElementConstructor {
@@ -48,7 +48,7 @@ function elementClass(): CustomElementConstructor {
       super();
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(
-        ':host{display:block;height:600px}:host([auto-height]){height:auto}:host([hidden]){display:none}',
+        ':host{display:block;height:600px}:host([auto-height]:not([auto-height=false])){height:auto}:host([hidden]){display:none}',
       );
       this.#root.adoptedStyleSheets = [sheet];
       // A property that was set before the element was defined hides the accessor.
@@ -164,7 +164,9 @@ function elementClass(): CustomElementConstructor {
         scopes: this.#words('scopes') as EmbedScope[] | undefined,
         servers: this.#words('servers'),
         chrome: this.#text('chrome') === 'full' ? 'full' : 'none',
-        autoHeight: this.hasAttribute('auto-height'),
+        // Templates write a false value as text.
+        autoHeight: (this.#text('auto-height') ?? 'false') !== 'false',
+        linkBase: this.#text('link-base'),
         title: this.#text('label'),
         getToken: (request) => this.#getToken?.(request) ?? { reason: 'unavailable' },
         onConfirm: this.#onConfirm && ((request, signal) => this.#onConfirm?.(request, signal) ?? false),

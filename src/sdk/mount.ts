@@ -28,6 +28,8 @@ export interface MountOptions {
   readonly locale?: Locale | undefined;
   /** Relative to the cluster, such as `/streams`. */
   readonly route?: string | undefined;
+  /** The host's address that a route is appended to. A link that is opened in a new tab, or copied, leads there. */
+  readonly linkBase?: string | undefined;
   /** `full`: the frame shows its own navigation. Default: `none`. */
   readonly chrome?: 'full' | 'none' | undefined;
   /** The frame is as tall as its content. Otherwise it fills its element. */
@@ -72,7 +74,7 @@ export function mount(element: Element | ShadowRoot, options: MountOptions): Mou
   const { src, scopes = ['read'], chrome = 'none', autoHeight = false, servers = [], onConfirm } = options;
   let { route, locale } = options;
   let theme = options.theme && fullTheme(options.theme);
-  const address = frameAddress(src);
+  const address = frameAddress(src, options.linkBase);
   const frame = document.createElement('iframe');
   const note = document.createElement('p');
   const questions = new Map<string, AbortController>();
@@ -240,7 +242,8 @@ export function mount(element: Element | ShadowRoot, options: MountOptions): Mou
 
   // Attributes, because a host's policy may forbid styles, and so that any rule of the host overrides them.
   for (const [name, value] of Object.entries({
-    sandbox: 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox',
+    sandbox:
+      'allow-scripts allow-same-origin allow-forms allow-downloads allow-modals allow-popups allow-popups-to-escape-sandbox',
     allow: 'clipboard-write; fullscreen',
     referrerpolicy: 'no-referrer',
     loading: 'eager',
@@ -321,7 +324,7 @@ function isFromFrame(data: unknown): data is FromFrame {
   return conclave === version && typeof p === 'object' && p !== null;
 }
 
-function frameAddress(src: string): URL | null {
+function frameAddress(src: string, linkBase: string | undefined): URL | null {
   try {
     const url = new URL(src, location.href);
     const isLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/u.test(url.hostname);
@@ -329,6 +332,7 @@ function frameAddress(src: string): URL | null {
     if (!src || !isSecure || url.username + url.password + url.search + url.hash !== '') return null;
     url.pathname = url.pathname.replace(/\/?(?:(?<=\/)embed\.html)?$/u, '/embed.html');
     url.search = 'embed=1';
+    if (linkBase !== undefined) url.searchParams.set('link-base', new URL(linkBase, location.href).href);
     return url;
   } catch {
     return null;

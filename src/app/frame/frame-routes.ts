@@ -19,6 +19,13 @@ export function routeInAddress(): string | null {
   return relative(location.hash.slice(1)) ?? new URLSearchParams(location.search).get('route');
 }
 
+/** The host's page for a link that was opened outside the frame. `null`: the host has named none on a listed origin. */
+export function pageInHost(origins: readonly string[]): string | null {
+  const base = new URLSearchParams(location.search).get('link-base') ?? '';
+  const page = base.replace(/\/$/u, '') + (routeInAddress() ?? '/');
+  return origins.some((origin) => page.startsWith(`${origin}/`)) ? page : null;
+}
+
 function relative(href: string): string | null {
   return inCluster.test(href) ? href.replace(inCluster, '') : null;
 }

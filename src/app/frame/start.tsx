@@ -10,6 +10,7 @@ import { embedMessages } from '../i18n/embed-messages';
 import { preferredLanguage } from '../i18n/language';
 import { addMessages, showLanguage, startI18n } from '../i18n/start';
 import { focusEdge, reportFocusExit, reportHeight, watchWidth } from './frame-layout';
+import { pageInHost } from './frame-routes';
 import { FrameSession, type SessionMessage } from './frame-session';
 import { statusReporter } from './frame-status';
 import { FrameView } from './frame-view';
@@ -37,7 +38,9 @@ export async function startFrame(loadCode: (isReadOnly: boolean) => Promise<Fram
   const link = new HostLink(window);
   const view = new FrameView((error) => link.sendError(error));
   if (!hasHost) {
-    view.setProblem('start', 'no-host');
+    const page = origins.ok ? pageInHost(origins.value) : null;
+    if (page === null) view.setProblem('start', 'no-host');
+    else location.replace(page);
     return;
   }
   if (!origins.ok) {
