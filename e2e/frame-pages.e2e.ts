@@ -83,6 +83,9 @@ test('a tenant is not told to repair a server', async ({ page }) => {
     await page.locator('#before').focus();
     await call('navigate', guide);
     await expect(frame.getByTestId('incident-guide')).toBeVisible();
+    // Effects run after the frame that shows the guide.
+    await frame.locator('html').evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+    await expect(frame.getByTestId('incident-guide').locator(':focus')).toHaveCount(0);
     await expect(page.locator('#before')).toBeFocused();
   } finally {
     await heal(world.cluster);
