@@ -78,15 +78,18 @@ export function pageFailures(stage: Stage): void {
     await expectClean(page);
   });
 
-  test('after an upgrade the frame reloads, with its route and its draft', slow, async ({ page }) => {
+  test('after an upgrade the frame reloads, with its route and its drafts', slow, async ({ page }) => {
     const options = rig.world.serviceOptions('admin');
     const service = await startFrameService(options, rig.host.origins);
     const embedded = await open(page, {
       src: service.url,
-      scopes: ['read', 'stream-create'],
-      route: '/create/stream',
+      scopes: ['read', 'stream-create', 'publish'],
+      route: '/streams/ORDERS/NEW/publish',
       getToken: () => service.issue({ account: 'ORDERS', role: 'administrator' }),
     });
+    const body = embedded.frame.getByLabel('Body', { exact: true });
+    await body.fill('half a message');
+    await embedded.call('navigate', '/create/stream');
     const name = embedded.frame.getByLabel('Name', { exact: true });
     await name.fill('HALF');
     const starts = () => embedded.requests.filter(({ reason }) => reason === 'start').length;
@@ -102,5 +105,7 @@ export function pageFailures(stage: Stage): void {
     await expect.poll(starts).toBe(2);
     await expect(name).toHaveValue('HALF');
     expect(await name.evaluate(() => sessionStorage.length)).toBe(0);
+    await embedded.call('navigate', '/streams/ORDERS/NEW/publish');
+    await expect(body).toHaveValue('half a message');
   });
 }

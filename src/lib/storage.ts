@@ -49,6 +49,7 @@ export function withMemoryFallback(open: () => Storage): PreferenceStorage {
 const browser = { lasting: withMemoryFallback(() => localStorage), tab: withMemoryFallback(() => sessionStorage) };
 let places: Readonly<Record<keyof typeof browser, PreferenceStorage>> = browser;
 let confined: { readonly prefix: string; readonly drafts: Map<string, string> } | null = null;
+const holderListeners = new Set<() => void>();
 
 /** Kept until the browser's data is cleared. */
 export const preferences = within(() => places.lasting, '');
@@ -67,6 +68,15 @@ export function confineStorage(holder: string | null): void {
     lasting: prefix === null ? inMemory() : within(() => browser.lasting, prefix),
     tab: inMemory(confined?.drafts),
   };
+  for (const listener of holderListeners) listener();
+}
+
+/**
+ * For a module that remembers something of the user beyond its components. In a frame, `reset` is called when the first
+ * holder is signed in and when the host revokes the token, each time after the storage has changed.
+ */
+export function onHolderChange(reset: () => void): void {
+  holderListeners.add(reset);
 }
 
 /** Call just before a reload. What a frame keeps for the tab then reaches the next document, if it has the same holder. */

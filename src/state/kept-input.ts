@@ -1,6 +1,6 @@
 import { useEffect, useState, type Dispatch, type SetStateAction } from 'react';
 import * as v from 'valibot';
-import { tabStorage } from '../lib/storage';
+import { carryOverConfined, onHolderChange, tabStorage } from '../lib/storage';
 import { clusterPrefix } from './cluster-path';
 
 /**
@@ -14,8 +14,8 @@ const keyFor = (pathname: string) => `conclave.input${clusterPrefix(pathname)}`;
 const storageKey = keyFor('location' in globalThis ? location.pathname : '');
 const stored = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(v.tuple([v.string(), v.unknown()]))), []);
 
-const inputs = new Map(v.parse(stored, tabStorage.get(storageKey)));
-tabStorage.remove(storageKey);
+let inputs = takeStored();
+onHolderChange(() => (inputs = takeStored()));
 
 /** Reloads the page. The URL keeps the place, and the next page gets the kept input. */
 export function reloadWithInput(): void {
@@ -33,10 +33,6 @@ export function moveWithInput(address: URL): void {
 /** Keeps a value that JSON can represent. Bytes are left out: a file may be far larger than the storage. */
 export function keepInput(name: string, value: unknown): void {
   inputs.set(name, value);
-}
-
-export function forgetInput(): void {
-  inputs.clear();
 }
 
 /** The kept value, or `undefined` if there is none that fits the schema. */
@@ -59,7 +55,14 @@ export function useKeptState<Value>(
   return [value, setValue];
 }
 
+function takeStored(): Map<string, unknown> {
+  const text = tabStorage.get(storageKey);
+  tabStorage.remove(storageKey);
+  return new Map(v.parse(stored, text));
+}
+
 function store(key: string): void {
   const withoutBytes = (_key: string, value: unknown) => (value instanceof Uint8Array ? null : value);
   tabStorage.set(key, JSON.stringify([...inputs], withoutBytes));
+  carryOverConfined();
 }

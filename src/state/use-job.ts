@@ -2,6 +2,7 @@ import { useMemo, useSyncExternalStore } from 'react';
 import type { JobReport, JobRequest } from '../domain/account/queries/client-queries';
 import { nameInConfig } from '../domain/actions/commands/config-name';
 import { streamPlace } from '../domain/base/ids';
+import { onHolderChange } from '../lib/storage';
 import type { EngineClient } from './engine-client';
 import { useEngine } from './engine-context';
 import { followJob, type JobHandle, type JobView } from './follow-job';
@@ -81,7 +82,8 @@ function workOf({ kind, args }: BoardOrder): WorkInProgress {
   };
 }
 
-const boards = new WeakMap<EngineClient, JobBoard>();
+let boards = new WeakMap<EngineClient, JobBoard>();
+onHolderChange(() => (boards = new WeakMap()));
 
 function boardOf(engine: EngineClient): JobBoard {
   const board = boards.get(engine) ?? new JobBoard();

@@ -5,7 +5,6 @@ import type { EmbedConfig } from '../../sdk/protocol';
 import { EngineProvider } from '../../state/engine-context';
 import { FlowsProvider, type Flows } from '../../state/flows';
 import { frameSettings } from '../../state/frame';
-import { forgetInput } from '../../state/kept-input';
 import { watchOwnActions } from '../../state/own-actions';
 import { queries } from '../../state/queries';
 import type { TokenSignIn } from '../../state/token-sign-in';
@@ -127,7 +126,6 @@ export class FrameSession {
     for (const stop of this.#stops) stop();
     this.#leave();
     forgetConfined();
-    forgetInput();
     view.setProblem('start', 'signed-out');
     reportStatus({ state: 'auth' });
     void this.#keeper.stop().finally(() => signIn.client.close());

@@ -1,6 +1,6 @@
 import type { DurationMs } from '../../domain/base/time';
-import { carryOverConfined } from '../../lib/storage';
 import type { EngineClient } from '../../state/engine-client';
+import { reloadWithInput } from '../../state/kept-input';
 import { workInProgress } from '../../state/work-in-progress';
 
 const checkInterval: DurationMs = 1000;
@@ -14,8 +14,7 @@ export function reloadOnNewBuild(client: EngineClient): () => void {
   const timer = setInterval(() => {
     if (!client.state.getState().wrongBuild || isInUse() || (isReloaded && performance.now() < betweenReloads)) return;
     clearInterval(timer);
-    carryOverConfined();
-    location.reload();
+    reloadWithInput();
   }, checkInterval);
   return () => clearInterval(timer);
 }

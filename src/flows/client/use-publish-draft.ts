@@ -2,11 +2,13 @@ import { useState } from 'react';
 import * as v from 'valibot';
 import { emptyDraft, type PublishDraft } from '../../domain/account/queries/publish-draft';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { onHolderChange } from '../../lib/storage';
 import { keepInput, keptInput } from '../../state/kept-input';
 import { keptFile } from './kept-file';
 
 /** Drafts survive navigation. */
 const drafts = new Map<string, PublishDraft>();
+onHolderChange(() => drafts.clear());
 
 const text = v.string();
 const keptDraft = v.object({

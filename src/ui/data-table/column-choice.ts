@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { isRecord } from '../../lib/is-record';
-import { preferences } from '../../lib/storage';
+import { onHolderChange, preferences } from '../../lib/storage';
 
 /**
  * The columns that the user has shown (`true`) or hidden, by id. Only departures from the default are kept, so a column
@@ -34,6 +34,7 @@ const keyOf = (table: string) => `conclave.columns.${table}`;
 
 /** Shared by all tables of one name, and still right if the browser's storage is full. */
 const choices = new Map<string, ColumnChoice>();
+onHolderChange(() => choices.clear());
 const listeners = new Set<() => void>();
 
 function subscribe(listener: () => void): () => void {

@@ -1,3 +1,5 @@
+import { onHolderChange } from '../../lib/storage';
+
 /** Measuring text is slower than drawing it, so up to this many results are cached per font. */
 const maxCachedTexts = 4_000;
 
@@ -8,6 +10,7 @@ interface FontCache {
 }
 
 const fonts = new Map<string, FontCache>();
+onHolderChange(clearTextWidthCache);
 
 /** Draws text on a canvas. Sets the font only when it changes, because browsers parse it each time. */
 export class CanvasTextWriter {
