@@ -82,6 +82,7 @@ test('a token admits its person alone, whatever else the request carries, and sh
     .map((name) => join(service.stateFolder, name))
     .map((path) => `${path}\n${statSync(path).isFile() ? readFileSync(path, 'utf8') : ''}`);
   const sent = inspect([frame.messages, refused], { depth: null, maxArrayLength: null, maxStringLength: null });
+  expect(service.output()).toContain(`Frame token issued: id=${token.id} `);
   const everything = [service.output(), sent, ...stored].join('\n');
   expect([token.value, service.adminToken].some((secret) => everything.includes(secret))).toBe(false);
 

@@ -51,14 +51,13 @@ export async function startService(
     setup.metricsToken,
   );
   const sockets = new PageSockets(gate, clusters);
+  const routes = { pages: setup.pages, gate, sockets, clusters, walls, frameTokens, metrics, terminal };
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
-    route({ pages: setup.pages, gate, sockets, clusters, walls, frameTokens, metrics }, request, response).catch(
-      (error: unknown) => {
-        if (!request.readableAborted) fault(error);
-        response.destroy();
-      },
-    );
+    route(routes, request, response).catch((error: unknown) => {
+      if (!request.readableAborted) fault(error);
+      response.destroy();
+    });
   });
 
   const stop = async () => {

@@ -19,6 +19,8 @@ export interface Admission {
   readonly session: string;
   /** Whether the session still exists, with the same rights. */
   readonly isStillValid: () => Promise<boolean>;
+  /** Valid for a few minutes only, after which the page must be admitted again. Nothing that lasts may depend on it. */
+  readonly isBrief?: boolean;
   /** Ends the session, and returns the `Set-Cookie` header that removes it. Absent if the service cannot end it. */
   readonly signOut?: () => Promise<string>;
   /** A `Set-Cookie` header that extends a session which must not expire while it is in use. */

@@ -52,13 +52,14 @@ export function proxyWay(
       if (name.includes(',') || !isName(name) || lists.length > 1) return err(badIdentity);
       const groups = lists.flatMap((list) => list.split(',')).map((group) => group.trim());
       // Each page is a session of its own, so that another browser of the same person does not keep it open.
-      return admitWhile(`proxy:${name}:${target.searchParams.get('page') ?? randomUUID()}`, () => {
+      const admitted = await admitWhile(`proxy:${name}:${target.searchParams.get('page') ?? randomUUID()}`, () => {
         if (performance.now() - at >= proxyLease) return null;
         const file = roles();
         if (!file.ok) return err(unreadable);
         const rights = rightsOf(name, groups, file.value);
         return rights === undefined ? err(noRole(name)) : ok({ name, ...rights });
       });
+      return admitted?.ok === true ? ok({ ...admitted.value, isBrief: true }) : admitted;
     },
   };
 }

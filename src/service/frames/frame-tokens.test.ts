@@ -38,7 +38,7 @@ it('admits to its own cluster until it expires, and is forgotten a day later', a
 it('is revoked only in its own cluster, and ends with its issuer', async () => {
   const { world, tokens, issue } = setUp();
   const [eu, us] = [issue(), issue(alice, 'us')];
-  expect([tokens.revoke('eu', () => true), tokens.revoke('eu', () => true)]).toEqual([1, 0]);
+  expect([tokens.revoke('eu', () => true), tokens.revoke('eu', () => true)]).toMatchObject([[{ id: eu.id }], []]);
   expect([await eu.holder(), await us.holder()]).toEqual([err('revoked'), ok(alice)]);
   world.isIssuerValid = false;
   expect(await us.holder()).toEqual(err('revoked'));

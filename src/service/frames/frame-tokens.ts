@@ -29,8 +29,12 @@ export interface IssuedToken {
   readonly expiresAt: number;
 }
 
-interface KeptToken extends TokenOrder {
+/** What may be told of a token. */
+export interface TokenFacts extends Pick<TokenOrder, 'person' | 'lifetime'> {
   readonly id: string;
+}
+
+interface KeptToken extends TokenOrder, TokenFacts {
   readonly holder: string;
   readonly expiresAt: number;
   isRevoked: boolean;
@@ -74,14 +78,14 @@ export class FrameTokens {
     return this.now() < token.expiresAt ? ok(token.person) : err('expired');
   }
 
-  /** Returns how many of the cluster's tokens it ended. */
-  revoke(cluster: string, isMeant: (token: Pick<KeptToken, 'id' | 'person'>) => boolean): number {
+  /** Returns the cluster's tokens that it ended. */
+  revoke(cluster: string, isMeant: (token: TokenFacts) => boolean): readonly TokenFacts[] {
     const now = this.now();
     const meant = [...this.#kept.values()].filter(
       (token) => token.cluster === cluster && isCurrent(token, now) && isMeant(token),
     );
     for (const token of meant) token.isRevoked = true;
-    return meant.length;
+    return meant;
   }
 }
 

@@ -5,10 +5,17 @@ import type { Admission, HttpRefusal } from '../access/admission';
 import { noTenants } from '../access/refusals';
 import type { HttpCall } from '../http/place';
 import { refuse, sendJson } from '../http/reply';
+import { terminalOf, type Terminal } from '../terminal';
 import { tokenLimits, type FrameTokens, type IssuedToken } from './frame-tokens';
+import { tokenLine } from './token-log';
 import { readTokenRequest } from './token-request';
 
 export const frameTokensPath = '/frame-tokens';
+
+export interface TokensRouteDeps {
+  readonly frameTokens: FrameTokens;
+  readonly terminal: Terminal;
+}
 
 const maxBodyBytes = 4096;
 
@@ -22,6 +29,10 @@ const tooLong: HttpRefusal = {
   headers: { Connection: 'close' },
 };
 const otherAccount: HttpRefusal = { status: 403, text: 'You can issue tokens only for your own account.' };
+const briefIssuer: HttpRefusal = {
+  status: 403,
+  text: 'A sign-in through the proxy cannot issue frame tokens, because they would end with it within minutes. Send an administrator\'s token of --auth-tokens, as "Authorization: Bearer TOKEN".',
+};
 const invalidQuery: HttpRefusal = {
   status: 400,
   text: "Name a token as /frame-tokens/ID, or a person's as /frame-tokens?name=NAME, optionally with &account=ACCOUNT.",
@@ -39,30 +50,33 @@ const tooMany: Readonly<Record<keyof typeof tokenLimits, HttpRefusal>> = {
  * Issues and revokes the tokens of the cluster under whose path it is asked. The issuer is an administrator without
  * scopes, so only an account can limit what it gives.
  */
-export async function serveFrameTokens(tokens: FrameTokens, call: HttpCall, issuer: Admission): Promise<void> {
+export async function serveFrameTokens(deps: TokensRouteDeps, call: HttpCall, issuer: Admission): Promise<void> {
   const { request, response, target } = call;
   const isIssue = request.method === 'POST' && target.pathname === frameTokensPath;
-  const result = isIssue ? await issue(tokens, call, issuer) : revoke(tokens, call, issuer.person);
+  const result = isIssue ? await issue(deps, call, issuer) : revoke(deps, call, issuer.person);
   if (result.ok) sendJson(response, result.value, isIssue ? 201 : 200);
   else refuse(response, result.error);
 }
 
 async function issue(
-  tokens: FrameTokens,
+  { frameTokens, terminal }: TokensRouteDeps,
   { request, cluster }: HttpCall,
   issuer: Admission,
 ): Promise<Result<IssuedToken, HttpRefusal>> {
+  if (issuer.isBrief === true) return err(briefIssuer);
   if (!(Number(request.headers['content-length']) <= maxBodyBytes)) return err(tooLong);
   const asked = readTokenRequest(await text(request));
   if (!asked.ok) return err({ status: 400, text: asked.error });
   if (!isWithin(issuer.person, asked.value.person)) return err(otherAccount);
   if (asked.value.person.account !== undefined && cluster.hasSharedPrefix) return err(noTenants);
-  const issued = tokens.issue({ ...asked.value, cluster: cluster.id, isIssuerValid: issuer.isStillValid });
-  return issued.ok ? issued : err(tooMany[issued.error]);
+  const issued = frameTokens.issue({ ...asked.value, cluster: cluster.id, isIssuerValid: issuer.isStillValid });
+  if (!issued.ok) return err(tooMany[issued.error]);
+  terminalOf(cluster.label, terminal).say(tokenLine('issued', issuer.person, { ...asked.value, id: issued.value.id }));
+  return issued;
 }
 
 function revoke(
-  tokens: FrameTokens,
+  { frameTokens, terminal }: TokensRouteDeps,
   { request, target, cluster }: HttpCall,
   issuer: Person,
 ): Result<{ readonly revoked: number }, HttpRefusal> {
@@ -73,11 +87,12 @@ function revoke(
   if (!isValid) return err(invalidQuery);
   const isNamed = (person: Person) =>
     person.name === name?.normalize() && (account === undefined || person.account === account);
-  const revoked = tokens.revoke(
+  const revoked = frameTokens.revoke(
     cluster.id,
     (token) => isWithin(issuer, token.person) && (token.id === id || isNamed(token.person)),
   );
-  return ok({ revoked });
+  for (const token of revoked) terminalOf(cluster.label, terminal).say(tokenLine('revoked', issuer, token));
+  return ok({ revoked: revoked.length });
 }
 
 function isWithin(issuer: Person, person: Person): boolean {

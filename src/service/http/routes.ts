@@ -6,8 +6,7 @@ import { holderKey } from '../access/holder';
 import { listClusters } from '../clusters/cluster-list';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
-import type { FrameTokens } from '../frames/frame-tokens';
-import { frameTokensPath, serveFrameTokens } from '../frames/tokens-route';
+import { frameTokensPath, serveFrameTokens, type TokensRouteDeps } from '../frames/tokens-route';
 import { metricsType } from '../metrics';
 import type { ServedClusters } from '../served-cluster';
 import { serveOutsideClusters } from './cluster-paths';
@@ -21,14 +20,13 @@ import { end } from './respond.mjs';
 import { serveSession } from './session-route';
 import { sendFile } from './static-files.mjs';
 
-export interface RouteDeps {
+export interface RouteDeps extends TokensRouteDeps {
   /** The built pages. They hold no data, and are what tells a browser how to sign in, so anyone may load them. */
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly gate: Gate;
   readonly sockets: PageSockets;
   readonly clusters: ServedClusters;
   readonly walls: Walls;
-  readonly frameTokens: FrameTokens;
   readonly metrics: () => string;
 }
 
@@ -74,7 +72,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   else if (path === '/walls' || path.startsWith('/walls/'))
     await guarded('manageWalls', ({ person }) => serveWalls(deps, call, person));
   else if (path === frameTokensPath || path.startsWith(`${frameTokensPath}/`))
-    await guarded('issueFrameTokens', (issuer) => serveFrameTokens(deps.frameTokens, call, issuer));
+    await guarded('issueFrameTokens', (issuer) => serveFrameTokens(deps, call, issuer));
   else if (path.startsWith(`/${filesPath}`))
     await guarded('transferFiles', ({ person }) =>
       serveFileRequest(cluster.files, holderKey(person), target, request, response),

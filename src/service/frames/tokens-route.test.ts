@@ -1,0 +1,75 @@
+import { ServerResponse } from 'node:http';
+import { BlockList } from 'node:net';
+import { expect, it, vi } from 'vitest';
+import { ok } from '../../lib/result';
+import { requestFrom } from '../../testing/http-request';
+import type { Admission } from '../access/admission';
+import { proxyWay } from '../access/proxy-way';
+import type { Place } from '../http/place';
+import type { ServedCluster } from '../served-cluster';
+import { FrameTokens, type IssuedToken } from './frame-tokens';
+import { serveFrameTokens } from './tokens-route';
+
+const backEnd: Admission = {
+  person: { name: 'backend', role: 'administrator' },
+  session: 'secret',
+  isStillValid: () => Promise.resolve(true),
+};
+const dana = { name: 'dana', role: 'operator', account: 'ORDERS', scopes: ['read', 'publish'] };
+
+function setUp(label: string | null = null) {
+  const lines: string[] = [];
+  const terminal = { say: (line: string) => void lines.push(line), warn: vi.fn(), explain: vi.fn() };
+  const deps = { frameTokens: new FrameTokens(() => 0), terminal };
+  const cluster = { id: 'eu', label, hasSharedPrefix: false } as ServedCluster;
+  const ask = async (method: string, rest: string, body: object = {}, issuer = backEnd) => {
+    const request = Object.assign(requestFrom('127.0.0.1'), { method, headers: { 'content-length': '100' } });
+    request.push(JSON.stringify(body));
+    request.push(null);
+    const response = new ServerResponse(request);
+    const end = vi.spyOn(response, 'end');
+    const target = new URL(`http://service/frame-tokens${rest}`);
+    await serveFrameTokens(deps, { request, response, target, cluster }, issuer);
+    return { status: response.statusCode, text: String(end.mock.calls[0]?.[0]) };
+  };
+  const issue = async (body: object) => JSON.parse((await ask('POST', '', body)).text) as IssuedToken;
+  return { lines, ask, issue };
+}
+
+it('refuses to issue for an administrator whom a proxy admitted, who may still revoke', async () => {
+  const proxies = new BlockList();
+  proxies.addAddress('127.0.0.1');
+  const roles = () => ok(new Map([['bob', { role: 'administrator' } as const]]));
+  const way = proxyWay({ userHeader: 'user', groupsHeader: undefined, roles }, proxies, { warn: vi.fn() });
+  const place = { target: new URL('http://service/') } as Place;
+  const decision = await way.admit(requestFrom('127.0.0.1', { user: ['bob'] }), place);
+  const bob = decision?.ok === true ? decision.value : expect.unreachable();
+  const { ask, issue } = setUp();
+  const { status, text } = await ask('POST', '', dana, bob);
+  expect([status, text]).toEqual([403, expect.stringContaining('--auth-tokens')]);
+  await issue(dana);
+  expect(await ask('DELETE', '?name=dana', {}, bob)).toEqual({ status: 200, text: '{"revoked":1}' });
+});
+
+it('logs one line for each token that is issued or revoked, and none for a request that changes nothing', async () => {
+  const { lines, ask, issue } = setUp('eu');
+  const first = await issue(dana);
+  const second = await issue({ name: 'dana', role: 'viewer', account: null, expiresIn: 60 });
+  await ask('POST', '', { ...dana, role: 'king' });
+  await ask('DELETE', '?name=dana', {}, { ...backEnd, person: { name: 'eve', role: 'administrator' } });
+  await ask('DELETE', `/${first.id}`);
+  const ofFirst = 'for="dana" account="ORDERS" role=operator scopes=read,publish life=600s';
+  const ofSecond = 'for="dana" account=* role=viewer scopes=* life=60s';
+  expect(lines).toEqual([
+    `[eu] Frame token issued: id=${first.id} by="backend" ${ofFirst}`,
+    `[eu] Frame token issued: id=${second.id} by="backend" ${ofSecond}`,
+    `[eu] Frame token revoked: id=${first.id} by="eve" ${ofFirst}`,
+    `[eu] Frame token revoked: id=${second.id} by="eve" ${ofSecond}`,
+  ]);
+});
+
+it('logs a name so that it cannot pass for another field or line', async () => {
+  const { lines, issue } = setUp();
+  await issue({ ...dana, name: '张伟" role=viewer\u2028x' });
+  expect(lines).toEqual([expect.stringContaining(String.raw` for="张伟\" role=viewer\u2028x" account=`)]);
+});
