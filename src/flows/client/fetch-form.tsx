@@ -43,6 +43,8 @@ export function FetchForm({ config, disabled, isFetching, question, onFetch, onG
   const groups = config?.priorityGroups ?? [];
   const group = groups.find((name) => name === chosen) ?? groups[0] ?? null;
   const order = wanted === null || seconds === null ? null : { batch: wanted, wait: seconds * 1000, group };
+  const batchError = wanted === null ? t('client:fetch.batchInvalid', { max: limits.batch }) : undefined;
+  const waitError = seconds === null ? t('client:fetch.waitInvalid', { max: limits.wait }) : undefined;
   return (
     <form noValidate className="flex flex-wrap items-end gap-3" onSubmit={(event) => event.preventDefault()}>
       {group !== null && (
@@ -60,7 +62,7 @@ export function FetchForm({ config, disabled, isFetching, question, onFetch, onG
           label={t('client:fetch.batch')}
           inputMode="numeric"
           value={batchText}
-          error={wanted === null ? t('client:fetch.batchInvalid', { max: limits.batch }) : undefined}
+          error={batchError}
           onChange={(event) => setBatch(event.target.value)}
         />
       </div>
@@ -70,7 +72,7 @@ export function FetchForm({ config, disabled, isFetching, question, onFetch, onG
           inputMode="numeric"
           title={t('client:fetch.waitHint')}
           value={waitText}
-          error={seconds === null ? t('client:fetch.waitInvalid', { max: limits.wait }) : undefined}
+          error={waitError}
           onChange={(event) => setWait(event.target.value)}
         />
       </div>
@@ -81,7 +83,8 @@ export function FetchForm({ config, disabled, isFetching, question, onFetch, onG
           type="submit"
           look="primary"
           data-testid="fetch"
-          disabled={disabled || order === null}
+          disabled={disabled}
+          refused={batchError ?? waitError}
           question={() => question(wanted ?? 0)}
           onConfirm={() => order !== null && onFetch(order)}
         >
