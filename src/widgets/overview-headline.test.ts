@@ -249,7 +249,7 @@ describe('the overview headline', () => {
 
   it('does not mistake streams that are still loading for no streams', () => {
     const before = { ...noSingles, streams: 0, replicated: 0, surviveOne: 0 };
-    expect(reported({ ...before, reading: { read: 0, of: 0 } })).toBe('Checking. Streams are loading (0%).');
+    expect(reported({ ...before, reading: { read: 0, of: null } })).toBe('Checking. Streams are loading.');
   });
 });
 

@@ -165,7 +165,8 @@ function metaGroups(t: Translate, { metas, summary, tenant }: OverviewHeadlineIn
 }
 
 function beingRead(t: Translate, { reading, readingConsumers }: Summary): readonly string[] {
-  const shareOf = ({ read, of }: LoadProgress) => ({ share: formatShare(of === 0 ? 0 : read / of) });
+  const shareOf = ({ read, of }: LoadProgress) => ({ share: formatShare(of === null ? null : read / of) });
+  if (reading?.of === null) return [t('overview:sentence.readingUncounted')];
   if (reading !== null) return [t('overview:sentence.reading', shareOf(reading))];
   return readingConsumers === null ? [] : [t('overview:sentence.readingConsumers', shareOf(readingConsumers))];
 }

@@ -59,7 +59,7 @@ function ReadingChip({ reading: { read, of } }: { readonly reading: LoadProgress
     <Tooltip text={t('model:reading.rest')}>
       <span data-testid="reading" data-state="unknown" data-read={read} data-of={of} className="inline-flex">
         <Chip tone="unknown" className="normal-case">
-          {t('model:reading.chip', { share: formatShare(of === 0 ? 0 : read / of) })}
+          {of === null ? t('model:reading.uncounted') : t('model:reading.chip', { share: formatShare(read / of) })}
         </Chip>
         <MarkExportsPartial />
       </span>

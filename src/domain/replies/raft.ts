@@ -17,8 +17,8 @@ export interface PeerFacts {
   readonly offline: boolean;
   /** Time since the responder last saw the peer; `null` for 0 (unknown) and for garbage values (> 1e16 ns). */
   readonly active: DurationMs | null;
-  /** Raft log entries, not messages. The server omits it at 0. */
-  readonly lag: Count;
+  /** Raft log entries, not messages. The server omits it at 0. `null`: withheld from a tenant. */
+  readonly lag: Count | null;
   /** 2.15: assigned, but not yet (or no longer) a peer of the Raft group. */
   readonly pending: boolean;
 }

@@ -89,6 +89,7 @@ export default {
   },
   reading: {
     chip: 'Loading streams: {{share}}',
+    uncounted: 'Loading streams',
     rest: 'Some accounts are still loading. Counts and lists are incomplete until they finish.',
     none: 'No streams so far. Still loading.',
     consumers: 'Loading consumers: {{read}} of {{of}}',

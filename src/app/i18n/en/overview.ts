@@ -80,6 +80,7 @@ export default {
       },
     },
     reading: 'Streams are loading ({{share}}).',
+    readingUncounted: 'Streams are loading.',
     readingConsumers: 'Consumers are loading ({{share}}).',
     none: 'There are no streams.',
     noneKnown: 'No streams found.',

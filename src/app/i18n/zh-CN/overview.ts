@@ -62,6 +62,7 @@ export default {
       },
     },
     reading: '正在加载流（{{share}}）。',
+    readingUncounted: '正在加载流。',
     readingConsumers: '正在加载消费者（{{share}}）。',
     none: '目前没有流。',
     noneKnown: '未发现流。',

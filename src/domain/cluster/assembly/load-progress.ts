@@ -20,5 +20,5 @@ export function loadProgressOf({ snapshots }: AssemblyContext): LoadProgress {
     of += facts.totals?.value.streams ?? 0;
     for (const { latest } of facts.accounts.values()) read += latest.streams.size;
   }
-  return { read: Math.min(read, of), of };
+  return of === 0 ? { read, of: null } : { read: Math.min(read, of), of };
 }

@@ -72,7 +72,7 @@ function tenantMeta(report: ServerFacts['meta']): ServerFacts['meta'] {
 }
 
 function tenantPeer({ name, peer, offline, active, pending }: PeerFacts): PeerFacts {
-  return { name, peer, current: !offline, offline, active, lag: 0, pending };
+  return { name, peer, current: !offline, offline, active, lag: null, pending };
 }
 
 /** What could not be decoded may be another account's, and response times show a server's load. */

@@ -55,16 +55,16 @@ export interface Summary {
   /** Progress in loading the accounts; `null` when done. */
   readonly reading: LoadProgress | null;
   /** Progress in loading the known streams' consumers; `null` when done. */
-  readonly readingConsumers: LoadProgress | null;
+  readonly readingConsumers: LoadProgress<number> | null;
   /** Accounts whose streams on unresponsive servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
 }
 
 /** How much has been loaded of what the servers count. */
-export interface LoadProgress {
+export interface LoadProgress<Total = number | null> {
   readonly read: number;
-  /** From the servers' own totals. */
-  readonly of: number;
+  /** From the servers' own totals. `null`: there are none, as for a tenant. */
+  readonly of: Total;
 }
 
 /** Streams that cannot be written to. An ordinary election does not count. */

@@ -43,7 +43,7 @@ export function contactStatus(row: PeerFacts | null): ContactStatus {
  * is not responding, or not seen by the leader, never counts as in sync.
  */
 export function logStatus(row: PeerFacts | null, responding: boolean): LogStatus {
-  if (!row) return { kind: 'unknown', lastEntries: null };
+  if (row?.lag == null) return { kind: 'unknown', lastEntries: null };
   const behind = compare(row.lag, 0) > 0;
   const contact = contactStatus(row).kind;
   if (!responding || contact === 'lost' || contact === 'unknown')
