@@ -137,6 +137,29 @@ test('across the expiry of two JWTs, the page shows no break and its jobs go on'
   expect(await frame.locator('html').evaluate(() => indexedDB.databases())).toEqual([]);
 });
 
+test('an upload that outlasts its JWT says so, and leaves nothing', { tag: '@full' }, async ({ page }) => {
+  const files = await askUntilAnswered('the store', () => orders.jetstream({ timeout: 2000 }).views.os('files'));
+  const scopes = ['read', 'messages', 'publish', 'stream-delete'];
+  await open(page, (person, key) => jwts(16).issue({ ...person, scopes }, key), '/objects');
+  const frame = frameOf(page);
+  await frame.getByRole('link', { name: 'files' }).click();
+  await frame.getByRole('button', { name: 'Upload file…' }).click();
+  // The second read of the file never ends.
+  await page.workers()[0]!.evaluate(() => {
+    const read = Reflect.get(Blob.prototype, 'arrayBuffer');
+    Blob.prototype.arrayBuffer = function () {
+      return this.size === 1234 ? new Promise(() => undefined) : read.call(this);
+    };
+  });
+  const file = { name: 'slow.bin', mimeType: 'text/plain', buffer: Buffer.alloc(256 * 1024 + 1234) };
+  await frame.getByRole('dialog').getByLabel('File').setInputFiles(file);
+  await frame.getByRole('dialog').getByRole('button', { name: 'Upload', exact: true }).click();
+  await answerHost(page, 'slow.bin');
+  await expect.poll(async () => (await files.status()).size).toBeGreaterThan(0);
+  await expect(frame.getByTestId('upload-state')).toContainText('expired before the transfer', { timeout: 40_000 });
+  expect((await files.status()).size).toBe(0);
+});
+
 test('a JWT for another key is refused', async ({ page }) => {
   const errors = hostErrors(page);
   await open(page, (person) => jwts().issue(person, createUser().getPublicKey()));
@@ -177,8 +200,19 @@ test('a revoked user is signed out at once', async ({ page }) => {
 test('servers that refuse the origin are not taken for a bad token', async ({ page }) => {
   const errors = hostErrors(page);
   await open(page, jwts().issue, '/streams', pages.url.replace('127.0.0.1', 'localhost'));
-  await expectTold(page, errors, 'origin-refused');
+  await expectTold(page, errors, 'websocket-failed');
   await expect(frameOf(page).getByRole('alert')).toContainText('allowed_origins');
+});
+
+test('a policy that forbids the WebSocket is named', { tag: '@full' }, async ({ page }) => {
+  const errors = hostErrors(page);
+  pages.setWsOrigins([]);
+  try {
+    await open(page, jwts().issue);
+    await expectTold(page, errors, 'websocket-blocked');
+  } finally {
+    pages.setWsOrigins(cluster.servers.map(({ wsUrl }) => wsUrl));
+  }
 });
 
 test('a worker that stops responding is replaced, with a new key and a new JWT', { tag: '@full' }, async ({ page }) => {

@@ -83,6 +83,9 @@ it.each([
   ['wrongPassword', 'refused'],
   ['expiredCredentials', 'expired'],
   ['permissionsMissing', 'permissionsMissing'],
+  ['unreachable', 'socketFailed'],
+  ['blockedByPolicy', 'socketBlocked'],
+  ['mixedContent', 'socketBlocked'],
   ['noReply', 'unreachable'],
 ] as const)('reports %s as %s', async (code, refusal) => {
   failure = { code: 'connect', problem: { code, url: null, detail: null } };

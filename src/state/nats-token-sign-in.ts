@@ -134,12 +134,12 @@ function problemRefusal({ code, detail }: ConnectProblem): TokenRefusal {
     case 'inboxRefused':
     case 'jetstreamDisabled':
       return 'permissionsMissing';
-    // A browser reports a refused origin exactly as it does a closed port.
     case 'unreachable':
-      return 'originRefused';
-    case 'invalidUrl':
+      return 'socketFailed';
     case 'mixedContent':
     case 'blockedByPolicy':
+      return 'socketBlocked';
+    case 'invalidUrl':
     case 'unreadable':
     case 'connectionLimit':
     case 'noReply':

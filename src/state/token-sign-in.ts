@@ -22,8 +22,10 @@ export type TokenRefusal =
   | 'otherHolder'
   /** The user may not see its account's streams. */
   | 'permissionsMissing'
-  /** The servers' `allowed_origins` does not include the frame's origin. */
-  | 'originRefused'
+  /** No WebSocket opened. A browser reports a refused origin exactly as it does a closed port. */
+  | 'socketFailed'
+  /** The browser does not allow the WebSocket. */
+  | 'socketBlocked'
   | 'unreachable';
 
 /** Signs a frame in with its host's tokens. Each home of the engine has one. */

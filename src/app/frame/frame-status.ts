@@ -4,7 +4,7 @@ import type { Status } from '../../sdk/protocol';
 import type { EngineState } from '../../state/engine-client';
 import { stalenessOf } from '../../state/use-engine-state';
 import type { Send } from './host-link';
-import type { TokenState } from './token-keeper';
+import { connectionProblems, type TokenState } from './token-keeper';
 
 export type FrameStatus = Omit<Status, 'sinceMs'>;
 
@@ -13,7 +13,7 @@ export function statusOf(token: TokenState, engine: EngineState, cluster: Cluste
   if (!token.isSignedIn) {
     const why = token.failed ?? token.lost;
     if (why === null) return { state: 'connecting' };
-    return { state: why === 'unreachable' || why === 'origin-refused' ? 'offline' : 'auth' };
+    return { state: connectionProblems.includes(why) ? 'offline' : 'auth' };
   }
   if (cluster === null) return { state: 'connecting' };
   if (stalenessOf(engine) === null) return { state: 'live', cluster: cluster.name, worst: worstState(cluster).mark };

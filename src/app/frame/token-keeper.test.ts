@@ -164,7 +164,8 @@ test.each([
   ['wrongKind', 'token-wrong-kind', 'refused'],
   ['otherHolder', 'token-other-holder', 'refused'],
   ['permissionsMissing', 'permissions-missing', 'refused'],
-  ['originRefused', 'origin-refused', 'start'],
+  ['socketFailed', 'websocket-failed', 'start'],
+  ['socketBlocked', 'websocket-blocked', 'start'],
   ['unreachable', 'unreachable', 'start'],
 ] as const)('the refusal %s is the error %s', async (refusal, code, reason) => {
   const { seen, give } = await start();

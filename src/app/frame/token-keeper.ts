@@ -23,9 +23,13 @@ const refusalCodes: Readonly<Record<TokenRefusal, ProblemCode>> = {
   wrongKind: 'token-wrong-kind',
   otherHolder: 'token-other-holder',
   permissionsMissing: 'permissions-missing',
-  originRefused: 'origin-refused',
+  socketFailed: 'websocket-failed',
+  socketBlocked: 'websocket-blocked',
   unreachable: 'unreachable',
 };
+
+/** With these, nobody has judged the token. */
+export const connectionProblems: readonly ProblemCode[] = ['websocket-failed', 'websocket-blocked', 'unreachable'];
 
 const errorCodes: Readonly<Record<TokenError['reason'], ProblemCode>> = {
   denied: 'token-denied',
@@ -134,9 +138,9 @@ export class TokenKeeper {
     const taken = await this.#deps.signIn.take({ kind, value });
     if (this.#isStopped) return this.#deps.signIn.signOut();
     if (!taken.ok) {
-      const isJudged = taken.error !== 'unreachable' && taken.error !== 'originRefused';
-      if (isJudged) this.#reason = taken.error === 'expired' ? 'expired' : 'refused';
-      this.#fail(refusalCodes[taken.error]);
+      const code = refusalCodes[taken.error];
+      if (!connectionProblems.includes(code)) this.#reason = taken.error === 'expired' ? 'expired' : 'refused';
+      this.#fail(code);
       return;
     }
     this.#acceptedAt = performance.now();

@@ -25,6 +25,7 @@ import { failureOf, refusalOf } from './api-request';
 import { withSink } from './file-sink';
 import type { JobStarter } from './jobs';
 import { ownConnection } from './own-connection';
+import { untilExpiry } from './until-expiry';
 
 /**
  * Deadline for the first response (ms). A server responds within about 10 ms, but before 2.15 it first scans all its
@@ -53,7 +54,9 @@ export function backupJob(
     return {
       report: () => ({ report: backup.report }),
       run: () =>
-        withSink(page, (sink) => backup.run(transport.value, deps.clock, build(...tokens), args, sink, signal)),
+        untilExpiry(transport.value, () =>
+          withSink(page, (sink) => backup.run(transport.value, deps.clock, build(...tokens), args, sink, signal)),
+        ),
       link: transport.value,
     };
   });

@@ -13,6 +13,7 @@ import { withSink } from './file-sink';
 import type { JobStarter } from './jobs';
 import { entryAt, readRow, Transfer } from './objects';
 import { clientFailure, ownBucket } from './own-connection';
+import { untilExpiry } from './until-expiry';
 
 interface WantedObject {
   readonly entry: string;
@@ -33,7 +34,10 @@ export function downloadJob(
     const transfer = new Transfer('download', args.name, 0, changed);
     return {
       report: () => ({ report: transfer.report }),
-      run: () => withSink(page, (sink) => download(transport, place, args, { transfer, sink }, signal)),
+      run: () =>
+        untilExpiry(transport, () =>
+          withSink(page, (sink) => download(transport, place, args, { transfer, sink }, signal)),
+        ),
       link: transport,
     };
   });

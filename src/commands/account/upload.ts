@@ -10,6 +10,7 @@ import type { JobStarter } from './jobs';
 import { entryAt, readRow, rowOf, Transfer } from './objects';
 import { clientFailure, writableObjectStore } from './own-connection';
 import { cleanUpChunks } from './purge-chunks';
+import { untilExpiry } from './until-expiry';
 
 /** Uploads a file to a store. An interrupted upload leaves nothing behind, provided the store can be reached. */
 export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryFailure> {
@@ -20,7 +21,7 @@ export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Re
     const transfer = new Transfer('upload', args.name, args.content.size, changed);
     return {
       report: () => ({ report: transfer.report }),
-      run: () => upload(deps, transport, place, args, transfer, signal),
+      run: () => untilExpiry(transport, () => upload(deps, transport, place, args, transfer, signal)),
       link: transport,
     };
   });

@@ -38,10 +38,11 @@ export function describeQueryFailure(t: Translate, failure: AccountQueryFailure 
       const plain = explainedErrorCodes.find((one) => one === String(code));
       return plain === undefined ? refusal : joinSentences([t(`client:error.${plain}`), refusal]);
     }
+    case 'connectionLost':
+      return t(failure.isExpired === true ? 'client:failure.expired' : 'client:failure.connectionLost');
     case 'noAccess':
     case 'needsConnection':
     case 'notLive':
-    case 'connectionLost':
     case 'silent':
     case 'outcomeUnknown':
     case 'nobodyListens':

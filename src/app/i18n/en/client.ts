@@ -16,6 +16,8 @@ export default {
     needsConnection: 'This needs a connection to the account.',
     notLive: 'The connection to the account is down. Nothing was sent.',
     connectionLost: 'The connection was lost before the operation finished.',
+    expired:
+      'The credentials of the connection expired before the transfer finished. Try again, or ask your administrator for credentials that last longer.',
     silent: 'The request timed out.',
     outcomeUnknown: 'The request was sent, but there was no response, so the outcome is unknown. It was not retried.',
     nobodyListens: 'No responders: the stream or consumer no longer exists or has no leader. Nothing was changed.',

@@ -88,9 +88,13 @@ export default {
       title: 'This user may not list its streams',
       body: 'The NATS user in the token lacks permissions for the JetStream API of its account. Ask your administrator to grant them.',
     },
-    'origin-refused': {
+    'websocket-failed': {
       title: 'No NATS server accepted the connection',
       body: 'Either the servers cannot be reached, or allowed_origins in their websocket block lacks {{origin}}. Browsers do not say which. Conclave tries again automatically.',
+    },
+    'websocket-blocked': {
+      title: 'The browser blocked the connection',
+      body: 'Either connect-src in the Content Security Policy of {{origin}} lacks the NATS servers’ addresses, or these use ws:// although the page uses HTTPS. Contact your administrator.',
     },
     unreachable: {
       title: 'The cluster cannot be reached',

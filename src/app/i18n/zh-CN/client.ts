@@ -14,6 +14,7 @@ export default {
     needsConnection: '此操作需要到该账户的连接。',
     notLive: '与账户的连接已断开，未发送任何内容。',
     connectionLost: '操作完成前连接已断开。',
+    expired: '传输完成前，连接的凭据已过期。请重试，或向管理员申请有效期更长的凭据。',
     silent: '请求超时。',
     outcomeUnknown: '请求已发送，但未收到响应，结果未知。未进行重试。',
     nobodyListens: '没有响应者：流或消费者已不存在，或没有领导者。未做任何更改。',

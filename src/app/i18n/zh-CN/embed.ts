@@ -86,9 +86,13 @@ export default {
       title: '此用户无权列出其流',
       body: '令牌中的 NATS 用户缺少其账户 JetStream API 的权限。请管理员授予这些权限。',
     },
-    'origin-refused': {
+    'websocket-failed': {
       title: '没有 NATS 服务器接受连接',
       body: '可能是无法访问这些服务器，也可能是其 websocket 配置块的 allowed_origins 中缺少 {{origin}}。浏览器不会指明是哪一种。Conclave 会自动重试。',
+    },
+    'websocket-blocked': {
+      title: '浏览器阻止了连接',
+      body: '可能是 {{origin}} 的内容安全策略的 connect-src 中缺少 NATS 服务器的地址，也可能是页面使用 HTTPS 而这些地址使用 ws://。请联系管理员。',
     },
     unreachable: {
       title: '无法连接到集群',

@@ -51,8 +51,8 @@ export type AccountQueryFailure =
   | { readonly kind: 'needsConnection' }
   /** The connection that it needs is down. */
   | { readonly kind: 'notLive' }
-  /** A job lost its connection while running. Its report shows how far it got. */
-  | { readonly kind: 'connectionLost' }
+  /** A job lost its connection while running. Its report shows how far it got. `isExpired`: with its credentials. */
+  | { readonly kind: 'connectionLost'; readonly isExpired?: true }
   /** Timed out: the stream has no leader, or its leader is not responding. */
   | { readonly kind: 'silent' }
   /** The request was sent, but its outcome is unknown. */

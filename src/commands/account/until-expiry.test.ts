@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { FakeLink } from '../../testing/fakes/fake-link';
+import type { LinkProblemCode } from '../../transport/transport';
+import { untilExpiry } from './until-expiry';
+
+it.each<[LinkProblemCode, AccountQueryFailure | 'done', AccountQueryFailure | 'done']>([
+  ['expiredCredentials', { kind: 'silent' }, { kind: 'connectionLost', isExpired: true }],
+  ['expiredCredentials', 'done', 'done'],
+  ['unknown', { kind: 'silent' }, { kind: 'silent' }],
+])('when its link ends with %s, a transfer that ends as %j is %j', async (code, end, reported) => {
+  const link = new FakeLink('ws://n1');
+  const transport = { link };
+  const transfer = () => {
+    transport.link = new FakeLink('ws://n1');
+    link.end({ code, url: null, detail: null });
+    return Promise.resolve(end);
+  };
+  expect(await untilExpiry(transport, transfer)).toEqual(reported);
+  expect(link.listeners).toBe(0);
+});

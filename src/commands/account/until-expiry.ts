@@ -1,0 +1,16 @@
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { Transport } from '../../transport/transport';
+
+/**
+ * Runs a transfer that stays on the link it starts on. When that link's credentials expire after a renewal, the
+ * transport stays live, so the transfer would seem to have timed out.
+ */
+export async function untilExpiry(
+  { link }: Pick<Transport, 'link'>,
+  transfer: () => Promise<AccountQueryFailure | 'done'>,
+): Promise<AccountQueryFailure | 'done'> {
+  const ending = { isExpired: false };
+  const stop = link?.onEnd((problem) => (ending.isExpired = problem?.code === 'expiredCredentials'));
+  const end = await transfer().finally(stop);
+  return end !== 'done' && ending.isExpired ? { kind: 'connectionLost', isExpired: true } : end;
+}
