@@ -30,6 +30,7 @@ export interface AdvisoryCheckDeps {
 export class AdvisoryCheck {
   readonly #deps: AdvisoryCheckDeps;
   readonly #accounts = new Map<AccountId, Hearing>();
+  readonly #pending = new Set<AccountId>();
   #since: LocalMs;
   #isAsking = false;
 
@@ -62,27 +63,35 @@ export class AdvisoryCheck {
 
   /** Checks those that are due, one after another. */
   check(accounts: readonly AccountId[]): void {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    void this.#checkEach(accounts)
-      .catch(this.#deps.onError)
-      .finally(() => (this.#isAsking = false));
+    for (const account of accounts) this.#pending.add(account);
+    if (!this.#isAsking) void this.#drain();
   }
 
-  async #checkEach(accounts: readonly AccountId[]): Promise<void> {
-    const { clock, ask } = this.#deps;
-    for (const account of accounts) {
-      const { lastAt } = this.#hearing(account);
-      if (lastAt !== null && Math.abs(clock.now() - lastAt) < checkInterval) continue;
-      const asked = { ...this.#hearing(account), lastAt: clock.now() };
-      this.#accounts.set(account, asked);
-      const answer = await ask(account);
-      // Without a request, silence only means that the account is idle.
-      if (answer === 'silent' || (answer === 'unreachable' && asked.state === 'received')) continue;
-      clock.after(answer === 'answered' ? echoTime : 0, () => {
-        if (this.#accounts.get(account) === asked) this.#accounts.set(account, { ...asked, state: 'missing' });
-      });
+  /** The loop also visits the accounts that are added while it waits. */
+  async #drain(): Promise<void> {
+    this.#isAsking = true;
+    for (const account of this.#pending) {
+      this.#pending.delete(account);
+      if (this.#isDue(account)) await this.#ask(account).catch(this.#deps.onError);
     }
+    this.#isAsking = false;
+  }
+
+  #isDue(account: AccountId): boolean {
+    const { lastAt } = this.#hearing(account);
+    return lastAt === null || Math.abs(this.#deps.clock.now() - lastAt) >= checkInterval;
+  }
+
+  async #ask(account: AccountId): Promise<void> {
+    const { clock, ask } = this.#deps;
+    const asked = { ...this.#hearing(account), lastAt: clock.now() };
+    this.#accounts.set(account, asked);
+    const answer = await ask(account);
+    // Without a request, silence only means that the account is idle.
+    if (answer === 'silent' || (answer === 'unreachable' && asked.state === 'received')) return;
+    clock.after(answer === 'answered' ? echoTime : 0, () => {
+      if (this.#accounts.get(account) === asked) this.#accounts.set(account, { ...asked, state: 'missing' });
+    });
   }
 
   #hearing(account: AccountId): Hearing {
