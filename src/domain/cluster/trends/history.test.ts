@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, clockSkew } from '../../../testing/builders';
 import { consumerKeyOf, keyOf, readerOn, TrendRecorder } from '../../../testing/trends';
+import { accountId } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import { alwaysKept, maxKept } from './history';
 import { rowTrendOf } from './read';
@@ -91,6 +92,13 @@ describe('before any stream is reported', () => {
     const replies = [{ kind: 'link', at: at(60_000), link: 'live' } as const, down(60).statszOf('n1', 60_500)];
     recorder.history.observe(recorder.replay.then(61_100, replies), periods);
     expect(recorder.trend('cluster').lines.unavailable?.latest).not.toBe(0);
+  });
+
+  it('an account that has none is drawn as 0, unless a server that is down may have some', () => {
+    const recorder = new TrendRecorder();
+    recorder.replay.then(0, [{ kind: 'access', at: at(0), account: accountId('IDLE'), access: 'none' }]);
+    expect(recorder.run(10, busy).trend('account', 'IDLE').lines.storage?.latest).toBe(0);
+    expect(known(recorder.run(20, (seconds) => busy(seconds).kill('n3')).trend('account', 'IDLE'))).toEqual([]);
   });
 
   it('a cluster that has none is drawn as 0', () => {

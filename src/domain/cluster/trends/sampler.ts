@@ -55,7 +55,8 @@ export class Sampler {
     this.#warm.clear();
     // An account's values depend on no other account, because a tenant sees them.
     for (const { id, streams } of model.accounts.values()) {
-      const { rate, storage, unprocessed, isBlind } = accounts.get(id) ?? { ...emptySums(), isBlind: false };
+      const sums = accounts.get(id) ?? { ...emptySums(), isBlind: streams === 'unknown' };
+      const { rate, storage, unprocessed, isBlind } = sums;
       const isKnown = !isBlind && streams !== 'reading';
       put('account', id, isKnown ? [rate, storage, unprocessed] : []);
       if (isKnown && !Number.isNaN(rate)) this.#warm.add(id);
