@@ -1,6 +1,7 @@
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, StreamName } from '../domain/base/ids';
 import type { AccountAccess } from '../domain/replies/observation';
+import { prefixAmong, type NamedAccount } from '../domain/session/access/account-prefix';
 import { accountConnectionPrefix, type AccessProbe } from '../domain/session/access/account-route';
 import { isToken, subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
@@ -20,12 +21,6 @@ export interface AccessDeps {
   readonly pattern: string;
   /** Returns the account's streams for which no server has reported more than the name. */
   readonly unreported: (account: AccountId, names: readonly StreamName[]) => readonly StreamName[];
-}
-
-/** In operator mode, `id` is a public key and `name` is the friendly name. */
-export interface NamedAccount {
-  readonly id: AccountId;
-  readonly name: string;
 }
 
 /**
@@ -56,8 +51,7 @@ export class AccountAccessProbe {
   readonly #probes = new Map<AccountId, readonly AccessProbe[]>();
   /** Accounts reached under a prefix because their own connection was slow to respond. */
   readonly #makeshift = new Set<AccountId>();
-  /** Friendly names that another account also has, as its name or its key. As a prefix, they may lead to that one. */
-  readonly #ambiguous = new Set<string>();
+  #prefixOf = prefixAmong([]);
 
   constructor(deps: AccessDeps) {
     this.#deps = deps;
@@ -171,26 +165,21 @@ export class AccountAccessProbe {
   }
 
   #dropAmbiguous(accounts: readonly NamedAccount[]): void {
-    const uses = new Map<string, number>();
-    for (const { id, name } of accounts)
-      for (const text of new Set([name, id])) uses.set(text, (uses.get(text) ?? 0) + 1);
-    for (const [text, count] of uses) if (count === 1) this.#ambiguous.delete(text);
-    const found = accounts.filter(({ id, name }) => name !== id && uses.get(name) !== 1 && !this.#ambiguous.has(name));
-    for (const { id, name } of found) {
-      this.#ambiguous.add(name);
-      if (this.#reaches.get(id)?.over === 'prefix') this.#forget(id);
+    const before = this.#prefixOf;
+    this.#prefixOf = prefixAmong(accounts);
+    for (const account of accounts) {
+      const hasLostName = before(account) !== account.id && this.#prefixOf(account) === account.id;
+      if (hasLostName && this.#reaches.get(account.id)?.over === 'prefix') this.#forget(account.id);
     }
   }
 
   /** In operator mode the prefix contains either the friendly name or the public key. */
-  #waysTo({ id, name }: NamedAccount, own: Requester | undefined): readonly ApiRoute[] {
+  #waysTo(account: NamedAccount, own: Requester | undefined): readonly ApiRoute[] {
     const { pattern, transport } = this.#deps;
     const ways: ApiRoute[] = own ? [{ transport: own, prefix: ['$JS', 'API'], over: 'connection' }] : [];
     // A tenant's main connection is its account's own.
     if (own === transport) return ways;
-    // A name in the form of a public key may be the key of an account that is not listed yet.
-    const isNameUsable = !this.#ambiguous.has(name) && !/^A[A-Z2-7]{55}$/u.test(name);
-    for (const text of new Set(isNameUsable ? [name, id] : [id])) {
+    for (const text of new Set([this.#prefixOf(account), account.id])) {
       const prefix = accountPrefix(pattern, text);
       if (prefix) ways.push({ transport, prefix, over: 'prefix' });
     }

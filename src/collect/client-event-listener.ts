@@ -2,9 +2,9 @@ import { floodPause } from '../domain/actions/audit/activity';
 import { accountId, type AccountId } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { EventChannel } from '../domain/replies/client-event';
+import { prefixAmong, type NamedAccount } from '../domain/session/access/account-prefix';
 import { anyTail, anyToken, isToken, subject, tokens, type Subject, type Wildcard } from '../transport/subject';
 import type { Reply, Transport, Unsubscribe } from '../transport/transport';
-import type { NamedAccount } from './account-access-probe';
 
 type Subscriber = Pick<Transport, 'subscribe'>;
 type AccountChannel = Exclude<EventChannel, 'logins'>;
@@ -64,6 +64,7 @@ export class ClientEventListener {
   readonly #subscriptions = new Map<string, Tap & { readonly end: Unsubscribe }>();
   readonly #meters = new Map<EventChannel, Meter>();
   #pauses: readonly { readonly channel: EventChannel; readonly account: AccountId; readonly at: LocalMs }[] = [];
+  #accounts: ReadonlyMap<AccountId, NamedAccount> = new Map();
   /** In operator mode, a prefix is an account's friendly name or its public key. */
   #prefixes = new Map<string, AccountId>();
   #own: ReadonlyMap<AccountId, Subscriber> = new Map();
@@ -74,12 +75,18 @@ export class ClientEventListener {
   }
 
   /** Follows the accounts and their own connections, and ends the pauses that are over. */
-  update(accounts: Iterable<NamedAccount>, own: ReadonlyMap<AccountId, Subscriber>, now: LocalMs): void {
-    this.#prefixes = new Map([...accounts].flatMap(({ id, name }) => [[name, id] as const, [id, id] as const]));
+  update(accounts: ReadonlyMap<AccountId, NamedAccount>, own: ReadonlyMap<AccountId, Subscriber>, now: LocalMs): void {
     const pauses = this.#pauses.filter(({ at }) => Math.abs(now - at) < floodPause);
-    if (own === this.#own && pauses.length === this.#pauses.length) return;
-    [this.#own, this.#pauses] = [own, pauses];
+    if (accounts === this.#accounts && own === this.#own && pauses.length === this.#pauses.length) return;
+    [this.#accounts, this.#own, this.#pauses] = [accounts, own, pauses];
+    const prefixOf = prefixAmong(accounts.values());
+    this.#prefixes = new Map([...accounts].flatMap(([id, one]) => [[prefixOf(one), id] as const, [id, id] as const]));
     this.#subscribe();
+  }
+
+  /** What the account's imported advisories are recognised by, besides its id. */
+  prefixOf({ id, name }: NamedAccount): string {
+    return this.#prefixes.get(name) === id ? name : id;
   }
 
   /** Without a channel: on any. */
@@ -124,10 +131,11 @@ export class ClientEventListener {
   }
 
   #receive({ channel, own }: Tap, message: Reply): void {
-    const prefix = channel === 'logins' ? noAccount : message.subject.slice(0, message.subject.indexOf('.'));
-    const account = own?.account ?? this.#prefixes.get(prefix) ?? accountId(prefix);
-    this.#deps.onEvent(channel, account, message);
-    const loudest = this.#measure(channel, account, message);
+    const prefix = message.subject.slice(0, message.subject.indexOf('.'));
+    const account = channel === 'logins' ? noAccount : (own?.account ?? this.#prefixes.get(prefix));
+    // What comes under a prefix of no known account is dropped, but may still be a flood.
+    if (account !== undefined) this.#deps.onEvent(channel, account, message);
+    const loudest = this.#measure(channel, account ?? accountId(prefix), message);
     if (loudest === null) return;
     this.#pauses = [...this.#pauses, { channel, account: loudest, at: message.receivedAt }];
     this.#subscribe();

@@ -1,10 +1,11 @@
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ConnectionState, Observation } from '../domain/replies/observation';
+import type { NamedAccount } from '../domain/session/access/account-prefix';
 import type { Identity } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
-import { AccountAccessProbe, type ApiRoute, type NamedAccount } from './account-access-probe';
+import { AccountAccessProbe, type ApiRoute } from './account-access-probe';
 import { AccountIndex } from './account-index';
 import type { AfterPoll, Cadence } from './cadence';
 import { ConnectionMonitor } from './connection-monitor';

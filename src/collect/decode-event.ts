@@ -10,11 +10,13 @@ import { statszReply } from '../wire/statsz';
 /** Decodes an event by its subject. Never throws. An unrelated subject yields no observations. */
 export function decodeEvent(subject: string, payload: Uint8Array, at: LocalMs): Decoded<readonly Observation[]> {
   if (subject.startsWith('$SYS.SERVER.')) return serverEvent(subject.slice(subject.lastIndexOf('.') + 1), payload, at);
-  const advisory = /^(?:([^.]+)\.)?\$JS\.EVENT\.ADVISORY\./.exec(subject);
-  if (!advisory) return ok([]);
+  const match = /^(?:([^.]+)\.)?\$JS\.EVENT\.ADVISORY\./.exec(subject);
+  if (!match) return ok([]);
   const decoded = advisoryEvent.read(payload);
-  if (!decoded.ok) return err(decoded.error);
-  return ok([{ kind: 'advisory', at, advisory: withAccount(decoded.value, advisory[1]) }]);
+  const observed = (advisory: Advisory): Observation => ({ kind: 'advisory', at, advisory });
+  const [, prefix] = match;
+  if (prefix !== undefined) return ok(imported(decoded, prefix).map(observed));
+  return decoded.ok ? ok([observed(decoded.value)]) : err(decoded.error);
 }
 
 function serverEvent(what: string, payload: Uint8Array, at: LocalMs): Decoded<readonly Observation[]> {
@@ -35,8 +37,10 @@ function serverEvent(what: string, payload: Uint8Array, at: LocalMs): Decoded<re
   }
 }
 
-/** An account's own advisories do not name the account, but the prefix they are imported under does. */
-function withAccount(advisory: Advisory, prefix: string | undefined): Advisory {
-  if (prefix === undefined || !('account' in advisory) || advisory.account !== null) return advisory;
-  return { ...advisory, account: accountId(prefix) };
+/**
+ * An advisory belongs to the account that it was imported from. Any client of that account may have published it, so it
+ * tells only of that account's streams and consumers, and if it cannot be read, that says nothing about the servers.
+ */
+function imported(decoded: Decoded<Advisory>, prefix: string): readonly Advisory[] {
+  return decoded.ok && 'account' in decoded.value ? [{ ...decoded.value, account: accountId(prefix) }] : [];
 }

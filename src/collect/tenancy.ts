@@ -1,5 +1,6 @@
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
+import type { NamedAccount } from '../domain/session/access/account-prefix';
 import type { AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { ConnectProblem } from '../domain/session/access/errors';
 import { mayPublish } from '../domain/session/access/rights';
@@ -7,7 +8,6 @@ import { err, ok, type Result } from '../lib/result';
 import { retryOnTimeout } from '../transport/retry-on-timeout';
 import { anyTail, isToken, subject, tokens } from '../transport/subject';
 import type { Transport } from '../transport/transport';
-import type { NamedAccount } from './account-access-probe';
 import { discover } from './discover';
 import type { Greeter, GreetingDeps } from './greeting';
 import { isInboxRefused, toIdentity } from './identity';

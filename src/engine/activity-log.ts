@@ -7,6 +7,7 @@ import {
   type ActivityGroup,
   type ActivityRow,
 } from '../domain/actions/audit/activity';
+import { deepEqual } from '../domain/base/equality';
 import type { DurationMs } from '../domain/base/time';
 
 /** A repetition after a longer time gets an entry of its own (ms). */
@@ -50,9 +51,12 @@ export class ActivityLog {
     this.#threads.delete(thread);
   }
 
-  /** Later entries about this subject repeat none of the earlier ones. */
-  endThreadsOf(subject: string): void {
-    for (const [thread, id] of this.#threads) if (this.#rows.get(id)?.subject === subject) this.#threads.delete(thread);
+  /** Later entries about this subject repeat none of the earlier ones. Only the place tells namesakes apart. */
+  endThreadsOf({ subject, place }: Pick<ActivityFacts, 'subject' | 'place'>): void {
+    for (const [thread, id] of this.#threads) {
+      const row = this.#rows.get(id);
+      if (row?.subject === subject && deepEqual(row.place, place)) this.#threads.delete(thread);
+    }
   }
 
   /** Puts the entries of an earlier run, oldest first, before this run's. Nothing repeats them. */

@@ -39,6 +39,15 @@ describe('a group that lost quorum', () => {
     expect(rows).toMatchObject([{ kind: 'quorumLost', subject: 'APP/S', times: 4, since: at(0), at: at(40_000) }]);
   });
 
+  it('has an entry even if an advisory of another account had the same id', () => {
+    const from = (account: string) =>
+      seen(0, { kind: 'quorumLost', id: 'x', ...asset('S'), account: accountId(account) });
+    expect(after(from('OTHER'), from('APP'), from('APP'))).toMatchObject([
+      { times: 1 },
+      { subject: 'APP/S', times: 1 },
+    ]);
+  });
+
   it('has an entry separate from that of its namesake in another domain', () => {
     const domain = domainName('edge');
     expect(after(lost(0, 'S'), seen(1, { kind: 'quorumLost', id: 'edge', ...asset('S'), domain }))).toHaveLength(2);

@@ -127,7 +127,7 @@ export class Activity {
 
   /** Stream and meta group elections are taken from the models instead, which name both leaders. */
   #advisory(advisory: Advisory, at: LocalMs): void {
-    if (!this.#seen.add(advisory.id)) return;
+    if (!this.#seen.add('account' in advisory ? advisory.account : null, advisory.id)) return;
     const repeat = (kind: ClusterEventKind, about: ActivitySubject, rest: { from?: string | null; amount?: number }) =>
       this.log.add({ kind, at, ...about, ...rest }, threadOf(kind, about));
     switch (advisory.kind) {

@@ -38,7 +38,7 @@ export interface AssetChangesDeps {
 export class AssetChanges {
   readonly #deps: AssetChangesDeps;
   readonly #open = new Map<string, Change>();
-  readonly #configs = new Map<string, AssetConfig>();
+  readonly #configs = new Map<string, { readonly account: AccountId; readonly config: AssetConfig }>();
   /** A stream's consumers are deleted with it. */
   readonly #deletedStreams = new Map<StreamKey, LocalMs>();
 
@@ -59,13 +59,13 @@ export class AssetChanges {
 
     const model = this.#deps.model();
     const polled = (consumer === null ? model.streams.get(stream) : model.consumers.get(consumer))?.config;
-    const before = this.#configs.get(asset) ?? polled ?? null;
+    const before = this.#configs.get(asset)?.config ?? polled ?? null;
     const change = isSecondHalf
       ? other
       : { account, first: half, action, at, before, isAnnounced: false, request: null };
     this.#open.set(key, half.kind === 'change' ? { ...change, isAnnounced: true } : { ...change, request: half });
     if (action === 'deleted') this.#configs.delete(asset);
-    else if (half.kind === 'request' && half.config !== null) this.#remember(asset, half.config);
+    else if (half.kind === 'request' && half.config !== null) this.#remember(asset, account, half.config);
     if (isSecondHalf) this.#settle(key);
   }
 
@@ -82,13 +82,13 @@ export class AssetChanges {
   }
 
   /** Call when advisories may have been missed, because the configurations may have changed since. */
-  forgetConfigs(): void {
-    this.#configs.clear();
+  forgetConfigs(only?: AccountId): void {
+    for (const [asset, { account }] of this.#configs) if ((only ?? account) === account) this.#configs.delete(asset);
   }
 
-  #remember(asset: string, config: AssetConfig): void {
+  #remember(asset: string, account: AccountId, config: AssetConfig): void {
     this.#configs.delete(asset);
-    this.#configs.set(asset, config);
+    this.#configs.set(asset, { account, config });
     if (this.#configs.size > maxConfigs) this.#configs.delete(this.#configs.keys().next().value ?? '');
   }
 
@@ -105,7 +105,7 @@ export class AssetChanges {
     // What was not compared may differ each time, but an application can send it on every start.
     const mayRepeat = what.isRoutine === true || (what.kind.endsWith('Changed') && what.changes === undefined);
     const thread = mayRepeat ? threadOf(what.kind, about, client, what.isRoutine) : null;
-    if (thread === null) log.endThreadsOf(about.subject);
+    if (thread === null) log.endThreadsOf(about);
     log.add({ ...what, at, ...about, ...client }, thread);
     if (what.kind === 'streamDeleted') onStreamDeleted(streamKey(first.domain, account, first.stream));
   }

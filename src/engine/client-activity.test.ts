@@ -60,7 +60,7 @@ function listening() {
   };
   return {
     ...{ clock, transport, asked, advise, audit, show, failed: history.failedMessages, log: history.activity.log },
-    coverage: () => activity.coverage().get('APP'),
+    coverage: (account = 'APP') => activity.coverage().get(account),
     stream: (what: string, action: string) => advise(`STREAM.${what}.S`, 'stream_action', { stream: 'S', action }),
     consumer: (what: string, action: string, consumer: string) =>
       advise(`CONSUMER.${what}.S.${consumer}`, 'consumer_action', { stream: 'S', consumer, action }),
@@ -77,6 +77,15 @@ function listening() {
 }
 
 describe('a change by a client', () => {
+  it('is compared with the last configuration, whichever accounts have appeared since', async () => {
+    const one = listening();
+    one.putStream('stream_update', { max_msgs: 5 });
+    const later = cluster.withStream('S', ['n1'], { account: 'NEW' });
+    await one.rows(later);
+    one.putStream('stream_update', { max_msgs: 10 });
+    expect((await one.rows(later)).at(-1)).toMatchObject({ changes: [{ field: 'max_msgs', from: '5', to: '10' }] });
+  });
+
   it('is one entry with that client, whichever of its two advisories comes first', async () => {
     const one = listening();
     one.putStream('stream_create', {});
@@ -160,7 +169,91 @@ describe('a change by a client', () => {
   });
 });
 
+describe('an advisory belongs to the account that it was imported from', () => {
+  const key = 'A'.repeat(56);
+  /** The accounts' friendly names, by their ids. */
+  const named = (names: Readonly<Record<string, string>>): Partial<ClusterModel> => ({
+    accounts: new Map(
+      Object.entries(names).map(([text, name]) => {
+        const id = accountId(text);
+        return [id, { id, name, access: 'prefix', streams: 'complete' }];
+      }),
+    ),
+  });
+
+  it.each([
+    ['a name that one account has', { K1: 'shop', K2: 'bank' }, 'shop', ['K1']],
+    ['the key of an account with a name', { K1: 'shop', K2: 'shop' }, 'K1', ['K1']],
+    ['a key that is also a name', { K1: 'shop', K2: 'K1' }, 'K1', ['K1']],
+    ['a name that two accounts have', { K1: 'shop', K2: 'shop' }, 'shop', []],
+    ['a name in the form of a key', { K1: key }, key, []],
+    ['unknown', { K1: 'shop' }, 'bank', []],
+  ])('or to none, if its prefix is %s', (_, names, prefix, accounts) => {
+    const one = listening();
+    one.show(cluster, named(names));
+    one.audit('STREAM.PURGE.S', 'stream_purge', {}, prefix);
+    expect([...one.log.rows.values()]).toMatchObject(accounts.map((id) => ({ place: { stream: `\n${id}\nS` } })));
+  });
+
+  it('so an account is heard only while its prefix is its own', async () => {
+    const one = listening();
+    one.show(cluster, named({ APP: 'shop' }));
+    one.audit('INFO', 'account_info', {}, 'shop');
+    expect(one.coverage()).toMatchObject({ state: 'received' });
+    one.show(cluster, named({ APP: 'shop', K2: 'shop' }));
+    expect(one.coverage()).toMatchObject({ state: 'unknown' });
+    one.audit('INFO', 'account_info', {}, 'shop');
+    await one.clock.advance(echoTime);
+    expect(one.coverage()).toMatchObject({ state: 'missing' });
+  });
+
+  it('so the first stream of an account that was not known yet is found by polling', async () => {
+    const one = listening();
+    await one.rows();
+    const later = cluster.withStream('S', ['n1'], { account: 'NEW', created: one.clock.now() + clockSkew });
+    one.advise('STREAM.CREATED.S', 'stream_action', { stream: 'S', action: 'create' }, 'NEW');
+    expect(await one.rows(later)).toMatchObject([{ kind: 'streamCreated', subject: 'NEW/S', isPolled: true }]);
+    one.audit('INFO', 'account_info', {}, 'NEW');
+    expect(one.coverage('NEW')).toMatchObject({ state: 'received', since: one.clock.now() });
+  });
+
+  it('and is not read if its domain is no name', async () => {
+    const one = listening();
+    const response = JSON.stringify({ type: 'io.nats.jetstream.api.v1.stream_purge_response' });
+    one.advise('API', 'api_audit', { domain: 'a\nb', subject: '$JS.API.STREAM.PURGE.S', response });
+    expect(await one.rows()).toEqual([]);
+  });
+
+  it('and repeats only an advisory of that account', async () => {
+    const one = listening();
+    for (const account of ['OTHER', 'APP', 'APP'])
+      one.advise('STREAM.DELETED.S', 'stream_action', { id: 'same', stream: 'S', action: 'delete' }, account);
+    expect(await one.rows()).toMatchObject([{ subject: 'OTHER/S' }, { subject: 'APP/S' }]);
+  });
+
+  it('and ends no repetition in an account of the same name', () => {
+    const one = listening();
+    one.show(cluster, named({ K1: 'shop', K2: 'shop' }));
+    one.audit('STREAM.PURGE.S', 'stream_purge', {}, 'K1');
+    one.advise('STREAM.DELETED.S', 'stream_action', { stream: 'S', action: 'delete' }, 'K2');
+    one.audit('STREAM.DELETE.S', 'stream_delete', {}, 'K2');
+    one.audit('STREAM.PURGE.S', 'stream_purge', {}, 'K1');
+    expect([...one.log.rows.values()]).toMatchObject([{ kind: 'streamDeleted' }, { kind: 'streamPurged', times: 2 }]);
+  });
+});
+
 describe('a flood of API requests', () => {
+  it('under an unknown prefix is paused too, and an account that appears meanwhile is heard', async () => {
+    const one = listening();
+    for (let n = 0; n <= floodLimit.events; n += 1) one.audit('STREAM.INFO.S', 'stream_info', {}, 'UNKNOWN');
+    const later = cluster.withStream('S', ['n1'], { account: 'NEW' });
+    await one.rows(later);
+    one.audit('STREAM.PURGE.S', 'stream_purge', {}, 'NEW');
+    const [flood, ...rest] = await one.rows(later);
+    expect([flood, ...rest]).toMatchObject([{ kind: 'flood', subject: 'UNKNOWN' }, { subject: 'NEW/S' }]);
+    expect(flood).not.toHaveProperty('account');
+  });
+
   it('pauses only that account’s audit advisories, says so, and ends by itself', async () => {
     const one = listening();
     for (let n = 0; n <= floodLimit.events; n += 1) one.audit('STREAM.INFO.S', 'stream_info');

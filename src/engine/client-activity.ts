@@ -21,6 +21,9 @@ import type { SessionHistory } from './session-history';
 const deadlineMs: DurationMs = 2000;
 const maxRefusedSignIns = 2000;
 
+/** How an account's advisories come: on its own connection, if that has a socket, or under a prefix. `null`: paused. */
+type Way = Transport | string | null;
+
 export interface ClientActivityDeps {
   readonly transport: Transport;
   readonly clock: Clock;
@@ -45,8 +48,8 @@ export class ClientActivity {
   #listener: ClientEventListener | null = null;
   #model: ClusterModel | null = null;
   #own: ReadonlyMap<AccountId, Transport> = new Map();
-  /** At the last model: the own connections that have a socket, and the accounts with a paused channel. */
-  #ways = new Map<AccountId, Transport | 'paused'>();
+  /** At the last model. */
+  #ways = new Map<AccountId, Way>();
   readonly #coverage = new Map<AccountId, AdvisoryCoverage>();
 
   constructor(deps: ClientActivityDeps) {
@@ -71,11 +74,11 @@ export class ClientActivity {
       onEvent: (channel, account, message) => this.#receive(channel, account, message),
       onFlood: (channel, account, at) => this.#flooded(channel, account, at),
     });
-    this.#listener.update(model.accounts.values(), own, model.now);
+    this.#listener.update(model.accounts, own, model.now);
     // A stale link keeps its socket, and with it what the server has sent.
     const isUp = ({ link }: ClusterModel) => link === 'live' || link === 'stale';
     if (previous === null || !isUp(previous) || !isUp(model)) this.#interrupted();
-    this.#followWays(model);
+    this.#followWays(model, this.#listener);
     this.#changes.tick(model.now);
     const isHeard = ({ key, account }: StreamModel, from: number) =>
       this.#changes.isPairing(key) || this.#isHeard(account, 'streams', from);
@@ -87,7 +90,7 @@ export class ClientActivity {
   coverage(only?: AccountId): ReadonlyMap<string, AdvisoryCoverage> {
     const isLive = this.#model?.link === 'live';
     const accounts = [...(this.#model?.accounts.values() ?? [])].filter(({ id }) => (only ?? id) === id);
-    const isPaused = (account: AccountId) => this.#ways.get(account) === 'paused';
+    const isPaused = (account: AccountId) => this.#ways.get(account) === null;
     if (isLive)
       this.#check.check(accounts.flatMap(({ id, access }) => (access === 'unknown' || isPaused(id) ? [] : id)));
     const rowOf = (account: AccountId): AdvisoryCoverage => {
@@ -107,13 +110,14 @@ export class ClientActivity {
 
   #interrupted(account?: AccountId): void {
     this.#check.reset(account);
-    this.#changes.forgetConfigs();
+    this.#changes.forgetConfigs(account);
   }
 
-  /** An account is checked again when its own connection comes or goes, and after a pause. */
-  #followWays({ accounts }: ClusterModel): void {
-    const ways = new Map<AccountId, Transport | 'paused'>([...this.#own].filter(([, { link }]) => link !== null));
-    for (const id of accounts.keys()) if (this.#listener?.isPaused(id) === true) ways.set(id, 'paused');
+  /** An account is heard only from when it is known, and is checked again whenever its way changes. */
+  #followWays({ accounts }: ClusterModel, listener: ClientEventListener): void {
+    const ways = new Map<AccountId, Way>([...this.#own].filter(([, { link }]) => link !== null));
+    for (const [id, one] of accounts)
+      ways.set(id, listener.isPaused(id) ? null : (ways.get(id) ?? listener.prefixOf(one)));
     for (const account of new Set([...ways.keys(), ...this.#ways.keys()]))
       if (ways.get(account) !== this.#ways.get(account)) this.#interrupted(account);
     this.#ways = ways;
@@ -129,8 +133,8 @@ export class ClientActivity {
   }
 
   #flooded(channel: EventChannel, account: AccountId, at: LocalMs): void {
-    const name = this.#model?.accounts.get(account)?.name ?? account;
-    const about = channel === 'logins' ? { subject: '' } : { subject: name, account };
+    const name = this.#model?.accounts.get(account)?.name;
+    const about = name === undefined ? { subject: account } : { subject: name, account };
     this.#deps.history.activity.log.add({ kind: 'flood', channel, at, ...about }, threadOf('flood', channel, account));
   }
 
@@ -139,7 +143,7 @@ export class ClientActivity {
     if (channel === 'requests' && !mayAuditChange(payload)) return;
     // Any client of an account may publish on these subjects, so what cannot be read says nothing about the servers.
     const decoded = (channel === 'logins' ? refusedLoginEvent : this.#events).read(payload);
-    if (!decoded.ok || decoded.value === null || !this.#seen.add(decoded.value.id)) return;
+    if (!decoded.ok || decoded.value === null || !this.#seen.add(account, decoded.value.id)) return;
     if (decoded.value.kind === 'loginRefused') this.#refused(decoded.value, receivedAt);
     else this.#happened(account, decoded.value, receivedAt);
   }

@@ -1,3 +1,4 @@
+import { decodeEvent } from '../collect/decode-event';
 import { accountId, consumerName, serverId, serverName, streamName } from '../domain/base/ids';
 import type { Observation } from '../domain/replies/observation';
 import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders';
@@ -9,6 +10,7 @@ import type { ScriptedEvent } from './scripted-server/answer';
 export const tenant = 'ACME';
 /** Every name that the tenant must not learn contains this. */
 export const marker = 'zzSecret';
+/** The second has the tenant's id as its friendly name. */
 export const neighbours = [`${marker}A`, `${marker}B`] as const;
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -20,9 +22,11 @@ export const pollsPerStep = 4;
 export const steps = 6;
 
 const assetKinds = ['create', 'delete', 'write', 'lead', 'behind', 'fail', 'purge', 'quorumLost', 'action'] as const;
+/** `stray`: advisories on the account's subjects whose contents are not about that account. */
+type AssetKind = (typeof assetKinds)[number] | 'stray';
 
 interface AssetEvent {
-  readonly kind: (typeof assetKinds)[number];
+  readonly kind: AssetKind;
   readonly account: string;
   readonly stream: string;
   readonly on: readonly string[];
@@ -43,7 +47,11 @@ export interface AccountsHistory {
 const eachStep = <Event>(event: fc.Arbitrary<Event>, maxLength: number) =>
   fc.array(fc.array(event, { maxLength }), { minLength: steps, maxLength: steps });
 
-function historyOf(accounts: readonly string[], streams: readonly string[]): fc.Arbitrary<AccountsHistory> {
+function historyOf(
+  accounts: readonly string[],
+  streams: readonly string[],
+  kinds: readonly AssetKind[],
+): fc.Arbitrary<AccountsHistory> {
   const event = (kind: fc.Arbitrary<AssetEvent['kind']>) =>
     fc.record({
       ...{ kind, account: fc.constantFrom(...accounts), stream: fc.constantFrom(...streams) },
@@ -51,12 +59,12 @@ function historyOf(accounts: readonly string[], streams: readonly string[]): fc.
     });
   return fc.record({
     first: fc.array(event(fc.constant('create')), { maxLength: 6 }),
-    steps: eachStep(event(fc.constantFrom(...assetKinds)), 4),
+    steps: eachStep(event(fc.constantFrom(...kinds)), 4),
   });
 }
 
-export const tenantHistory = historyOf([tenant], ['S0', 'S1']);
-export const neighbourHistory = historyOf(neighbours, ['S0', 'S1', `${marker}S`]);
+export const tenantHistory = historyOf([tenant], ['S0', 'S1'], assetKinds);
+export const neighbourHistory = historyOf(neighbours, ['S0', 'S1', `${marker}S`], [...assetKinds, 'stray']);
 export const serverHistory: fc.Arbitrary<World['servers']> = eachStep<ServerEvent>(
   fc.record({ kind: fc.constantFrom('kill', 'stop', 'restart', 'meta'), server }),
   1,
@@ -89,13 +97,15 @@ export function pollsOf({ servers: outages, own, others }: World): readonly Worl
     cluster = events.reduce(withEvent, cluster);
     const id = (event: AssetEvent) =>
       `${event.account} ${ms} ${events.filter(({ account }) => account === event.account).indexOf(event)}`;
+    const advisories = events.flatMap((event) => accountAdvisories(event, id(event)));
     return {
       observations: [
         ...departures,
+        ...advisories.flatMap((advisory) => collected(advisory, ms)),
         ...events.flatMap((event) => systemAdvisories(event, id(event), ms)),
         ...loadedBy(cluster, ms, others.steps[step] ?? []),
       ],
-      advisories: events.flatMap((event) => accountAdvisories(event, id(event))),
+      advisories,
       actions: events.filter(({ kind }) => kind === 'action'),
     };
   });
@@ -135,6 +145,10 @@ function loadedBy(cluster: TestCluster, ms: number, events: readonly AssetEvent[
   return [
     ...loaded.poll(ms).flatMap((one): readonly Observation[] => {
       if (one.kind === 'statsz') return [{ ...one, reply: { ...one.reply, load: { ...one.reply.load, cpu: load } } }];
+      if (one.kind === 'placement') {
+        const accounts = one.reply.accounts.map((it) => (it.id === neighbours[1] ? { ...it, name: tenant } : it));
+        return [{ ...one, reply: { ...one.reply, accounts } }];
+      }
       if (one.kind !== 'round') return [one];
       const round = { ...one.round, undecodable, responseTimes: new Map(loaded.up.map((name) => [name, load])) };
       const watched = theirs.length > 2 ? [{ ...round, id: -round.id, request: 'account' } as const] : [];
@@ -158,6 +172,12 @@ function systemAdvisories({ kind, account, stream }: AssetEvent, id: string, ms:
   return kind === 'quorumLost' ? one({ kind, ...about }) : [];
 }
 
+/** What the collector makes of an account's advisory. It subscribes only to those about streams. */
+function collected({ subject, json }: ScriptedEvent, ms: number): readonly Observation[] {
+  const decoded = decodeEvent(subject, new TextEncoder().encode(JSON.stringify(json)), at(ms));
+  return subject.includes('.ADVISORY.STREAM.') && decoded.ok ? decoded.value : [];
+}
+
 /** A neighbour may also act on the tenant's stream, through an import. */
 function accountAdvisories({ kind, account, stream, amount }: AssetEvent, id: string): readonly ScriptedEvent[] {
   const advise = (subject: string, type: string, fields: object) => [
@@ -168,9 +188,20 @@ function accountAdvisories({ kind, account, stream, amount }: AssetEvent, id: st
   ];
   if (kind === 'fail')
     return advise(`CONSUMER.MAX_DELIVERIES.${stream}.C`, 'max_deliver', { stream, consumer: 'C', stream_seq: amount });
+  const response = JSON.stringify({ type: 'io.nats.jetstream.api.v1.stream_purge_response', purged: amount });
+  const purge = (fields: object) =>
+    advise('API', 'api_audit', { subject: `$JS.API.STREAM.PURGE.${stream}`, response, ...fields });
+  if (kind === 'stray') {
+    const fields = { account: tenant, stream, action: 'delete', server: marker };
+    return [
+      ...['stream_action', 'stream_quorum_lost', 'server_removed'].flatMap((type) =>
+        advise(`STREAM.DELETED.${stream}`, type, { ...fields, id: `${id} ${type}` }),
+      ),
+      ...purge({ id: id.replace(account, tenant) }),
+      ...purge({ domain: `\n${tenant}` }),
+    ];
+  }
   if (kind !== 'purge') return [];
   const from = amount % 2 === 0 ? account : neighbours[0];
-  const response = JSON.stringify({ type: 'io.nats.jetstream.api.v1.stream_purge_response', purged: amount });
-  const client = { acc: from, name: `${from} app`, user: `${from} user`, host: '10.0.0.7', server: 'n1' };
-  return advise('API', 'api_audit', { client, subject: `$JS.API.STREAM.PURGE.${stream}`, response });
+  return purge({ client: { acc: from, name: `${from} app`, user: `${from} user`, host: '10.0.0.7', server: 'n1' } });
 }

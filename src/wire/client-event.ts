@@ -12,7 +12,6 @@ import {
   nameOrNull,
   optional,
   size,
-  text,
   timeOrNull,
   type ReplyFields,
 } from './decode';
@@ -66,7 +65,8 @@ export function accountEvents(versionOf: (server: ServerName) => string | null) 
   };
   return family<AccountEvent | null>('ADVISORY', (value) => {
     const event = fields(value);
-    const head = { id: field(event, 'id', name), domain: domainName(optional(event, 'domain', text, '')) };
+    const domain = optional(event, 'domain', nameOrNull(domainName), null) ?? domainName('');
+    const head = { id: field(event, 'id', name), domain };
     const client = optional(event, 'client', clientOf, null);
     if (event['type'] === 'io.nats.jetstream.advisory.v1.api_audit') {
       const request = auditedRequest(event);

@@ -120,8 +120,9 @@ async function messagesIn(world: World, opensAt: number, account: string | null)
 const opening = fc.nat(steps * pollsPerStep);
 
 const firstStream = (account: string) => ({ kind: 'create', account, stream: 'S0', on: ['n1'], amount: 1 }) as const;
+type Example = [World['servers'], AccountsHistory, AccountsHistory, AccountsHistory, number];
 /** The first rate of a new stream must not wait for that of a neighbour. */
-const besideStartingNeighbour: [World['servers'], AccountsHistory, AccountsHistory, AccountsHistory, number] = [
+const besideStartingNeighbour: Example = [
   [],
   { first: [], steps: [[firstStream(tenant)]] },
   { first: [firstStream(neighbours[0])], steps: [] },
@@ -129,9 +130,18 @@ const besideStartingNeighbour: [World['servers'], AccountsHistory, AccountsHisto
   0,
 ];
 
+/** An advisory belongs to the account that it was imported from, whatever it says and whatever the accounts are called. */
+const besideStrayAdvisories = neighbours.map((account): Example => [
+  [],
+  { first: [firstStream(tenant)], steps: [[{ ...firstStream(tenant), kind: 'fail' }]] },
+  { first: [firstStream(account)], steps: [[{ ...firstStream(account), kind: 'stray' }]] },
+  { first: [], steps: [] },
+  0,
+]);
+
 test.prop([serverHistory, tenantHistory, neighbourHistory, neighbourHistory, opening], {
   ...tries(40),
-  examples: [besideStartingNeighbour],
+  examples: [besideStartingNeighbour, ...besideStrayAdvisories],
 })(
   'a tenant gets no name of others, and the same messages whatever its neighbours have and do',
   async (servers, ownHistory, others, different, opensAt) => {

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
+import { prefixAmong } from '../../domain/session/access/account-prefix';
 import { routeOf, type AccountReachability } from '../../domain/session/access/account-route';
 import { accountHrefs, paths } from '../../state/paths';
 import { useAccountAccess } from '../../state/use-access';
@@ -60,7 +61,9 @@ export function AccessPage() {
               empty={<EmptyState title={t('access:none')} />}
             />
           </Panel>
-          {chosen !== undefined && <AccountPanel reach={chosen} pattern={report.pattern} />}
+          {chosen !== undefined && (
+            <AccountPanel reach={chosen} pattern={report.pattern} prefix={prefixAmong(rows)(chosen)} />
+          )}
         </div>
       )}
     </Page>

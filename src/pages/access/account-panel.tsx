@@ -27,10 +27,12 @@ import { renderPublishPermissions } from './user-panel';
 export interface AccountPanelProps {
   readonly reach: AccountReachability;
   readonly pattern: string;
+  /** The account's name or id, whichever a new import should use. */
+  readonly prefix: string;
 }
 
 /** Shows how an account is reached, the probes that determined this, and how to grant access. */
-export function AccountPanel({ reach, pattern }: AccountPanelProps) {
+export function AccountPanel({ reach, pattern, prefix }: AccountPanelProps) {
   const { t } = useTranslation();
   const { AccountActions } = useFlows();
   const role = useMissingRole('connectAccount');
@@ -62,7 +64,7 @@ export function AccountPanel({ reach, pattern }: AccountPanelProps) {
         {route.kind === 'none' && <p className="text-text-2">{t('access:without')}</p>}
         {AccountActions !== undefined && role === null && <AccountActions reach={reach} />}
         {role !== null && own === null && <p className="text-text-2">{t('access:askAdministrator')}</p>}
-        {parts.length > 0 && <GrantAccess reach={reach} pattern={pattern} parts={parts} />}
+        {parts.length > 0 && <GrantAccess reach={reach} pattern={pattern} prefix={prefix} parts={parts} />}
       </div>
     </Panel>
   );
@@ -150,13 +152,14 @@ function AnonymousAccessWarning({ own }: { readonly own: AccountConnectionInfo }
 
 /** The configuration that grants access, ready to copy. */
 function GrantAccess({
-  reach: { id, name },
+  reach: { id },
   pattern,
+  prefix,
   parts,
 }: AccountPanelProps & { readonly parts: readonly AccessPart[] }) {
   const { t } = useTranslation();
   const system = useStatus()?.identity?.account ?? '$SYS';
-  const snippet = accessSnippet({ account: id, name, pattern, system, parts });
+  const snippet = accessSnippet({ account: id, name: prefix, pattern, system, parts });
   return (
     <div className="flex flex-col gap-2">
       <h3 className="type-label text-text-3">{t('access:give')}</h3>

@@ -46,6 +46,13 @@ describe('an account', () => {
     expect([...later.model.accounts.values()]).toMatchObject([{ id: 'APP', name: 'Friendly', streams: 'unknown' }]);
   });
 
+  it('has its friendly name also if only its list of streams has been read', () => {
+    const listed = renamed('Friendly').map((one): Observation =>
+      one.kind === 'placement' ? { ...one, kind: 'summary' } : one,
+    );
+    expect(accounts([...listed, names(1, 'S')])).toMatchObject([{ id: 'APP', name: 'Friendly' }]);
+  });
+
   it('has its friendly name, which differs from its id in operator mode', () => {
     expect(accounts(renamed('Friendly'))).toMatchObject([{ id: 'APP', name: 'Friendly' }]);
   });

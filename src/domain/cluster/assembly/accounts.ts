@@ -18,7 +18,8 @@ export function assembleAccounts(
   for (const { account, accountName } of blocks)
     if (!names.has(account) || accountName !== account) names.set(account, accountName);
   for (const { facts } of context.snapshots.values())
-    for (const [account, name] of facts?.listed?.accounts ?? []) if (!names.has(account)) names.set(account, name);
+    for (const [account, name] of facts?.listed?.accounts ?? [])
+      if ((names.get(account) ?? account) === account) names.set(account, name);
   for (const account of context.facts.accounts.keys()) if (!names.has(account)) names.set(account, account);
   const outage = latestOutage(context);
   const fresh = new Map<AccountId, AccountModel>();
