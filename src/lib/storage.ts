@@ -59,8 +59,10 @@ export const tabStorage = within(() => places.tab, '');
 /**
  * For a frame, whose storage is shared by everyone who uses its host in this browser. From now on, preferences are
  * those of one holder, and whatever is kept for the tab, such as drafts, ends with the document. `null`: so do preferences.
+ * Returns a function that undoes it.
  */
-export function confineStorage(holder: string | null): void {
+export function confineStorage(holder: string | null): () => void {
+  const before = { confined, places };
   const prefix =
     holder === null ? null : `conclave.frame.${btoa(String.fromCharCode(...sha256(holder).slice(0, 12)))}.`;
   confined = prefix === null ? null : { prefix, drafts: new Map(takeCarriedOver(prefix)) };
@@ -69,6 +71,7 @@ export function confineStorage(holder: string | null): void {
     tab: inMemory(confined?.drafts),
   };
   for (const listener of holderListeners) listener();
+  return () => void ({ confined, places } = before);
 }
 
 /**

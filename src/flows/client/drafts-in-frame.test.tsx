@@ -2,11 +2,12 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { act, cleanup, render, renderHook } from '@testing-library/react';
 import * as v from 'valibot';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, it, vi, type MockInstance } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { ClusterRow, EngineStatus } from '../../engine/protocol';
-import { usePublishDraft } from '../../flows/client/use-publish-draft';
+import { usePublishDraft } from './use-publish-draft';
 import { ok } from '../../lib/result';
+import { confineStorage } from '../../lib/storage';
 import { EngineClient } from '../../state/engine-client';
 import { EngineProvider } from '../../state/engine-context';
 import { frameSettings } from '../../state/frame';
@@ -14,13 +15,23 @@ import { keptInput, reloadWithInput } from '../../state/kept-input';
 import type { TokenRefusal } from '../../state/token-sign-in';
 import { useJob, type JobControl } from '../../state/use-job';
 import { saveChoice, useColumnChoice } from '../../ui/data-table/column-choice';
-import { FrameRoutes } from './frame-routes';
-import { FrameSession } from './frame-session';
-import type { FrameView } from './frame-view';
+import { FrameRoutes } from '../../app/frame/frame-routes';
+import { FrameSession } from '../../app/frame/frame-session';
+import type { FrameView } from '../../app/frame/frame-view';
 
 const reload = vi.fn<() => void>();
+const revokes: (() => void)[] = [];
+let listen: MockInstance<typeof addEventListener>;
 
+// The function that it returns runs after all tests.
+beforeAll(() => confineStorage(null));
 beforeEach(() => {
+  sessionStorage.clear();
+  // A frame takes over its window, which other test files share.
+  listen = vi.spyOn(globalThis, 'addEventListener').mockReturnValue();
+  vi.spyOn(history, 'pushState').mockReturnValue();
+  vi.spyOn(history, 'replaceState').mockReturnValue();
+  vi.spyOn(FrameRoutes.prototype, 'leave').mockReturnValue();
   vi.useFakeTimers();
   vi.stubGlobal('location', { hash: '', search: '', pathname: '/embed.html', reload });
   vi.stubGlobal('scrollTo', () => undefined);
@@ -30,6 +41,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
+  for (const revoke of revokes.splice(0)) revoke();
   vi.useRealTimers();
   vi.unstubAllGlobals();
   vi.restoreAllMocks();
@@ -66,7 +78,7 @@ async function openFrame(firstHolder: string) {
     await vi.advanceTimersByTimeAsync(0);
   };
   const revoke = () => session.receive({ conclave: 1, type: 'revoke', id: '2', p: {} });
-  onTestFinished(revoke);
+  revokes.push(revoke);
   await giveTokenOf(firstHolder);
   return { client, giveTokenOf, revoke, expire: () => lose('expired') };
 }
@@ -94,13 +106,12 @@ it.each([
 ])("after the reload for %s, ada's draft of a message is for %s %j", async (cause, next, body) => {
   const frame = await openFrame('ada');
   typeDraft();
-  const listen = vi.spyOn(globalThis, 'addEventListener');
   if (cause === 'an upgrade') frame.client.state.setState({ wrongBuild: true });
   else reloadWithInput();
   await vi.advanceTimersByTimeAsync(1000);
   expect(reload).toHaveBeenCalledOnce();
-  dispatchEvent(new Event('pagehide'));
-  for (const [type, listener] of listen.mock.calls) removeEventListener(type, listener);
+  for (const [type, listener] of listen.mock.calls)
+    if (type === 'pagehide' && typeof listener === 'function') listener(new Event(type));
   // Stands in for the end of the document.
   frame.revoke();
   await openFrame(next);
