@@ -72,6 +72,8 @@ export async function servePages(options) {
         origins.map((host) => `http://${host}`),
       );
     }
+    // On loopback, compression costs more time than it saves.
+    delete request.headers['accept-encoding'];
     sendFile(files, path, request, response);
   }
 
