@@ -3,6 +3,7 @@ import { defineConfig } from '@playwright/test';
 const executablePath = process.env['CHROMIUM_PATH'];
 
 const isFull = process.env['CONCLAVE_FULL'] === '1';
+const isMatrix = process.env['CONCLAVE_MATRIX'] === '1';
 /** With `CONCLAVE_MODE=service`, pages reach their cluster through the service instead of by themselves. */
 const isService = process.env['CONCLAVE_MODE'] === 'service';
 const throughService = {
@@ -15,7 +16,12 @@ const mode = isService ? throughService : {};
 export default defineConfig({
   testDir: 'e2e',
   // Some tests run only in the full suite (`CI=true`), and some only in a check.
-  grepInvert: [/@check/, ...(isFull ? [] : [/@full/]), ...(isService ? [/@page-only/] : [])],
+  grepInvert: [
+    /@check/,
+    ...(isMatrix ? [] : [/@matrix/]),
+    ...(isFull ? [] : [/@full/]),
+    ...(isService ? [/@page-only/] : []),
+  ],
   // Tests that wait for elections and polls leave room for others.
   workers: 4,
   projects: [

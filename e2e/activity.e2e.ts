@@ -92,7 +92,7 @@ test('what another client does is listed with who and when', { tag: '@journey' }
   await expect(details).toContainText('max_msgs');
 });
 
-test('a message that reached max_deliver is read and published again', { tag: '@journey' }, async ({ page }) => {
+test('a message that reached max_deliver is read and published again', async ({ page }) => {
   await openListening(page);
   const { user, password } = world.cluster.logins.app;
   await addConnection(page, 'APP', { user, password });

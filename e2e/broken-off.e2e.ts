@@ -20,7 +20,6 @@ let demo: Demo;
 const count = 100;
 /** The chunk size that clients use, in bytes. */
 const pieceSize = 128 * 1024;
-const full = { tag: '@full' };
 
 test.beforeAll(async () => {
   relay = await startRelay();
@@ -225,24 +224,28 @@ test('an upload whose server is killed is reported as failed, and its chunks are
   await world.cluster.start(killed);
 });
 
-test('a restore whose server is killed is shown as the servers report it', full, async ({ page }, info) => {
-  test.setTimeout(200_000);
-  await openDemo(page, demo);
-  await connectApp(page);
-  const path = await backUp(page, info.outputPath('big.tar'));
-  await askApp(world.cluster, 'STREAM.DELETE.BIG');
-  await goTo(page, 'restore?account=APP');
-  const port = await startRestore(page, path, 4_000_000);
-  const killed = nameAt(port);
-  await world.cluster.kill(killed);
-  const state = page.getByTestId('restore-state');
-  await expect(state.locator('[data-left]')).toBeVisible({ timeout: 60_000 });
-  await world.cluster.start(killed);
-  await goTo(page, 'overview');
-  const notice = page.getByTestId('unfinished-restore');
-  await expect(async () => {
-    const held = await messagesOf('BIG');
-    if (held === null) await expect(notice).toHaveCount(0, { timeout: 1000 });
-    else await expect(notice).toContainText(`BIG has ${held} of ${count} messages`, { timeout: 1000 });
-  }).toPass({ timeout: 60_000 });
-});
+test(
+  'a restore whose server is killed is shown as the servers report it',
+  { tag: '@matrix' },
+  async ({ page }, info) => {
+    test.setTimeout(200_000);
+    await openDemo(page, demo);
+    await connectApp(page);
+    const path = await backUp(page, info.outputPath('big.tar'));
+    await askApp(world.cluster, 'STREAM.DELETE.BIG');
+    await goTo(page, 'restore?account=APP');
+    const port = await startRestore(page, path, 4_000_000);
+    const killed = nameAt(port);
+    await world.cluster.kill(killed);
+    const state = page.getByTestId('restore-state');
+    await expect(state.locator('[data-left]')).toBeVisible({ timeout: 60_000 });
+    await world.cluster.start(killed);
+    await goTo(page, 'overview');
+    const notice = page.getByTestId('unfinished-restore');
+    await expect(async () => {
+      const held = await messagesOf('BIG');
+      if (held === null) await expect(notice).toHaveCount(0, { timeout: 1000 });
+      else await expect(notice).toContainText(`BIG has ${held} of ${count} messages`, { timeout: 1000 });
+    }).toPass({ timeout: 60_000 });
+  },
+);

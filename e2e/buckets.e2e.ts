@@ -87,42 +87,46 @@ test(
   },
 );
 
-test('a 50 MB file is uploaded and downloaded unchanged', full, async ({ page }, info) => {
-  const file = info.outputPath('fifty.bin');
-  const content = randomBytes(50_000_000);
-  await writeFile(file, content);
-  await openDemo(page, world);
-  await goTo(page, 'objects/APP/files');
-  await page.getByTestId('needs-connection').click();
-  await addConnection(page, 'APP', world.cluster.logins.app);
-  await goTo(page, 'objects/APP/files');
-  await page.getByRole('button', { name: 'Upload file…' }).click();
-  const dialog = page.getByRole('dialog');
-  // A sparse file that is never read.
-  const huge = info.outputPath('huge.bin');
-  await writeFile(huge, '');
-  await truncate(huge, 512 * 1024 * 1024 + 1);
-  await dialog.getByLabel('File').setInputFiles(huge);
-  await expect(dialog.getByRole('alert')).toContainText('too large to download here');
-  await dialog.getByLabel('File').setInputFiles(file);
-  await expect(dialog.getByRole('alert')).toHaveCount(0);
-  await expectCleanAtRest(page);
-  await dialog.getByRole('button', { name: 'Upload', exact: true }).click();
-  await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-  const row = page.getByTestId('object-row');
-  await expect(row).toHaveAttribute('data-size', '50000000', { timeout: 15_000 });
-  await row.click();
-  await expectCleanAtRest(page);
-  const downloading = page.waitForEvent('download', { timeout: 60_000 });
-  await page.getByRole('button', { name: 'Download', exact: true }).click();
-  const saved = await (await downloading).path();
-  const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex');
-  expect(digest(await readFile(saved))).toBe(digest(content));
-  await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'done');
-  await page.getByRole('button', { name: 'Delete…' }).click();
-  await dialog.getByRole('button', { name: 'Delete object' }).click();
-  await expect(row).toHaveCount(0, { timeout: 15_000 });
-});
+for (const [megabytes, tag] of [
+  [5, '@full'],
+  [50, '@matrix'],
+] as const)
+  test(`a ${String(megabytes)} MB file is uploaded and downloaded unchanged`, { tag }, async ({ page }, info) => {
+    const file = info.outputPath('random.bin');
+    const content = randomBytes(megabytes * 1_000_000);
+    await writeFile(file, content);
+    await openDemo(page, world);
+    await goTo(page, 'objects/APP/files');
+    await page.getByTestId('needs-connection').click();
+    await addConnection(page, 'APP', world.cluster.logins.app);
+    await goTo(page, 'objects/APP/files');
+    await page.getByRole('button', { name: 'Upload file…' }).click();
+    const dialog = page.getByRole('dialog');
+    // A sparse file that is never read.
+    const huge = info.outputPath('huge.bin');
+    await writeFile(huge, '');
+    await truncate(huge, 512 * 1024 * 1024 + 1);
+    await dialog.getByLabel('File').setInputFiles(huge);
+    await expect(dialog.getByRole('alert')).toContainText('too large to download here');
+    await dialog.getByLabel('File').setInputFiles(file);
+    await expect(dialog.getByRole('alert')).toHaveCount(0);
+    await expectCleanAtRest(page);
+    await dialog.getByRole('button', { name: 'Upload', exact: true }).click();
+    await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+    const row = page.getByTestId('object-row');
+    await expect(row).toHaveAttribute('data-size', String(content.length), { timeout: 15_000 });
+    await row.click();
+    await expectCleanAtRest(page);
+    const downloading = page.waitForEvent('download', { timeout: 60_000 });
+    await page.getByRole('button', { name: 'Download', exact: true }).click();
+    const saved = await (await downloading).path();
+    const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex');
+    expect(digest(await readFile(saved))).toBe(digest(content));
+    await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'done');
+    await page.getByRole('button', { name: 'Delete…' }).click();
+    await dialog.getByRole('button', { name: 'Delete object' }).click();
+    await expect(row).toHaveCount(0, { timeout: 15_000 });
+  });
 
 test('hostile data in an object store or bucket is shown as harmless text', full, async ({ page }) => {
   const outside = await connectAs(world.cluster, 'app');

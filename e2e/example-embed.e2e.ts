@@ -102,7 +102,7 @@ const isListening = (url: string) =>
 
 for (const { way, args, signal, tag } of [
   { way: 'the service', args: [], signal: 'SIGINT', tag: [] },
-  { way: 'NATS JWTs', args: ['--static'], signal: 'SIGTERM', tag: ['@full'] },
+  { way: 'NATS JWTs', args: ['--static'], signal: 'SIGTERM', tag: ['@matrix'] },
 ] as const)
   test(
     `with ${way}, a tenant works in the host page, and nothing outlives ${signal}`,

@@ -67,7 +67,7 @@ test(
 
 test(
   'after kill -9, a follower is never shown as healthy until it restarts, and no reload is needed',
-  { tag: '@full' },
+  { tag: '@matrix' },
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
     await expectSilentAndBack(page, leader === 'n2' ? 'n3' : 'n2');

@@ -111,25 +111,33 @@ test('a frame has no navigation unless asked, and as tall as its content it stop
   }
 });
 
-test('every accent can be read on every background, and what is no colour is ignored', async ({ page }) => {
-  const { frame, call } = await openTenant(page, { route: '/streams' });
-  const root = frame.locator('html');
-  const hues = Array.from({ length: 24 }, (_, step) => `hsl(${String(step * 15)} 100% 50%)`);
-  for (const mode of ['light', 'dark'] as const) {
-    for (const accent of [...hues, 'white', 'black', 'navy', '#ff000010', 'oklch(0.5 0.4 145)']) {
-      await call('setTheme', { mode, accent });
-      await expect.poll(() => root.evaluate((html) => html.style.getPropertyValue('--host-accent'))).toBe(accent);
-      await expect(root).toHaveAttribute('data-theme', mode);
-      expect(await root.evaluate(lowestContrast), `${accent} in ${mode}`).toBeGreaterThanOrEqual(4.5);
-    }
-  }
-  for (const accent of ['inherit', 'var(--crit)', 'url(/x)', 'red; color: blue', 'no-colour']) {
-    await call('setTheme', { mode: 'dark', accent: 'red' });
-    await expect(root).toHaveAttribute('data-host-accent');
-    await call('setTheme', { mode: 'dark', accent });
-    await expect(root, accent).not.toHaveAttribute('data-host-accent');
-  }
-});
+for (const [count, tag] of [
+  [6, []],
+  [24, ['@matrix']],
+] as const)
+  test(
+    `accents of ${String(count)} hues can be read on every background, and what is no colour is ignored`,
+    { tag: [...tag] },
+    async ({ page }) => {
+      const { frame, call } = await openTenant(page, { route: '/streams' });
+      const root = frame.locator('html');
+      const hues = Array.from({ length: count }, (_, step) => `hsl(${String((step * 360) / count)} 100% 50%)`);
+      for (const mode of ['light', 'dark'] as const) {
+        for (const accent of [...hues, 'white', 'black', 'navy', '#ff000010', 'oklch(0.5 0.4 145)']) {
+          await call('setTheme', { mode, accent });
+          await expect.poll(() => root.evaluate((html) => html.style.getPropertyValue('--host-accent'))).toBe(accent);
+          await expect(root).toHaveAttribute('data-theme', mode);
+          expect(await root.evaluate(lowestContrast), `${accent} in ${mode}`).toBeGreaterThanOrEqual(4.5);
+        }
+      }
+      for (const accent of ['inherit', 'var(--crit)', 'url(/x)', 'red; color: blue', 'no-colour']) {
+        await call('setTheme', { mode: 'dark', accent: 'red' });
+        await expect(root).toHaveAttribute('data-host-accent');
+        await call('setTheme', { mode: 'dark', accent });
+        await expect(root, accent).not.toHaveAttribute('data-host-accent');
+      }
+    },
+  );
 
 /** WCAG's ratio for each use of the accent, from the pixels that the browser draws. */
 function lowestContrast(html: Element): number {

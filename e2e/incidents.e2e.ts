@@ -17,10 +17,7 @@ test.afterAll(() => world.dispose());
 const problems = (page: Page) => page.getByTestId('finding');
 const badge = (page: Page) => page.getByRole('img', { name: '1 open problem' }).first();
 
-test('a crash is one incident, which can be acknowledged and muted, and ends with proof @journey', async ({
-  page,
-  context,
-}) => {
+test('a crash is one incident, which can be acknowledged and muted, and ends with proof', async ({ page, context }) => {
   await openHealthy(page, world);
   // The only replica of RETURNS is there.
   await world.cluster.kill('n3');

@@ -6,8 +6,6 @@ import { holderOf, keepSampling, sampleServers, type Sample } from './support/mo
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-/** How many follower readings are compared with what the servers report. */
-const wanted = process.env['CONCLAVE_FULL'] === '1' ? 100 : 24;
 const messagesPerSecond = 300;
 const stream = 'APP/LAG';
 /** The responses that make up one reading arrive within one poll (ms). */
@@ -76,51 +74,55 @@ async function boundAbove(page: Page, server: string, least: number) {
   return reads.at(-1)!;
 }
 
-test(
-  `under traffic, ${String(wanted)} lag readings fall between what the servers report before and after each`,
-  { tag: '@full' },
-  async ({ page }) => {
-    test.setTimeout(180_000);
-    const leader = await holderOf(world.cluster, 'APP', 'LAG');
-    const sampling = keepSampling(world.cluster);
-    await expect.poll(() => sampling.samples.length, { timeout: 10_000 }).toBeGreaterThan(0);
-    const from = Date.now() + round;
-    const marks = await recordMarks(page, '[data-testid="copy-row"]', 'data-server', [
-      'data-role',
-      'data-store',
-      'data-messages-behind',
-      'data-as-of',
-    ]);
-    const readings = async () =>
-      (await marks.entries()).filter(({ key, values }) => key !== leader && Number(values['data-as-of']) > from);
-    const isExact = ({ values }: MarkEntry) => ['complete', 'behind'].includes(values['data-store'] ?? '');
-    await expect
-      .poll(async () => (await readings()).filter(isExact).length, { timeout: 150_000 })
-      .toBeGreaterThanOrEqual(wanted);
-    const seen = await readings();
-    const read = Date.now();
-    await expect.poll(() => sampling.samples.at(-1)!.from, { timeout: 10_000 }).toBeGreaterThan(read);
-    await sampling.stop();
+for (const [wanted, tag] of [
+  [24, '@full'],
+  [100, '@matrix'],
+] as const)
+  test(
+    `under traffic, ${String(wanted)} lag readings fall between what the servers report before and after each`,
+    { tag },
+    async ({ page }) => {
+      test.setTimeout(180_000);
+      const leader = await holderOf(world.cluster, 'APP', 'LAG');
+      const sampling = keepSampling(world.cluster);
+      await expect.poll(() => sampling.samples.length, { timeout: 10_000 }).toBeGreaterThan(0);
+      const from = Date.now() + round;
+      const marks = await recordMarks(page, '[data-testid="copy-row"]', 'data-server', [
+        'data-role',
+        'data-store',
+        'data-messages-behind',
+        'data-as-of',
+      ]);
+      const readings = async () =>
+        (await marks.entries()).filter(({ key, values }) => key !== leader && Number(values['data-as-of']) > from);
+      const isExact = ({ values }: MarkEntry) => ['complete', 'behind'].includes(values['data-store'] ?? '');
+      await expect
+        .poll(async () => (await readings()).filter(isExact).length, { timeout: 150_000 })
+        .toBeGreaterThanOrEqual(wanted);
+      const seen = await readings();
+      const read = Date.now();
+      await expect.poll(() => sampling.samples.at(-1)!.from, { timeout: 10_000 }).toBeGreaterThan(read);
+      await sampling.stop();
 
-    for (const reading of seen) {
-      const { key, values } = reading;
-      const asOf = Number(values['data-as-of']);
-      const low = sampling.samples.findLast((sample) => sample.to <= asOf - round);
-      const high = sampling.samples.find((sample) => sample.from >= asOf);
-      if (!low || !high) throw new Error(`no samples around ${String(asOf)}`);
-      const behind = values['data-messages-behind'] === '' ? 0 : Number(values['data-messages-behind']);
-      const what = `${key} as of ${String(asOf)}: ${JSON.stringify(values)}`;
-      // While the replica or its leader misses a poll, the page shows an upper bound or no number.
-      expect(['complete', 'behind', 'atMost', 'unknown'], what).toContain(values['data-store']);
-      if (values['data-store'] === 'unknown') {
-        expect(values['data-messages-behind'], what).toBe('');
-        continue;
+      for (const reading of seen) {
+        const { key, values } = reading;
+        const asOf = Number(values['data-as-of']);
+        const low = sampling.samples.findLast((sample) => sample.to <= asOf - round);
+        const high = sampling.samples.find((sample) => sample.from >= asOf);
+        if (!low || !high) throw new Error(`no samples around ${String(asOf)}`);
+        const behind = values['data-messages-behind'] === '' ? 0 : Number(values['data-messages-behind']);
+        const what = `${key} as of ${String(asOf)}: ${JSON.stringify(values)}`;
+        // While the replica or its leader misses a poll, the page shows an upper bound or no number.
+        expect(['complete', 'behind', 'atMost', 'unknown'], what).toContain(values['data-store']);
+        if (values['data-store'] === 'unknown') {
+          expect(values['data-messages-behind'], what).toBe('');
+          continue;
+        }
+        expect(behind, what).toBeGreaterThanOrEqual(Math.max(0, newest(low) - lastOf(high, key)));
+        if (isExact(reading)) expect(behind, what).toBeLessThanOrEqual(newest(high) - lastOf(low, key));
       }
-      expect(behind, what).toBeGreaterThanOrEqual(Math.max(0, newest(low) - lastOf(high, key)));
-      if (isExact(reading)) expect(behind, what).toBeLessThanOrEqual(newest(high) - lastOf(low, key));
-    }
-  },
-);
+    },
+  );
 
 test(
   'a frozen replica shows an upper bound on its lag that is never zero and never below the real lag',

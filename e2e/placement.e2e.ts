@@ -53,7 +53,7 @@ test('replicas appear where the servers report them, and kill -9 marks only thos
 
 test(
   'a frozen replica is not responding; once thawed, its lag shrinks until it is in sync',
-  { tag: '@full' },
+  { tag: '@matrix' },
   async ({ page }) => {
     test.setTimeout(240_000);
     const stream = 'HEAVY';

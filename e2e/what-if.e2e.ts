@@ -29,7 +29,7 @@ test.beforeEach(async ({ page }) => {
 
 test(
   'killing the weakest set of servers stops writes to exactly the predicted streams',
-  { tag: '@full' },
+  { tag: '@matrix' },
   async ({ page }) => {
     await killAndCompare(page, '[data-testid="stopping-set"]:not([data-streams="0"])');
   },

@@ -2,7 +2,6 @@
 /**
  * `npm run docs:actions`: runs every action on real servers of several release lines. Writes a table of outcomes to
  * `docs/actions.md` and the detailed results to `.cache/reports/actions.md`. Fails without writing either if a test fails.
- * `-- --report .cache/reports/real.json` uses the report of a full run (`CI=true npm test`) instead of running the tests.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { lines } from './nats-server/lines.mjs';
@@ -19,22 +18,18 @@ const [begin, end] = ['<!-- made by npm run docs:actions -->', '<!-- end -->'];
 /** In the order in which a table cell lists them. */
 const outcomes = ['verified', 'not verified', 'refused', 'failed', 'aborted'];
 
-const at = process.argv.indexOf('--report');
-const given = at < 0 ? undefined : process.argv[at + 1];
-if (given === undefined) {
-  await ensureDependencies();
-  const prepared = await prepareLines();
-  mkdirSync(reports, { recursive: true });
-  const report = `${reports}/actions.json`;
-  const run = await runPackage(
-    'vitest/vitest.mjs',
-    ['run', 'src/commands', '--reporter=json', `--outputFile=${report}`, '--reporter=default'],
-    { env: { ...prepared, CONCLAVE_FULL: '1' } },
-  );
-  if (run.code === 0) write(report);
-  else console.error(run.output);
-  process.exitCode = run.code;
-} else write(given);
+await ensureDependencies();
+const prepared = await prepareLines();
+mkdirSync(reports, { recursive: true });
+const report = `${reports}/actions.json`;
+const run = await runPackage(
+  'vitest/vitest.mjs',
+  ['run', 'src/commands', '--reporter=json', `--outputFile=${report}`, '--reporter=default'],
+  { env: { ...prepared, CONCLAVE_FULL: '1', CONCLAVE_MATRIX: '1' } },
+);
+if (run.code === 0) write(report);
+else console.error(run.output);
+process.exitCode = run.code;
 
 /** @param {string} report Path of a Vitest JSON report. */
 function write(report) {

@@ -12,10 +12,12 @@ import { runPackage } from './setup/run.mjs';
 
 /**
  * @typedef {object} Check
- * @property {readonly string[]} files
+ * @property {readonly string[]} files or other filters of the test runner
  * @property {Record<string, string>} [env]
  * @property {'real' | 'unit' | 'findings' | 'browser' | 'modes'} [kind] defaults to `real`
  */
+
+const everyVariant = { CONCLAVE_FULL: '1', CONCLAVE_MATRIX: '1' };
 
 /** @type {Readonly<Record<string, Check | readonly Check[]>>} a list runs one after the other */
 const checks = {
@@ -29,7 +31,7 @@ const checks = {
   // Evacuates servers with many streams under traffic.
   evacuation: {
     files: ['src/commands/evacuation.real.test.ts'],
-    env: { CONCLAVE_FULL: '1', CONCLAVE_EVACUATED_STREAMS: '60' },
+    env: { ...everyVariant, CONCLAVE_EVACUATED_STREAMS: '60' },
   },
   // Causes and repairs failures on real servers, and times their findings.
   findings: { files: [], kind: 'findings' },
@@ -51,15 +53,21 @@ const checks = {
   wall: { files: ['wall-failures.check', 'wall-soak.check'], kind: 'browser' },
   // What each role, scope and NATS user may and may not do, on the newest line and on 2.10.
   permissions: [
-    { files: ['src/testing/nats-permissions.full.real.test.ts'], env: { CONCLAVE_FULL: '1' } },
+    { files: ['src/testing/nats-permissions.full.real.test.ts'], env: everyVariant },
     { files: ['permissions-service.check'], kind: 'browser' },
   ],
   // 40 texts with markup are shown literally in every field of a frame.
   markup: { files: ['markup.check'], kind: 'browser' },
   // A frame and its host on two origins: every case with a host of the same site, of another, and with a sandbox.
   embed: { files: ['embed.check'], kind: 'browser' },
+  // The variants of which `npm test` runs one: faults of actions, release lines, themes, states and sizes.
+  matrix: [
+    { files: ['src/commands/faults', 'src/commands/asset-faults'], env: everyVariant, kind: 'unit' },
+    { files: [], env: everyVariant },
+    { files: ['--grep=@matrix'], env: everyVariant, kind: 'modes' },
+  ],
   // Every browser test, in page-only mode and then through the service. CONCLAVE_MODE=page or =service picks one.
-  modes: { files: [], env: { CONCLAVE_FULL: '1' }, kind: 'modes' },
+  modes: { files: [], env: everyVariant, kind: 'modes' },
   // Tries every property on new random cases.
   properties: { files: [], env: { CONCLAVE_FULL: '1', CONCLAVE_SEARCH: '1' }, kind: 'unit' },
 };

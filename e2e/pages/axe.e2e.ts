@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { nodeOf, streamId } from '../../src/testing/scripted-server/cluster';
 import { cutRoute } from '../../src/testing/scripted-server/links';
-import { expectCleanInBothThemes } from '../support/axe';
+import { expectCleanIn, expectCleanInBothThemes } from '../support/axe';
 import { goTo, openHealthy, serverRow } from '../support/console';
 import { pageOnly } from '../support/mode';
 import type { ScriptedWorld } from '../support/scripted';
@@ -59,13 +59,16 @@ const wizards = {
   ],
 } satisfies Screens;
 
+/** Between them, these have each drawing and each colour of a state. */
+const mainPaths = ['overview', 'meta', 'placement', 'topology?servers=n3', 'streams', 'streams/ORDERS/ORDERS'];
+
 type Screens = Readonly<Record<string, readonly (readonly [path: string, shown: string])[]>>;
 
-async function expectAllClean(page: Page, paths: Screens[string]) {
+async function visit(page: Page, paths: Screens[string], check: (path: string) => Promise<void>) {
   for (const [path, shown] of paths) {
     await goTo(page, path);
     await expect(page.locator(shown).first(), path).toBeVisible();
-    await expectCleanInBothThemes(page, path);
+    await check(path);
   }
 }
 
@@ -79,25 +82,44 @@ async function open(page: Page, start: Start): Promise<ScriptedWorld> {
   return world;
 }
 
-for (const [what, paths] of Object.entries({ ...screens, ...wizards }))
-  test(
-    `axe finds no violations on ${what}, in both themes`,
-    { tag: what === 'the cluster pages' ? [] : '@full' },
-    async ({ page, start }) => {
-      await open(page, start);
-      await expectAllClean(page, paths);
-    },
-  );
+async function openWithSilentServer(page: Page, start: Start) {
+  const world = await open(page, start);
+  nodeOf(world.server.cluster, 'n3').up = false;
+  await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
+}
+
+for (const [what, paths] of Object.entries({ ...screens, ...wizards })) {
+  const tag = what === 'the cluster pages' ? [] : '@full';
+  test(`axe finds no violations on ${what}, in the light theme`, { tag }, async ({ page, start }) => {
+    await open(page, start);
+    await visit(page, paths, (path) => expectCleanIn('light', page, path));
+  });
+
+  test(`axe finds no violations on ${what}, in the dark theme`, { tag: '@matrix' }, async ({ page, start }) => {
+    await open(page, start);
+    await visit(page, paths, (path) => expectCleanIn('dark', page, path));
+  });
+}
+
+test('axe finds no violations on the main pages while a server is not responding, in the dark theme', async ({
+  page,
+  start,
+}) => {
+  const main = Object.values<Screens[string]>(screens)
+    .flat()
+    .filter(([path]) => mainPaths.includes(path));
+  expect(main).toHaveLength(mainPaths.length);
+  await openWithSilentServer(page, start);
+  await visit(page, main, (path) => expectCleanIn('dark', page, path));
+});
 
 for (const [what, paths] of Object.entries(screens))
   test(
     `axe finds no violations on ${what} while a server is not responding, in both themes`,
-    { tag: '@full' },
+    { tag: '@matrix' },
     async ({ page, start }) => {
-      const world = await open(page, start);
-      nodeOf(world.server.cluster, 'n3').up = false;
-      await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
-      await expectAllClean(page, paths);
+      await openWithSilentServer(page, start);
+      await visit(page, paths, (path) => expectCleanInBothThemes(page, path));
     },
   );
 

@@ -113,11 +113,11 @@ test('a hostile error response to an action is rendered as text', async ({ page,
 /** These responses are unusual but well-formed, so they can still be parsed. */
 const readable: readonly string[] = ['markup', 'bidi', 'longStrings', 'prototype'];
 
-/** One readable and one unreadable case also run in the default suite. */
-const often: readonly string[] = ['markup', 'wrongTypes'];
+/** One readable and one unreadable case, and one that is no JSON. */
+const often: readonly string[] = ['markup', 'wrongTypes', 'notJson'];
 
 for (const [what, spoiler] of Object.entries(hostile)) {
-  const seldom = { tag: often.includes(what) ? [] : '@full' };
+  const seldom = { tag: often.includes(what) ? [] : '@matrix' };
   test(
     `corrupted responses from one server (${what}) do not break the page or affect other servers`,
     seldom,

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo, openHealthy } from '../support/console';
+import { demoCluster } from './demo';
 import { expect, test } from './test';
 
 // Tall enough for all demo rows: only visible rows have labels.
@@ -104,6 +105,21 @@ test('a stream can be expanded to show its consumers’ replicas', async ({ page
   await expect(page.locator('[data-testid="placement-consumer"][data-consumer="worker"]')).toHaveCount(1);
   const leader = page.locator('[data-testid="placement-consumer-cell"][data-state="leader"]');
   await expect(leader.first()).toBeAttached({ timeout: 15_000 });
+});
+
+test('a cell shows its replica’s lag as it shrinks, until it is in sync', async ({ page, start }) => {
+  const cluster = demoCluster();
+  const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);
+  behind.set('n3', 50);
+  await openDemo(page, await start(cluster));
+  await goTo(page, 'placement');
+  const cell = page.locator('[data-testid="placement-cell"][data-stream="SLOW"][data-server="n3"]');
+  await expect(cell).toHaveAttribute('data-messages-behind', '50');
+  await expect(cell).toHaveAttribute('data-state', 'behind');
+  behind.set('n3', 20);
+  await expect(cell).toHaveAttribute('data-messages-behind', '20');
+  behind.clear();
+  await expect(cell).toHaveAttribute('data-state', 'follower');
 });
 
 async function download(page: Page, name: string): Promise<string> {

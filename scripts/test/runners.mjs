@@ -16,8 +16,7 @@ export async function command(running) {
  * @param {Record<string, string>} env
  */
 export async function vitest(projects, env) {
-  const name = projects.join('-');
-  const report = newReport(`${name}-files`);
+  const report = newReport(`${projects.join('-')}-files`);
   const { code, output } = await runPackage(
     'vitest/vitest.mjs',
     [
@@ -25,9 +24,6 @@ export async function vitest(projects, env) {
       ...projects.map((project) => `--project=${project}`),
       '--reporter=default',
       '--reporter=./scripts/test/vitest-reporter.mjs',
-      // For `npm run docs:actions`.
-      '--reporter=json',
-      `--outputFile.json=${newReport(name)}`,
     ],
     { env: { ...env, [reportVariable]: report } },
   );

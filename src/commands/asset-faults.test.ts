@@ -128,7 +128,7 @@ const cases: Readonly<Record<string, FaultCase>> = {
   },
 };
 
-describeFaults(createCommands, cases, !process.env['CONCLAVE_FULL']);
+describeFaults(createCommands, cases);
 
 describe('creating a stream', () => {
   it('is not sent when the meta leader has changed', async () => {

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Evacuation, EvacuationRequest } from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
@@ -32,7 +32,7 @@ interface Jsz {
   }[];
 }
 
-describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
+describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', (line) => {
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const locks = memoryLocks();

@@ -52,16 +52,14 @@ export async function outcomeOf(
 }
 
 /**
- * Checks that, under any fault, no action is sent twice or wrongly reported as done. `isBrief` tests only one fault of
- * each category, for actions that share a code path with fully tested ones.
+ * Checks that, under any fault, no action is sent twice or wrongly reported as done. Actions share the code that sends,
+ * so only the first meets every fault, and the others one of each category. `npm run check:matrix` tries all on all.
  */
-export function describeFaults(
-  createCommands: CommandFactory,
-  cases: Readonly<Record<string, FaultCase>>,
-  isBrief = false,
-): void {
-  const some = <T>(all: readonly T[]): readonly T[] => (isBrief ? all.slice(0, 1) : all);
-  describe.each(Object.entries(cases))('%s', (_, { command, prepare, apply, interfere }) => {
+export function describeFaults(createCommands: CommandFactory, cases: Readonly<Record<string, FaultCase>>): void {
+  describe.each(Object.entries(cases))('%s', (name, { command, prepare, apply, interfere }) => {
+    const isThorough = name === Object.keys(cases)[0] || process.env['CONCLAVE_MATRIX'] === '1';
+    const some = <T>(all: readonly T[]): readonly T[] => (isThorough ? all : all.slice(0, 1));
+
     async function prepared() {
       const session = await commandSession(createCommands);
       await prepare(session);

@@ -82,14 +82,16 @@ export function ruleTable(cases: readonly RuleCase[], rules = createRules): void
     };
 
     describe(when === undefined ? code : `${code}, ${when}`, () => {
-      it('is raised within the stated time, with complete texts', async () => {
-        const finding = raised().find(code);
+      it('is raised within the stated time, with complete texts, and clears after the repair', async () => {
+        const watch = raised();
+        const finding = watch.find(code);
         expect(finding).toMatchObject({ severity, phase: 'open' });
         const text = describeFinding(await englishTranslator(), finding!);
         expect(`${text.title} | ${text.evidence}`).toEqual(
           typeof says === 'string' ? says : expect.stringMatching(says),
         );
         for (const part of Object.values(text).flat()) expect(part).not.toMatch(/^$|\{\{|undefined|NaN|^\w+\.\w+$/);
+        expect(watch.keep(repaired, clearsWithin, () => !watch.find(code)).find(code)).toBeUndefined();
       });
 
       it('holds with the same id and start', () => {
@@ -102,11 +104,6 @@ export function ruleTable(cases: readonly RuleCase[], rules = createRules): void
           return false;
         });
         expect(first).toBeDefined();
-      });
-
-      it('clears after the repair', () => {
-        const watch = raised();
-        expect(watch.keep(repaired, clearsWithin, () => !watch.find(code)).find(code)).toBeUndefined();
       });
 
       it('is neither raised nor cleared while unknown', () => {

@@ -6,7 +6,7 @@ import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines, inMatrix } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { KeyRow } from '../../domain/account/queries/buckets';
 import type { JobId, JobUpdate } from '../../domain/account/queries/client-queries';
@@ -48,7 +48,7 @@ function content(size: number): Uint8Array<ArrayBuffer> {
   return all;
 }
 
-describeLines('2.10')('buckets on nats-server %s', (line) => {
+describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
   let cluster: Cluster;
   let outside: NatsConnection;
   const given: CommandDeps[] = [];

@@ -27,10 +27,10 @@ import type { ConsumerProblem } from './rules';
 import { validateConsumer } from './validate';
 import { consumerRequest, consumerSettings } from './wire';
 
-const full = Boolean(process.env['CONCLAVE_FULL']);
+const isMatrix = process.env['CONCLAVE_MATRIX'] === '1';
 /** How often each rule is violated, and how many consumers with mixed settings are tried. */
-const times = full ? 3 : 1;
-const mixed = full ? 400 : 60;
+const times = isMatrix ? 3 : 1;
+const mixed = isMatrix ? 400 : 60;
 
 const rules = Object.keys(consumerBreakages) as (keyof typeof consumerBreakages)[];
 const seeded = (seed: number) => new Random(seed * 7_919 + 2);

@@ -23,10 +23,10 @@ import type { StreamProblem } from './rules';
 import { isRefused, validateStream } from './validate';
 import { streamRequest } from './wire';
 
-const full = Boolean(process.env['CONCLAVE_FULL']);
+const isMatrix = process.env['CONCLAVE_MATRIX'] === '1';
 /** How often each rule is violated, and how many streams with mixed settings are tried. */
-const times = full ? 3 : 1;
-const mixed = full ? 600 : 60;
+const times = isMatrix ? 3 : 1;
+const mixed = isMatrix ? 600 : 60;
 
 const rules = Object.keys(streamBreakages) as (keyof typeof streamBreakages)[];
 const seeded = (seed: number) => new Random(seed * 7_919 + 1);
