@@ -7,6 +7,8 @@ import { allOpenConnections, type ClientList } from '../src/domain/cluster/model
 import { trendKinds } from '../src/domain/cluster/trends/trend';
 import type { TopicName } from '../src/engine/protocol';
 import { plainJson } from '../src/lib/plain-json';
+import { goTo, waitForOverview } from './support/console';
+import { exportJson } from './support/export';
 import type { Targets, Visitor } from './support/operations';
 import { askForAll, foreignAnswers, manualAnswers, namesAccount } from './support/rights-matrix';
 import { expect, test } from './support/test';
@@ -122,6 +124,22 @@ test('each tenant is told of its own assets, clients, findings and actions, and 
   for (const { mark } of [alpha, bravo])
     for (const text of ['body', 'value', 'object', 'description']) expect(textOf(pages[mark])).toContain(mark + text);
   expect(world.service.output()).not.toContain('Internal error');
+});
+
+test('the provider’s audit log tells a tenant’s people from its own', async ({ page }) => {
+  await page.goto(world.service.address);
+  await waitForOverview(page);
+  await goTo(page, 'activity');
+  const log = page.getByRole('region', { name: 'Audit log' });
+  const latest = (command: string) => log.locator(`[data-command="${command}"]`).first();
+  await expect(latest('streamStepDown').getByTitle(bravo.account, { exact: true })).toHaveText('Tenant');
+  await expect(latest('streamPurge')).toContainText(serviceMark);
+  await expect(latest('streamPurge')).not.toContainText('Tenant');
+  const { rows } = await exportJson(page, log);
+  expect(rows.slice(0, 2).map((row) => Object.entries(row).slice(-2).join(' '))).toEqual([
+    `person,${serviceMark}0 tenant,`,
+    `person,alice tenant,${bravo.account}`,
+  ]);
 });
 
 test('under a prefix, a tenant creates, changes and deletes, and its mirror reaches no other account', async () => {

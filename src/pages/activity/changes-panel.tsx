@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { useFrame } from '../../state/frame';
 import { useAccountNames } from '../../state/use-account-names';
+import { Chip } from '../../ui/chip';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
@@ -11,6 +12,7 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { commandMessageKey, commandTargetPath, describeOutcome } from '../../widgets/command-text';
 import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 
@@ -66,12 +68,15 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
   );
 }
 
-/** The person is the last field of an export, so that the others keep their places. */
+/** The person and the tenant are the last fields of an export, so that the others keep their places. */
 function withPersonExported(columns: readonly Column<AuditEntry>[]): readonly Column<AuditEntry>[] {
   return columns.map((column) => {
     if (column !== columns.at(-1)) return column;
     const fields = typeof column.value === 'function' ? { [column.id]: column.value } : column.value;
-    return { ...column, value: { ...fields, person: ({ actor }) => actor.person ?? null } };
+    return {
+      ...column,
+      value: { ...fields, person: ({ actor }) => actor.person ?? null, tenant: ({ actor }) => actor.tenant ?? null },
+    };
   });
 }
 
@@ -94,8 +99,14 @@ function changeColumns(
       width: hasPeople ? 'minmax(9rem, 1.5fr)' : 'minmax(6rem, 1fr)',
       priority: 3,
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
-      cell: ({ actor: { person, user, userName } }) => (
+      cell: ({ actor: { person, tenant, user, userName } }) => (
         <>
+          {/* Before the name, which may be cut off. */}
+          {tenant !== undefined && (
+            <Chip title={literal(nameOf(tenant))} className="mr-1.5">
+              {t('audit:tenant')}
+            </Chip>
+          )}
           {person !== undefined && <Name text={person} />}
           {person !== undefined && user !== null && ' · '}
           {(person === undefined || user !== null) && (

@@ -17,6 +17,7 @@ export default {
   unreadBody: 'Earlier changes are unknown until it loads.',
   time: 'Time',
   who: 'User',
+  tenant: 'Tenant',
   what: 'Action',
   object: 'Target',
   leaders: 'Leader',

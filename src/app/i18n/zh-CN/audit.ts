@@ -16,6 +16,7 @@ export default {
   unreadBody: '加载完成前，之前的变更未知。',
   time: '时间',
   who: '用户',
+  tenant: '租户',
   what: '操作',
   object: '目标',
   leaders: '领导者',
