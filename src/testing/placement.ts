@@ -42,7 +42,7 @@ export function theStream(model: ClusterModel, config: Partial<ReportedStreamCon
 }
 
 export interface ServerChange extends Partial<
-  Pick<ServerModel, 'tags' | 'jetstream' | 'presence' | 'metaRole' | 'version'>
+  Pick<ServerModel, 'tags' | 'jetstream' | 'isDisabled' | 'presence' | 'metaRole' | 'version'>
 > {
   readonly cluster?: string;
   readonly totals?: Partial<JszTotals> | null;

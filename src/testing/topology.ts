@@ -225,6 +225,7 @@ function serverRow(server: TestServer): ServerModel {
     upSince: null,
     totals: null,
     totalsAt: null,
+    isDisabled: false,
     outOfStorage: null,
     apiLimit: null,
     health: null,

@@ -55,6 +55,24 @@ describe('a tenant’s findings', () => {
     expect(problems()).toEqual([['serverDown:n2', 'streamUnreachable::n2', 'streamReduced::n2']]);
   });
 
+  it('name a server that has disabled JetStream if it should have a replica of the account', async () => {
+    const { open, advance, cluster } = await twoAccounts();
+    const page = open('ACME');
+    const [incidents, servers] = [page.watch('incidents'), page.watch('servers')];
+    for (const name of ['n3', 'n4']) nodeOf(cluster, name).disabled = true;
+    await advance(45_000);
+    const problems = incidents()?.filter(({ findings }) => findings[0].severity !== 'advice');
+    expect(problems?.map(({ findings }) => findings.map(({ id }) => id))).toEqual([
+      ['serverDown:n3', 'streamReduced::n3'],
+    ]);
+    expect(problems?.[0]?.findings[0].code).toBe('jetStreamDisabled');
+    expect(servers()?.find(({ name }) => name === 'n3')).toMatchObject({
+      mark: 'warn',
+      isDisabled: true,
+      totals: null,
+    });
+  });
+
   it('include its own limits, and not those of others', async () => {
     const { open, advance, cluster } = await twoAccounts();
     cluster.limits = { max_streams: 10 };

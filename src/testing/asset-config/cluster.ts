@@ -197,6 +197,7 @@ export function aServer(given: {
     upSince: null,
     totals: { ...noTotals, ...given.totals },
     totalsAt: null,
+    isDisabled: false,
     outOfStorage: null,
     apiLimit: null,
     health: null,

@@ -75,7 +75,7 @@ export function jsz(cluster: ScriptedCluster, node: ScriptedNode, options: Scrip
       now: time(cluster.now()),
       config: { max_memory: 1 << 30, max_storage: 1 << 30, store_dir: '/data' },
       ...(cluster.jetstream && !node.disabled ? { meta_cluster: metaOf(cluster, node, true) } : { disabled: true }),
-      ...(details ? { account_details: accountDetails(cluster, node, options) } : {}),
+      ...(details && !node.disabled ? { account_details: accountDetails(cluster, node, options) } : {}),
     },
   };
 }
@@ -125,7 +125,8 @@ function metaOf(cluster: ScriptedCluster, node: ScriptedNode, withPeers: boolean
  * ones do.
  */
 function peerRow(cluster: ScriptedCluster, name: string, byLeader: boolean, lag = 0) {
-  const { peer, up } = nodeOf(cluster, name);
+  const { peer, ...node } = nodeOf(cluster, name);
+  const up = node.up && !node.disabled;
   const current = byLeader && up && lag === 0;
   return { name, current, active: byLeader ? (up ? 300_000_000 : 20_000_000_000) : 0, peer, ...(lag ? { lag } : {}) };
 }

@@ -59,6 +59,7 @@ function serverModel(
     upSince: statsz && upSinceOf(statsz),
     totals: facts?.totals?.value ?? null,
     totalsAt: facts?.totals?.stamp.at ?? null,
+    isDisabled: facts?.disabled != null,
     ...alarmsOf(facts, alarms),
     health,
     metaRole,
@@ -123,7 +124,7 @@ function metaRoleOf(name: ServerName, meta: MetaGroup | undefined): MetaRole {
 function markOf({ presence, facts }: ServerSnapshot, metaRole: MetaRole, health: ServerHealth | null): HealthMark {
   if (presence.kind !== 'answering') return 'unknown';
   const stores = facts?.info?.jetstream === true;
-  if (stores && (metaRole === 'notMember' || facts.totals?.value.disabled === true)) return 'warn';
+  if (stores && (metaRole === 'notMember' || facts.disabled !== null)) return 'warn';
   const totals = facts?.totals?.value;
   if (totals && isNearlyFull(totals.storage, totals.maxStorage)) return 'warn';
   if (isUnhealthy(health)) return 'warn';

@@ -34,6 +34,9 @@ function ownServerDown(): FindingRule {
     if (results.length === 0 || needsEveryServer(input.model)) return results;
     const unused = [...input.model.servers.values()].filter(({ replicaCount }) => replicaCount === 0);
     const ids = new Set(unused.map(({ name }) => serverDownId(name)));
+    // One that has disabled JetStream reports no replicas, but their peers still name it.
+    for (const { replicas } of input.model.streams.values())
+      for (const { server } of replicas) if (server !== null) ids.delete(serverDownId(server));
     return results.filter((result) => !ids.has(result.kind === 'bad' ? result.candidate.id : result.id));
   };
 }

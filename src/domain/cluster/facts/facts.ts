@@ -72,6 +72,8 @@ export interface ServerFacts {
   /** The latest two, newest first: a rate needs two. */
   readonly statsz: readonly RunReport[];
   readonly totals: { readonly stamp: Stamp; readonly value: JszTotals } | null;
+  /** The reply of the totals, if it says that JetStream is disabled. A tenant has this without them. */
+  readonly disabled: Stamp | null;
   /** Its self-reported health. */
   readonly health: { readonly stamp: Stamp; readonly value: HealthzReply } | null;
   /**
@@ -146,6 +148,7 @@ export function emptyServer(name: ServerName): ServerFacts {
     departure: null,
     statsz: [],
     totals: null,
+    disabled: null,
     health: null,
     meta: null,
     jszMeta: null,

@@ -27,9 +27,10 @@ export function foldJsz(
 ): ServerFacts {
   const stamp = stampOf(reply.server, at);
   const meta = { stamp, value: reply.meta };
+  const totals = { totals: { stamp, value: reply.totals }, disabled: reply.totals.disabled ? stamp : null };
   return {
     ...foldAccounts(server, reply, at, full, pool),
-    totals: isNewer(stamp, server.totals?.stamp) ? { stamp, value: reply.totals } : server.totals,
+    ...(isNewer(stamp, server.totals?.stamp) && totals),
     meta: isNewer(stamp, server.meta?.stamp) ? meta : server.meta,
     jszMeta: isNewer(stamp, server.jszMeta?.stamp) ? meta : server.jszMeta,
   };

@@ -45,6 +45,7 @@ function tenantServer(server: ServerFacts, account: AccountId): ServerFacts {
     departure: server.departure,
     statsz: server.statsz.map(({ stamp, started }) => ({ stamp, started, load: null })),
     totals: null,
+    disabled: server.disabled,
     health: null,
     meta: tenantMeta(server.meta),
     jszMeta: tenantMeta(server.jszMeta),

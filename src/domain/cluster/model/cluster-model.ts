@@ -117,6 +117,8 @@ export interface ServerModel {
   /** From JSZ; counts local replicas. */
   readonly totals: JszTotals | null;
   readonly totalsAt: LocalMs | null;
+  /** Its latest JSZ says that JetStream is disabled. */
+  readonly isDisabled: boolean;
   /** When JetStream was disabled because the disk was full; `null` if that was not reported. */
   readonly outOfStorage: LocalMs | null;
   /** When the server last dropped JetStream API requests because its queue was full, and how many. */

@@ -106,8 +106,8 @@ describe('the voters of a meta group', () => {
     const { metas, servers } = modelOf(three.poll(0), 100);
     const meta = metas.get(domainName(''));
     const server = servers.get(serverName('n3'));
-    if (!meta || !server?.totals) throw new Error('no such server');
-    const off = new Map(servers).set(server.name, { ...server, totals: { ...server.totals, disabled: true } });
+    if (!meta || !server) throw new Error('no such server');
+    const off = new Map(servers).set(server.name, { ...server, isDisabled: true });
     expect(metaVote(meta, off)?.voters).toEqual(['n1', 'n2']);
   });
 });

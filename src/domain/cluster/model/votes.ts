@@ -56,12 +56,7 @@ export function metaVote({ quorum, peers }: MetaGroup, servers: Servers): Voters
 
 /** A peer that responds with JetStream disabled has no vote to lose. */
 function votesInMeta(server: ServerModel | undefined): boolean {
-  return (
-    server !== undefined &&
-    isInService(server.presence) &&
-    server.jetstream !== false &&
-    server.totals?.disabled !== true
-  );
+  return server !== undefined && isInService(server.presence) && server.jetstream !== false && !server.isDisabled;
 }
 
 function voteOf(

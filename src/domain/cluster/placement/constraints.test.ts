@@ -52,7 +52,7 @@ describe('a server without a replica', () => {
 
   it('must run JetStream, respond and belong to the meta group', () => {
     expect(kinds({}, { n4: { jetstream: false } })).toEqual(['noJetStream']);
-    expect(kinds({}, { n4: { totals: { disabled: true } } })).toEqual(['noJetStream']);
+    expect(kinds({}, { n4: { isDisabled: true } })).toEqual(['noJetStream']);
     expect(kinds({}, { n4: { presence: { kind: 'neverHeard' } } })).toEqual(['silent']);
     expect(kinds({}, { n4: { presence: { kind: 'unknown' } } })).toEqual(['notKnown']);
     expect(kinds({}, { n4: { metaRole: 'notMember' } })).toEqual(['notMember']);

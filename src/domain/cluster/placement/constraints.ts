@@ -135,8 +135,8 @@ export function obstacles(
   return found;
 }
 
-function notReady({ jetstream, totals, presence, metaRole }: ServerModel): readonly PlacementObstacle[] {
-  if (jetstream === false || totals?.disabled === true) return [{ kind: 'noJetStream' }];
+function notReady({ jetstream, isDisabled, presence, metaRole }: ServerModel): readonly PlacementObstacle[] {
+  if (jetstream === false || isDisabled) return [{ kind: 'noJetStream' }];
   if (presence.kind === 'silent' || presence.kind === 'neverHeard') return [{ kind: 'silent' }];
   if (presence.kind === 'unknown') return [{ kind: 'notKnown' }];
   if (isInLameDuck(presence)) return [{ kind: 'leaving' }];

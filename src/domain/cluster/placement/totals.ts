@@ -111,7 +111,7 @@ export function skewOf(all: readonly ColumnTotals[], measure: Measure): readonly
 }
 
 function shareable({ responding, column }: ColumnTotals): boolean {
-  return responding && column.server?.jetstream !== false && column.server?.totals?.disabled !== true;
+  return responding && column.server?.jetstream !== false && column.server?.isDisabled !== true;
 }
 
 function placeOf({ server }: PlacementColumn): string {

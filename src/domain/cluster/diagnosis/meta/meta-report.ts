@@ -17,7 +17,7 @@ type Sources = Pick<RuleSources, 'model' | 'facts'>;
 
 /** `null` unless the server responds, runs JetStream and has reported since it started. */
 export function metaReportOf({ facts }: Sources, server: ServerModel | undefined): MetaReport | null {
-  if (server?.jetstream !== true || server.totals?.disabled === true || !isResponding(server.presence)) return null;
+  if (server?.jetstream !== true || server.isDisabled || !isResponding(server.presence)) return null;
   const report = facts.servers.get(server.name)?.meta;
   return report?.stamp.id === server.id ? { server: server.name, meta: report.value, asOf: report.stamp.at } : null;
 }

@@ -67,12 +67,13 @@ const disabledFor: DurationMs = 10_000;
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L619
  */
 function storeFailureOf(server: ServerModel, input: RuleInput): ServerVerdict {
-  const { outOfStorage, health, totalsAt } = server;
+  const { name, outOfStorage, health } = server;
   if (outOfStorage !== null) return { code: 'outOfStorage', severity: 'P1', values: {}, since: outOfStorage };
   const error = health?.errors.find(isWriteError);
   if (error) return { code: 'writeError', severity: 'P1', values: { reason: { text: error.text } } };
-  if (totalsAt === null || !isDisabled(server, input)) return 'good';
-  return { code: 'jetStreamDisabled', severity: 'P2', values: {}, holdFor: disabledFor, asOf: totalsAt };
+  const asOf = input.facts.servers.get(name)?.disabled?.at;
+  if (asOf === undefined || !isDisabled(server, input)) return 'good';
+  return { code: 'jetStreamDisabled', severity: 'P2', values: {}, holdFor: disabledFor, asOf };
 }
 
 export function isWriteError({ text }: HealthError): boolean {
@@ -84,8 +85,7 @@ export function isDisabled(
   { name, id, domain, jetstream, metaRole }: ServerModel,
   { model, facts }: RuleInput,
 ): boolean {
-  const totals = facts.servers.get(name)?.totals;
-  if (totals?.value.disabled !== true || totals.stamp.id !== id || metaRole === 'notMember') return false;
+  if (facts.servers.get(name)?.disabled?.id !== id || metaRole === 'notMember') return false;
   return jetstream === true || model.metas.get(domain)?.peers.some(({ server }) => server === name) === true;
 }
 
