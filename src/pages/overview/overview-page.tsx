@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import * as v from 'valibot';
-import { isAboutConnection, isDegraded, type Incident } from '../../domain/cluster/diagnosis/incident';
+import { isKnownWhenDisconnected, isDegraded, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { ClusterRow } from '../../engine/protocol';
 import { useStaleness } from '../../state/use-engine-state';
 import { useFlows } from '../../state/flows';
@@ -45,7 +45,7 @@ function WithGuide({ cluster }: { readonly cluster: ClusterRow }) {
   const [{ incident: selected }, set] = usePageSearch(search);
   const { rows, loaded } = useIncidents();
   const isEngineLost = useStaleness() === 'engine';
-  const isCurrent = (one: Incident) => cluster.link === 'live' || (!isEngineLost && isAboutConnection(one));
+  const isCurrent = (one: Incident) => cluster.link === 'live' || (!isEngineLost && isKnownWhenDisconnected(one));
   const incident = rows.find(({ id }) => id === selected);
   const isOpen = selected !== '' && loaded;
   return (

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
 import type { Finding } from './finding';
-import { countProblems, isProblem, leadFinding, type Triage } from './incident';
+import { countProblems, isKnownWhenDisconnected, isProblem, leadFinding, type Triage } from './incident';
 import { advanceIncidents, type Incidents } from './incident-board';
 import { pruneTriage, readTriage, withTriage } from './triage';
 
@@ -191,5 +191,15 @@ describe('a chain of causes', () => {
     const stream = finding('stream', { causedBy: ['server'] });
     const board = new Board().find(route, server, stream).find(route, stream).find(stream);
     expect(board.shape).toEqual({ route: ['open', 'route', 'stream', 'server'] });
+  });
+});
+
+describe('without a connection', () => {
+  it('only the lost connection is known, and not that an earlier loss is over', () => {
+    const known = ({ incidents }: Board) => [...incidents.values()].filter(isKnownWhenDisconnected).map(({ id }) => id);
+    const board = new Board().find(finding('lost', { code: 'clusterUnreachable' }), finding('full'));
+    expect(known(board)).toEqual(['lost']);
+    expect(board.find().shape).toMatchObject({ lost: ['resolved', 'lost'] });
+    expect(known(board)).toEqual([]);
   });
 });

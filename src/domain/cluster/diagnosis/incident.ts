@@ -85,9 +85,9 @@ export function isDegraded(problems: Pick<ProblemCount, 'worst'> | null): boolea
   return problems?.worst === 'P1' || problems?.worst === 'P2';
 }
 
-/** Whether it is about Conclave's lost connection, and so the one thing that is known without a connection. */
-export function isAboutConnection({ findings: [{ code }] }: Incident): boolean {
-  return code === 'clusterUnreachable' || code === 'conclaveRefused';
+/** Without a connection, the one thing that is known is that Conclave has lost it. */
+export function isKnownWhenDisconnected({ phase, findings: [{ code }] }: Incident): boolean {
+  return phase === 'open' && (code === 'clusterUnreachable' || code === 'conclaveRefused');
 }
 
 /** The finding that names an incident: its cause, or what is left once that has cleared. */
