@@ -107,6 +107,20 @@ describe('a restart', () => {
     expect(replay.stream('LOCAL')).toMatchObject({ source: 'reported', health: 'healthy' });
   });
 
+  it('does not take a server that is back for a leader before it has reported its streams again', () => {
+    const cluster = three.withStream('LOCAL', ['n2']);
+    const restarted = cluster.restart('n1', 3_500).restart('n2', 3_500);
+    const replay = new Replay();
+    const marks = () => [replay.stream('ORDERS')?.mark, replay.stream('LOCAL')?.mark];
+    replay.then(100, cluster.poll(0));
+    replay.then(3_100, cluster.kill('n1').kill('n2').liveness(2_000));
+    expect(marks()).toEqual(['crit', 'crit']);
+    replay.then(4_100, restarted.liveness(4_000));
+    expect(marks()).toEqual(['unknown', 'unknown']);
+    replay.then(4_300, restarted.placement(4_200));
+    expect(marks()).toEqual(['ok', 'ok']);
+  });
+
   it('drops a stream once its server has been up for a minute and responded twice without it', () => {
     const cluster = three.withStream('LOCAL', ['n2']);
     const replay = new Replay();

@@ -2,6 +2,7 @@ import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { PollRound } from '../../replies/observation';
 import { domainOf, lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
+import type { Stamp } from '../facts/stamp';
 import type { Presence } from '../model/cluster-model';
 import { peerReports } from '../model/lame-duck';
 import {
@@ -25,6 +26,8 @@ export interface ServerSnapshot {
   readonly presence: Presence;
   readonly responding: boolean;
   readonly lastSeen: LocalMs | null;
+  /** Of a responding server: when the last of the recent polls that it missed began. */
+  readonly missedAt: LocalMs | null;
   /** Equal signatures mean no change for any row that shows this server. */
   readonly signature: string;
 }
@@ -53,7 +56,7 @@ export function snapshotServers(facts: ClusterFacts, now: LocalMs): AssemblyCont
   const snapshots = new Map<ServerName, ServerSnapshot>();
   for (const name of [...facts.servers.keys()].sort()) {
     const server = facts.servers.get(name);
-    if (server) snapshots.set(name, snapshot(server, presenceOf(server, presenceInput)));
+    if (server) snapshots.set(name, snapshot(server, presenceOf(server, presenceInput), rounds));
   }
   const live = facts.link.state === 'live';
   return {
@@ -96,6 +99,11 @@ export function withMetaPeers(
   };
 }
 
+/** Whether a report came after the server's last absence, in which it may have restarted or lost its leaderships. */
+export function isSinceReturn({ missedAt }: ServerSnapshot, { at }: Stamp): boolean {
+  return missedAt === null || at > missedAt;
+}
+
 /** Whether this server's data is known to be unavailable to all clients. */
 export function isLost({ partitioned }: AssemblyContext, name: ServerName | null, presence: Presence): boolean {
   return isNotResponding(presence) && (name === null || !partitioned.has(name));
@@ -133,17 +141,30 @@ function neverSeenIn(context: AssemblyContext): Presence {
 
 function neverSeenSnapshot(name: ServerName, domain: DomainName, context: AssemblyContext): ServerSnapshot {
   const presence = neverSeenIn(context);
-  return { name, domain, facts: null, presence, responding: false, lastSeen: null, signature: presence.kind };
+  return {
+    name,
+    domain,
+    facts: null,
+    presence,
+    responding: false,
+    lastSeen: null,
+    missedAt: null,
+    signature: presence.kind,
+  };
 }
 
-function snapshot(server: ServerFacts, presence: Presence): ServerSnapshot {
+function snapshot(server: ServerFacts, presence: Presence, rounds: readonly PollRound[]): ServerSnapshot {
+  const responding = isResponding(presence);
+  const missed = responding ? rounds.find(({ answered }) => !answered.includes(server.name)) : undefined;
+  const missedAt = missed?.startedAt ?? null;
   return {
     name: server.name,
     domain: domainOf(server),
     facts: server,
     presence,
-    responding: isResponding(presence),
+    responding,
     lastSeen: lastSeenAt(server),
-    signature: presenceClass(presence),
+    missedAt,
+    signature: `${presenceClass(presence)} ${missedAt ?? ''}`,
   };
 }

@@ -14,7 +14,14 @@ import { consumerCount } from './consumer-count';
 import { withNames } from './peer-names';
 import { groupPeersOf, rowOf, type GroupPeers } from './peers';
 import { countsTowardQuorum, replicasOf } from './replicas';
-import { allowForPartition, hasPartitionedPeer, isLost, lastSeenOf, type AssemblyContext } from './server-snapshots';
+import {
+  allowForPartition,
+  hasPartitionedPeer,
+  isLost,
+  isSinceReturn,
+  lastSeenOf,
+  type AssemblyContext,
+} from './server-snapshots';
 import { claimsLeadership, type StreamRecord } from './stream-record';
 
 export interface StreamInput {
@@ -124,7 +131,7 @@ function sourceOf(reported: boolean): StreamProvenance {
 }
 
 function leaderOf(claims: readonly StreamRecord[]): StreamRecord | null {
-  const own = claims.filter(({ snapshot }) => snapshot.responding);
+  const own = claims.filter(({ snapshot, stamp }) => snapshot.responding && isSinceReturn(snapshot, stamp));
   if (own.length < 2) return own[0] ?? null;
   const strongest = strongestClaim(own.map(claimOf));
   return own.find(({ snapshot }) => snapshot.name === strongest?.server) ?? null;
@@ -209,13 +216,15 @@ function leadershipIn(
   });
 }
 
-/** Whether a running peer's stream report is missing or undecodable. It may be the leader. */
+/** Whether a running peer's stream report is missing, undecodable or from before an absence. It may be the leader. */
 function mayHaveHiddenLeader(context: AssemblyContext, account: AccountId, replicas: readonly ReplicaModel[]): boolean {
   const servers = replicas.map(({ server }) => server);
   if (hasPartitionedPeer(context, servers)) return true;
   return replicas.some(({ server, role }) => {
     const snapshot = server === null || role === 'pending' ? undefined : context.snapshots.get(server);
-    return !!snapshot?.responding && (snapshot.facts === null || currentListing(snapshot.facts, account) === null);
+    if (!snapshot?.responding) return false;
+    const listing = snapshot.facts && currentListing(snapshot.facts, account);
+    return listing === null || !isSinceReturn(snapshot, listing.stamp);
   });
 }
 
