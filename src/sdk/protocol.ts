@@ -141,6 +141,7 @@ export type ErrorCode =
   | 'permissions-missing'
   | 'websocket-failed'
   | 'websocket-blocked'
+  | 'connection-limit'
   | 'unreachable'
   | 'signed-out'
   | 'storage-blocked'

@@ -86,6 +86,7 @@ it.each([
   ['unreachable', 'socketFailed'],
   ['blockedByPolicy', 'socketBlocked'],
   ['mixedContent', 'socketBlocked'],
+  ['connectionLimit', 'connectionLimit'],
   ['noReply', 'unreachable'],
 ] as const)('reports %s as %s', async (code, refusal) => {
   failure = { code: 'connect', problem: { code, url: null, detail: null } };

@@ -139,9 +139,10 @@ function problemRefusal({ code, detail }: ConnectProblem): TokenRefusal {
     case 'mixedContent':
     case 'blockedByPolicy':
       return 'socketBlocked';
+    case 'connectionLimit':
+      return 'connectionLimit';
     case 'invalidUrl':
     case 'unreadable':
-    case 'connectionLimit':
     case 'noReply':
     case 'engineLost':
     case 'unknown':

@@ -26,6 +26,8 @@ export type TokenRefusal =
   | 'socketFailed'
   /** The browser does not allow the WebSocket. */
   | 'socketBlocked'
+  /** The account or the server accepts no more connections. */
+  | 'connectionLimit'
   | 'unreachable';
 
 /** Signs a frame in with its host's tokens. Each home of the engine has one. */

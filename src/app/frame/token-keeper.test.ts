@@ -166,6 +166,7 @@ test.each([
   ['permissionsMissing', 'permissions-missing', 'refused'],
   ['socketFailed', 'websocket-failed', 'start'],
   ['socketBlocked', 'websocket-blocked', 'start'],
+  ['connectionLimit', 'connection-limit', 'start'],
   ['unreachable', 'unreachable', 'start'],
 ] as const)('the refusal %s is the error %s', async (refusal, code, reason) => {
   const { seen, give } = await start();

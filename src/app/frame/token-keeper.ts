@@ -25,11 +25,17 @@ const refusalCodes: Readonly<Record<TokenRefusal, ProblemCode>> = {
   permissionsMissing: 'permissions-missing',
   socketFailed: 'websocket-failed',
   socketBlocked: 'websocket-blocked',
+  connectionLimit: 'connection-limit',
   unreachable: 'unreachable',
 };
 
 /** With these, nobody has judged the token. */
-export const connectionProblems: readonly ProblemCode[] = ['websocket-failed', 'websocket-blocked', 'unreachable'];
+export const connectionProblems: readonly ProblemCode[] = [
+  'websocket-failed',
+  'websocket-blocked',
+  'connection-limit',
+  'unreachable',
+];
 
 const errorCodes: Readonly<Record<TokenError['reason'], ProblemCode>> = {
   denied: 'token-denied',

@@ -96,6 +96,10 @@ export default {
       title: 'The browser blocked the connection',
       body: 'Either connect-src in the Content Security Policy of {{origin}} lacks the NATS servers’ addresses, or these use ws:// although the page uses HTTPS. Contact your administrator.',
     },
+    'connection-limit': {
+      title: 'The connection limit has been reached',
+      body: 'Your account or the server accepts no more connections. Close this page in other tabs, or ask your administrator to raise the limit. Conclave tries again automatically.',
+    },
     unreachable: {
       title: 'The cluster cannot be reached',
       body: 'This does not mean that it is down. Conclave tries again automatically; check your network if this persists.',

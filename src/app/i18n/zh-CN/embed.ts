@@ -94,6 +94,10 @@ export default {
       title: '浏览器阻止了连接',
       body: '可能是 {{origin}} 的内容安全策略的 connect-src 中缺少 NATS 服务器的地址，也可能是页面使用 HTTPS 而这些地址使用 ws://。请联系管理员。',
     },
+    'connection-limit': {
+      title: '已达到连接数上限',
+      body: '账户或服务器不再接受新的连接。请关闭其他标签页中的此页面，或联系管理员提高上限。Conclave 会自动重试。',
+    },
     unreachable: {
       title: '无法连接到集群',
       body: '这并不表示集群已停止运行。Conclave 会自动重试；如果问题仍然存在，请检查网络。',
