@@ -13,7 +13,7 @@ import { formatExact, formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatCount, formatDuration } from '../../widgets/format';
+import { formatCount, formatDuration, unknownText } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { describeAckPolicy, describeDeliverPolicy, describeReplicas } from './consumer-text';
@@ -40,21 +40,21 @@ export function ConsumerConfigPanel({ consumer, detail, failure }: ConfigProps) 
             {failure !== null && <ConfigUnavailable consumer={consumer} failure={failure} />}
           </>
         ) : (
-          <FullConfig detail={detail} />
+          <FullConfig consumer={consumer} detail={detail} />
         )}
       </div>
     </Panel>
   );
 }
 
-function FullConfig({ detail }: { readonly detail: ConsumerInfoResult }) {
+function FullConfig({ consumer, detail }: { readonly consumer: ConsumerModel; readonly detail: ConsumerInfoResult }) {
   const { t } = useTranslation();
   const others = Object.entries(consumerSettings(detail.config, detail.unknown)).filter(
     ([name]) => !describedFields.has(name),
   );
   return (
     <>
-      <KeyValues items={items(t, detail.config)} />
+      <KeyValues items={items(t, detail.config, policiesOf(consumer, detail))} />
       {others.length > 0 && (
         <>
           <h3 className="type-label text-text-3">{t('consumer:others')}</h3>
@@ -89,16 +89,25 @@ const describedFields = new Set([
   ...['priority_groups', 'max_waiting'],
 ]);
 
-function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
+type Policies = Readonly<Record<'deliverPolicy' | 'ackPolicy', string>>;
+
+/** A parsed configuration has the default in place of a newer server's policy. The polled one has the server's word. */
+function policiesOf({ config: polled }: ConsumerModel, { config, misread }: ConsumerInfoResult): Policies {
+  const policy = (key: keyof Policies, field: string) =>
+    misread.some(({ path }) => path[0] === field) ? (polled?.[key] ?? unknownText) : config[key];
+  return { deliverPolicy: policy('deliverPolicy', 'deliver_policy'), ackPolicy: policy('ackPolicy', 'ack_policy') };
+}
+
+function items(t: Translate, config: ConsumerConfig, { deliverPolicy, ackPolicy }: Policies): readonly KeyValue[] {
   const filters = config.filterSubject === '' ? config.filterSubjects : [config.filterSubject];
   const given = (label: string, value: KeyValue['value'] | null): readonly KeyValue[] =>
     value === null ? [] : [{ label, value }];
   const lasting = (ns: number | bigint) => formatDuration(Number(ns) / 1e6);
-  const hasAcks = config.ackPolicy !== 'none';
+  const hasAcks = ackPolicy !== 'none';
   return [
     ...given(t('consumer:description'), config.description === '' ? null : <Name text={config.description} />),
     { label: t('consumer:filters'), value: <Filters subjects={filters} /> },
-    { label: t('consumer:policy'), value: t(`consumer:policies.${config.deliverPolicy}`) },
+    { label: t('consumer:policy'), value: describeDeliverPolicy(t, deliverPolicy) },
     ...given(
       t('consumer:startSequence'),
       config.deliverPolicy === 'by_start_sequence' ? formatCount(config.optStartSeq) : null,
@@ -108,7 +117,7 @@ function items(t: Translate, config: ConsumerConfig): readonly KeyValue[] {
       config.optStartTime === null ? null : formatExact(Date.parse(config.optStartTime)),
     ),
     ...given(t('consumer:replay'), config.replayPolicy === 'instant' ? null : t('consumer:replays.original')),
-    { label: t('consumer:ack'), value: t(`consumer:acks.${config.ackPolicy}`) },
+    { label: t('consumer:ack'), value: describeAckPolicy(t, ackPolicy) },
     ...given(t('consumer:ackWait'), hasAcks && config.backoff.length === 0 ? lasting(config.ackWait) : null),
     ...given(
       t('consumer:backoff'),
