@@ -49,7 +49,9 @@ export function markersOf(t: Translate, { kind, path, activity, incidents, hrefO
 }
 
 function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
-  const name = shorten(literal(row.subject.slice(row.subject.lastIndexOf('/') + 1)), 24);
+  // A server's name is not a path, even if it contains a slash.
+  const start = row.place?.kind === 'server' ? 0 : row.subject.lastIndexOf('/') + 1;
+  const name = shorten(literal(row.subject.slice(start)), 24);
   const leader = shorten(literal(row.to ?? '?'), 24);
   const crown = { icon: <Crown {...icon} />, tone: null };
   if (row.kind === 'silence') return { label: t('trends:marker.silence', { name }), icon: null, tone: 'warn', rank: 0 };
