@@ -56,7 +56,7 @@ const checks = {
     { files: ['src/testing/nats-permissions.full.real.test.ts'], env: everyVariant },
     { files: ['permissions-service.check'], kind: 'browser' },
   ],
-  // 40 texts with markup are shown literally in every field of a frame.
+  // 40 texts with markup are shown literally in every field of a frame, the console and a wall.
   markup: { files: ['markup.check'], kind: 'browser' },
   // A frame and its host on two origins: every case with a host of the same site, of another, and with a sandbox.
   embed: { files: ['embed.check'], kind: 'browser' },

@@ -1,4 +1,4 @@
-import { markupTexts } from '../../src/testing/markup-texts';
+import { markupTexts as all } from '../../src/testing/markup-texts';
 import { markupCases } from '../markup/cases';
 
-markupCases({ reported: markupTexts, stored: markupTexts });
+markupCases({ reported: all, stored: all, listed: all, connect: all, clusters: all });

@@ -1,27 +1,45 @@
 import { startHost, type Host } from '../support/host';
 import { expect, test } from '../support/test';
 import { startWorld } from '../support/world';
-import { reportedFields, showReported } from './reported';
-import { showStored, storedFields } from './stored';
+import { showClusters } from './clusters';
+import { showConnect } from './connect';
+import { fields } from './fields';
+import { showListed } from './listed';
+import { showReported } from './reported';
+import { showStored } from './stored';
 import { Witness } from './witness';
 
 const batchSize = 10;
 
-/** Sends texts through every field of a frame under the built app's policy. `reported` takes seconds for each text. */
-export function markupCases(texts: { readonly reported: readonly string[]; readonly stored: readonly string[] }) {
+/** Sends texts through each part's fields under the built app's policy. `reported` takes seconds for each text. */
+export function markupCases(texts: Readonly<Record<keyof typeof fields, readonly string[]>>) {
   let host: Host;
-  test.use({ viewport: { width: 2200, height: 1700 } });
+  test.use({ viewport: { width: 2200, height: 1700 }, actionTimeout: 60_000 });
   test.beforeAll(async () => void (host = await startHost()));
   test.afterAll(() => host.close());
 
-  for (let first = 0; first < texts.reported.length; first += batchSize) {
-    const batch = texts.reported.slice(first, first + batchSize);
-    test(`markup that servers, tokens and hosts supply is shown literally, from text ${String(first + 1)}`, async ({
+  for (const [part, where, show] of [
+    ['listed', 'in the console and on a wall', showListed],
+    ['connect', 'on the connect page', showConnect],
+    ['clusters', 'among several clusters', showClusters],
+  ] as const) {
+    for (let first = 0; first < texts[part].length; first += batchSize) {
+      const batch = texts[part].slice(first, first + batchSize);
+      test(`markup ${where} is shown literally, from text ${String(first + 1)}`, async ({ page }) => {
+        const witness = await Witness.of(page);
+        await show(page, witness, batch);
+        witness.conclude(batch, fields[part]);
+      });
+    }
+  }
+
+  for (const [index, text] of texts.reported.entries()) {
+    test(`markup that servers, tokens and hosts supply is shown literally, text ${String(index + 1)}`, async ({
       page,
     }) => {
       const witness = await Witness.of(page);
-      for (const text of batch) await test.step(text, () => showReported(page, host, witness, text));
-      witness.conclude(batch, reportedFields);
+      await showReported(page, host, witness, text);
+      witness.conclude([text], fields.reported);
     });
   }
 
@@ -30,7 +48,7 @@ export function markupCases(texts: { readonly reported: readonly string[]; reado
     try {
       const witness = await Witness.of(page);
       await showStored(page, world, host, witness, texts.stored);
-      witness.conclude(texts.stored, storedFields);
+      witness.conclude(texts.stored, fields.stored);
 
       // The witness does notice markup that has become an element of the frame.
       await page.frames()[1]!.evaluate(() => {

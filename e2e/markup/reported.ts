@@ -1,77 +1,16 @@
 import type { Locator, Page } from '@playwright/test';
 import type { ConfirmRequest } from '../../src/sdk/protocol';
-import { addStream, generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
-import type { ScriptedServer } from '../../src/testing/scripted-server/scripted-server';
+import { shorten } from '../../src/widgets/literal';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, type Embedded, type Host } from '../support/host';
 import { startScriptedWorld } from '../support/scripted';
 import { stopServices } from '../support/service';
 import { expect } from '../support/test';
-import { marked, type Witness } from './witness';
-
-export const reportedFields = 46;
-
-/** The service refuses these characters in a token's account. */
-const tenantOf = (text: string) => marked(text.replaceAll(/[:*>]/g, '_'), 'tenant');
-
-/** Names are the bare text, because a mark would make `__proto__` harmless. Real servers would refuse most of them. */
-function clusterWith(text: string) {
-  const as = (field: string) => marked(text, field);
-  const servers = ['n1', 'n2', text];
-  const cluster = generateCluster({
-    name: text,
-    servers,
-    streams: 0,
-    accounts: ['APP', text, tenantOf(text)],
-    imports: ['APP'],
-  });
-  const started = Date.now() - 60_000;
-  const client = { lang: as('language'), authorized_user: as('user'), ip: as('address') };
-  Object.assign(nodeOf(cluster, text), {
-    tags: [as('tag')],
-    unwell: [{ type: 'JETSTREAM', error: as('health') }],
-    clients: [
-      { cid: 1, started, account: 'APP', more: { name: as('client'), ...client } },
-      { cid: 3, started, account: 'APP', more: { lang: 'go', version: as('library') } },
-      { cid: 2, started, account: 'APP', reason: as('closeReason'), more: client },
-    ],
-  });
-  addStream(cluster, text, text, servers, { consumers: [text] });
-  const config = {
-    description: as('purpose'),
-    filter_subject: as('filter'),
-    deliver_subject: as('deliverSubject'),
-    deliver_group: as('deliverGroup'),
-    metadata: { [as('consumerKey')]: as('consumerValue') },
-  };
-  addStream(cluster, 'APP', 'PLAIN', servers, {
-    description: as('description'),
-    consumers: ['plain'],
-    consumerStates: new Map([['plain', { config }]]),
-    config: {
-      subjects: [as('subject')],
-      sources: [{ name: as('source') }],
-      placement: { tags: [as('placement')] },
-      metadata: { [text]: 'x' },
-      subject_transform: { dest: as('transform') },
-      [as('setting')]: as('settingValue'),
-    },
-  }).lastSeq = 1;
-  addStream(cluster, 'APP', 'OFFLINE', []).offline = as('offline');
-  addStream(cluster, 'APP', 'BROKEN', ['n1']).lastSeq = 1;
-  return cluster;
-}
-
-function spoilReplies({ switches }: ScriptedServer, text: string) {
-  const as = (field: string) => marked(text, field);
-  const inJson = (field: string) => JSON.stringify(as(field)).slice(1, -1);
-  const failing = (field: string) => () => JSON.stringify({ error: { code: 500, description: as(field) } });
-  switches.spoil.push(
-    { pattern: '>', spoiler: (reply) => reply.replaceAll('S-R3F-PLAIN', () => inJson('group')) },
-    { pattern: 'APP.$JS.API.STREAM.MSG.GET.BROKEN', spoiler: failing('queryError') },
-    { pattern: 'APP.$JS.API.STREAM.PURGE.PLAIN', spoiler: failing('actionError') },
-  );
-}
+import { addToReplies } from './replies';
+import { clusterWith, spoilReplies, tenantOf } from './reported-cluster';
+import { routeOf, type Search } from './visit';
+import { openWall } from './wall';
+import { attributesOf, marked, textsOf, type Witness } from './witness';
 
 /** Shows one text in every field that servers report, or that a token or a host supplies. */
 export async function showReported(page: Page, host: Host, witness: Witness, text: string): Promise<void> {
@@ -92,14 +31,13 @@ export async function showReported(page: Page, host: Host, witness: Witness, tex
     await expect.poll(embedded.state).toBe('live');
     const visit = { witness, text, embedded, ...navigator(embedded) };
     await showNames(visit);
-    await showDetails(visit);
+    await showAssets(visit);
+    await showConnections(visit);
     await showAction(visit, person);
+    await showFinding(visit);
     // Last, because less is polled and offered once a server's version is unknown.
-    const version = JSON.stringify(marked(text, 'version'));
-    const spoiler = (reply: string) => reply.replace('"ver":"2.15.1"', () => `"ver":${version}`);
-    world.server.switches.spoil.push({ pattern: '>', server: text, spoiler });
-    await visit.go(['servers', text]);
-    await witness.sees(text, visit.main, 'version');
+    addToReplies(world.server, '>', { server: () => ({ ver: marked(text, 'version'), id: marked(text, 'id') }) }, text);
+    await showRestart(visit);
     await embedded.call('navigate', `/${encodeURIComponent(text)}`);
     await expect.poll(embedded.codes).toContain('bad-route');
     await embedded.call('destroy');
@@ -114,6 +52,10 @@ export async function showReported(page: Page, host: Host, witness: Witness, tex
     const refused = await embed(page, host, { src: service.url, getToken: () => Promise.reject(new Error(text)) });
     await expect.poll(refused.codes).toContain('token-unavailable');
     await expect(refused.frame.locator('body')).not.toContainText(text);
+
+    const wall = await openWall(page, service);
+    await witness.reads(text, 'wallCluster', textsOf(wall.locator('header')));
+    await witness.reads(text, 'wallEvidence', textsOf(wall.getByTestId('wall-fact')), marked(text, 'offline'));
   } finally {
     await page.goto('about:blank');
     await stopServices();
@@ -124,20 +66,17 @@ export async function showReported(page: Page, host: Host, witness: Witness, tex
 function navigator(embedded: Embedded) {
   return {
     main: embedded.frame.getByRole('main'),
-    go: (path: readonly string[], search: Record<string, string> = {}) =>
-      embedded.call('navigate', `/${path.map(encodeURIComponent).join('/')}?${String(new URLSearchParams(search))}`),
+    go: (path: readonly string[], search?: Search) => embedded.call('navigate', `/${routeOf(path, search)}`),
   };
 }
 
-interface Visit extends ReturnType<typeof navigator> {
+interface FrameVisit extends ReturnType<typeof navigator> {
   readonly witness: Witness;
   readonly text: string;
   readonly embedded: Embedded;
 }
 
-const textsOf = (place: Locator) => () => place.allInnerTexts();
-
-async function showNames({ witness, text, embedded, main, go }: Visit) {
+async function showNames({ witness, text, embedded, main, go }: FrameVisit) {
   const reads = (field: string, place: Locator, expected = text) =>
     witness.reads(text, field, textsOf(place), expected);
   await witness.reads(text, 'cluster', () => embedded.statuses.at(-1)?.cluster);
@@ -172,30 +111,45 @@ async function showNames({ witness, text, embedded, main, go }: Visit) {
   await go(['meta']);
   await reads('metaPeer', main.getByTestId('meta-peer'));
   await go(['topology']);
-  await witness.reads(text, 'graphLabel', () => main.locator('svg').evaluateAll(labelsIn));
+  await witness.reads(text, 'graphLabel', attributesOf(main.locator('svg [aria-label]'), 'aria-label'));
+  await witness.sees(text, main, 'route', 'routeCompression', 'leaf', 'leafAccount', 'leafCompression', 'gateway');
 }
 
-function labelsIn(graphs: readonly Element[]) {
-  return graphs.flatMap((graph) => [...graph.querySelectorAll('[aria-label]')].map(({ ariaLabel }) => ariaLabel));
-}
-
-async function showDetails({ witness, text, main, go }: Visit) {
+async function showAssets({ witness, text, main, go }: FrameVisit) {
   const inJson = (value: string) => JSON.stringify(value);
   const readsJson = (field: string, value = marked(text, field)) =>
     witness.reads(text, field, textsOf(main), inJson(value));
   await go(['streams', 'APP', 'PLAIN']);
-  await witness.sees(text, main, 'description', 'subject', 'source', 'placement', 'setting', 'group');
+  await witness.sees(text, main, 'description', 'subject', 'source', 'placement', 'setting', 'group', 'accountName');
+  const titles = attributesOf(main.locator('bdi[title]'), 'title');
+  await witness.reads(text, 'nameTitle', titles, marked(text, 'source'));
   await readsJson('settingValue');
   await readsJson('transform');
+  await readsJson('republish');
   await witness.reads(text, 'metadataKey', textsOf(main), `metadata.${text}\n`);
   await go(['streams', 'APP', 'PLAIN', 'consumers', 'plain']);
   await witness.sees(text, main, 'purpose', 'filter', 'deliverSubject', 'deliverGroup');
   await readsJson('consumerKey');
   await readsJson('consumerValue');
+  await go(['streams', 'APP', 'PLAIN', 'consumers', 'pinned']);
+  await witness.sees(text, main, 'ackPolicy', 'deliverPolicy', 'priorityGroup', 'pinnedClient');
+  await go(['streams', 'APP', 'COPY']);
+  await witness.sees(text, main, 'mirror', 'externalApi', 'sourceError', 'placementCluster');
   await go(['streams', 'APP', 'OFFLINE']);
   await witness.sees(text, main, 'offline');
   await go(['streams', 'APP', 'BROKEN', 'messages'], { message: '1' });
   await witness.sees(text, main, 'queryError');
+  await go(['placement'], { at: 'n2/APP/BROKEN' });
+  await witness.sees(text, main, 'uniqueTag');
+}
+
+async function showConnections({ witness, text, main, go }: FrameVisit) {
+  await go(['accounts', 'IDLE']);
+  await witness.sees(text, main, 'trafficName');
+  await go(['accounts', 'APP']);
+  await witness.reads(text, 'tier', textsOf(main.getByRole('heading', { name: /^JetStream limits/ })));
+  await go(['access']);
+  await witness.sees(text, main, 'ownUser', 'ownName', 'ownAccount', 'allowed', 'denied');
   await go(['clients'], { view: 'connections' });
   await witness.sees(text, main, 'client');
   await main.getByRole('button', { name: 'Columns' }).click();
@@ -205,7 +159,7 @@ async function showDetails({ witness, text, main, go }: Visit) {
   await witness.sees(text, main, 'closeReason');
 }
 
-async function showAction({ witness, text, embedded, main, go }: Visit, person: string) {
+async function showAction({ witness, text, embedded, main, go }: FrameVisit, person: string) {
   await go(['streams', 'APP', 'PLAIN']);
   await main.getByRole('button', { name: 'Purge…' }).click();
   const dialog = embedded.frame.getByRole('dialog');
@@ -215,4 +169,17 @@ async function showAction({ witness, text, embedded, main, go }: Visit, person: 
   await witness.reads(text, 'hostAudit', () => embedded.audits.at(-1)?.actor, person);
   await go(['activity']);
   await witness.reads(text, 'person', textsOf(main), person);
+  await witness.reads(text, 'auditOutcome', textsOf(main.getByTestId('change-row')), marked(text, 'actionError'));
+}
+
+async function showFinding({ witness, text, main, go }: FrameVisit) {
+  await go(['overview']);
+  await witness.reads(text, 'findingReason', textsOf(main.getByTestId('finding')), marked(text, 'offline'));
+}
+
+async function showRestart({ witness, text, main, go }: FrameVisit) {
+  await go(['servers', text]);
+  await witness.sees(text, main, 'version', 'id');
+  const tooltips = attributesOf(main.getByTestId('chart-marker'), 'title');
+  await witness.reads(text, 'chartTooltip', tooltips, shorten(text, 24));
 }

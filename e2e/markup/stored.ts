@@ -2,14 +2,13 @@ import type { Page } from '@playwright/test';
 import { headers } from 'nats.ws';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { retryingPublishOptions } from '../../src/testing/new-stream';
+import { shorten } from '../../src/widgets/literal';
 import { createStream } from '../support/account';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, type Host } from '../support/host';
 import { expect } from '../support/test';
 import type { World } from '../support/world';
-import { marked, type Witness } from './witness';
-
-export const storedFields = 16;
+import { marked, textsOf, type Witness } from './witness';
 
 /** A header's name ends at the first colon. */
 const headerName = (text: string) => marked(text.replaceAll(':', ';'), 'header');
@@ -35,6 +34,8 @@ async function store({ cluster }: World, texts: readonly string[]) {
     const info = {
       ...{ name: text, description: as('objectNote'), metadata: { [text]: as('objectValue') } },
       ...{ bucket: 'texts', nuid: 'none', size: 0, chunks: 0, digest: as('digest') },
+      headers: { [as('objectHeader')]: [as('objectHeaderValue')] },
+      options: { link: { bucket: 'texts', name: text } },
     };
     await put(`$O.texts.M.${entryOf(text)}`, JSON.stringify(info));
   }
@@ -82,9 +83,10 @@ export async function showStored(page: Page, world: World, host: Host, witness: 
   for (const text of texts) {
     await go('/objects/APP/texts', { object: entryOf(text), filter: text });
     const panel = main.getByTestId('object-panel');
-    await witness.sees(text, panel, 'objectNote', 'objectValue', 'digest');
+    await witness.sees(text, panel, 'objectNote', 'objectValue', 'digest', 'objectHeader', 'objectHeaderValue');
     await witness.reads(text, 'objectKey', () => panel.getByRole('term').allInnerTexts());
     await witness.reads(text, 'object', () => main.getByTestId('object-row').allInnerTexts());
+    await witness.reads(text, 'objectLink', textsOf(main.getByTestId('object-row')), shorten(`texts/${text}`, 32));
     await panel.getByRole('button', { name: 'Delete…' }).click();
     await witness.reads(text, 'confirmTitle', () => dialog.getByRole('heading').innerText(), `Delete ${text}`);
     await dialog.getByRole('button', { name: 'Delete object' }).click();

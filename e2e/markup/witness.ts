@@ -4,6 +4,11 @@ import { expect } from '../support/test';
 /** A field's text is marked with the field's name, so that seeing it in another field does not count. */
 export const marked = (text: string, field: string) => `${text}~${field}`;
 
+export const textsOf = (place: Locator) => () => place.allInnerTexts();
+
+export const attributesOf = (place: Locator, name: string) => () =>
+  place.evaluateAll((elements, name) => elements.map((element) => element.getAttribute(name)), name);
+
 /** In ms. The default waits up to a second, which adds up over thousands of fields. */
 const intervals = [50, 100, 200];
 
@@ -48,12 +53,27 @@ export class Witness {
     this.#note(text, field);
   }
 
-  /** Expects no harm, and every text in as many fields. */
-  conclude(texts: readonly string[], fields: number): void {
+  /** Like `reads`, for a field that shows many texts at once. By default, they are marked. */
+  async readsAll(
+    texts: readonly string[],
+    field: string,
+    read: () => unknown,
+    expected = (text: string) => marked(text, field),
+  ): Promise<void> {
+    const missing = async () => {
+      const shown = String(await read());
+      return texts.map(expected).filter((one) => !shown.includes(one));
+    };
+    await expect.poll(missing, { intervals, message: `texts that ${field} does not show` }).toEqual([]);
+    for (const text of texts) this.#note(text, field);
+  }
+
+  /** Expects no harm, and every text in exactly these fields. */
+  conclude(texts: readonly string[], fields: readonly string[]): void {
     expect(this.harm).toEqual([]);
-    expect([...this.#seen.values()].map(({ size }) => size)).toEqual(Array(fields).fill(texts.length));
-    const counts = `${String(texts.length)} texts × ${String(fields)} fields = ${String(texts.length * fields)}`;
-    console.log(`${counts} shown literally, no harm: ${[...this.#seen.keys()].join(' ')}`);
+    const seen = Object.fromEntries([...this.#seen].map(([field, { size }]) => [field, size]));
+    expect(seen).toEqual(Object.fromEntries(fields.map((field) => [field, texts.length])));
+    console.log(`${String(texts.length)} texts × ${String(fields.length)} fields shown literally, no harm`);
   }
 
   #note(text: string, field: string): void {
@@ -61,7 +81,8 @@ export class Witness {
   }
 }
 
-const ownPaths = /^\/(|assets\/[\w.-]+|[\w-]+\.(html|js|json|svg)|session|webhook|livez)$/;
+const ownPaths =
+  /^(\/clusters\/[\w.-]+)?\/(|assets\/[\w.-]+|[\w-]+\.(html|js|json|svg)|blobs\/[\da-f]+|session|clusters|walls|webhook|livez)$/;
 
 function watchDocument() {
   const tell = (what: string) => void (Reflect.get(window, 'tellWitness') as (what: string) => unknown)(what);
