@@ -190,11 +190,17 @@ test('a revoked user is signed out at once', async ({ page }) => {
     onlyOnce((person, key = '') => jwts().issue(person, (user = key))),
   );
   await expect(series(page)).toBeVisible();
+  const loadedAt = () =>
+    frameOf(page)
+      .locator('html')
+      .evaluate(() => performance.timeOrigin);
+  const loaded = await loadedAt();
   const admin = await connectAs(cluster, 'admin');
   const claims = await operator.ordersJwt({ [user]: Math.ceil(Date.now() / 1000) });
   await admin.request(`$SYS.REQ.ACCOUNT.${operator.orders.account}.CLAIMS.UPDATE`, claims, { timeout: 10_000 });
   await admin.close();
   await expectTold(page, errors, 'token-revoked');
+  expect(await loadedAt()).toBe(loaded);
 });
 
 test('servers that refuse the origin are not taken for a bad token', async ({ page }) => {

@@ -2,7 +2,7 @@ import { encodeUser } from '@nats-io/jwt';
 import { createAccount, createUser } from '@nats-io/nkeys';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { OpError } from '../domain/session/access/errors';
-import { protocolVersion, type RequestMessage } from '../engine/protocol';
+import { protocolVersion, type EngineStatus, type RequestMessage } from '../engine/protocol';
 import { err, ok } from '../lib/result';
 import { EngineClient } from './engine-client';
 import { NatsTokenSignIn } from './nats-token-sign-in';
@@ -91,4 +91,27 @@ it.each([
 ] as const)('reports %s as %s', async (code, refusal) => {
   failure = { code: 'connect', problem: { code, url: null, detail: null } };
   expect(await signIn.take({ kind: 'auth-token', value: 'x' })).toEqual(err(refusal));
+});
+
+const revoked = {
+  link: 'refused',
+  problem: { code: 'wrongPassword', url: null, detail: 'Credentials Revoked' },
+} as EngineStatus;
+
+it('reports a loss as it forgets the holder, and gives out a key only after it has disconnected', async () => {
+  const seen: string[] = [];
+  signIn.onLost((why) => seen.push(why));
+  vi.spyOn(signIn.client, 'forgetSession').mockImplementation(() => void seen.push('forgotten'));
+  await signIn.take(await jwt());
+  signIn.client.state.setState({ status: revoked });
+  expect([signIn.holder, seen]).toEqual([null, ['revoked']]);
+  const request = vi.spyOn(signIn.client, 'request');
+  const next = signIn.publicKey();
+  expect(request).not.toHaveBeenCalled();
+  expect([await next, seen]).toEqual([key, ['revoked', 'forgotten']]);
+});
+
+it('refuses a token whose session ended while it was being taken', async () => {
+  signIn.client.state.setState({ status: revoked });
+  expect([await signIn.take(await jwt()), signIn.holder]).toEqual([err('revoked'), null]);
 });

@@ -4,7 +4,7 @@ import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import { frameInbox } from '../domain/session/access/frame-key';
 import { userClaims, userKeyOf, userKeys } from '../domain/session/access/user-keys';
 import { err, ok, type Result } from '../lib/result';
-import type { EngineClient, EngineState } from './engine-client';
+import type { EngineClient } from './engine-client';
 import { installationSettings } from './installation';
 import type { FrameToken, TokenRefusal, TokenSignIn } from './token-sign-in';
 
@@ -27,11 +27,17 @@ export class NatsTokenSignIn implements TokenSignIn {
   /** Aborted when the session ends, together with the tokens that are still being taken. */
   #session = new AbortController();
   #queue: Promise<unknown> = Promise.resolve();
+  /** The latest sign-out, which replaces the worker and its key. */
+  #leaving = Promise.resolve();
 
   constructor(client: EngineClient, urls: readonly string[]) {
     this.client = client;
     this.#urls = urls;
-    client.state.subscribe((state) => this.#watch(state));
+    client.state.subscribe(() => {
+      const why = this.#endIfLost();
+      // At once: rows that arrive after the holder is gone would look like another person's.
+      if (why !== null) for (const listener of this.#listeners) listener(why);
+    });
   }
 
   get holder(): string | null {
@@ -40,6 +46,7 @@ export class NatsTokenSignIn implements TokenSignIn {
 
   /** A worker that replaces a crashed one has another key. */
   readonly publicKey = async (): Promise<string | null> => {
+    await this.#leaving;
     // A frame has no button to start it again, and its callers back off.
     if (this.client.state.getState().health === 'stopped') this.client.revive();
     const key = await this.client.request('frameKey', null);
@@ -55,10 +62,10 @@ export class NatsTokenSignIn implements TokenSignIn {
 
   readonly onLost = (listener: (why: TokenRefusal) => void): void => void this.#listeners.add(listener);
 
-  readonly signOut = async (): Promise<void> => {
+  readonly signOut = (): Promise<void> => {
     this.#end();
-    await this.client.request('disconnect', null);
-    this.client.forgetSession();
+    this.#leaving = this.client.request('disconnect', null).then(() => this.client.forgetSession());
+    return this.#leaving;
   };
 
   async #take(token: FrameToken, signal: AbortSignal): Promise<Result<null, TokenRefusal>> {
@@ -75,31 +82,29 @@ export class NatsTokenSignIn implements TokenSignIn {
     if (signal.aborted) return err('unreachable');
     if (!result.ok) return err(refusalOf(result.error));
     this.#holder = holder;
-    this.#watch(this.client.state.getState());
-    return ok(null);
+    const why = this.#endIfLost();
+    return why === null ? ok(null) : err(why);
   }
 
-  #watch({ health, status }: EngineState): void {
-    if (this.#holder === null) return;
+  /** Why the session has ended, if it has just now. */
+  #endIfLost(): TokenRefusal | null {
+    if (this.#holder === null) return null;
+    const { health, status } = this.client.state.getState();
     if (health === 'restarting' || health === 'stopped') {
       // The key is gone with the worker. The next one starts signed out, and needs a new token as after an expiry.
       this.#end();
       this.client.forgetSession();
-      queueMicrotask(() => this.#tell(health === 'stopped' ? 'unreachable' : 'expired'));
-    } else if (status?.problem != null && (status.link === 'refused' || status.link === 'closed')) {
-      const why = refusalOf({ code: 'connect', problem: status.problem });
-      void this.signOut().then(() => this.#tell(why));
+      return health === 'stopped' ? 'unreachable' : 'expired';
     }
+    if (status?.problem == null || (status.link !== 'refused' && status.link !== 'closed')) return null;
+    void this.signOut();
+    return problemRefusal(status.problem);
   }
 
   #end(): void {
     this.#holder = null;
     this.#session.abort();
     this.#session = new AbortController();
-  }
-
-  #tell(why: TokenRefusal): void {
-    for (const listener of this.#listeners) listener(why);
   }
 }
 
