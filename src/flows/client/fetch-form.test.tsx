@@ -25,3 +25,23 @@ it.each([0, 1])('with field %i invalid, Fetch stays focusable, says why and fetc
   await userEvent.type(field, '{Backspace}{Enter}');
   expect(onFetch.mock.calls).toEqual([[{ batch: 10, wait: 5000, group: null }]]);
 });
+
+it('the focus passes between Fetch and Stop waiting, and is not taken from a field', () => {
+  const rest = { question: () => ({ action: 'fetch', summary: '' }), onFetch: vi.fn(), onGiveUp: vi.fn() };
+  const form = (isFetching: boolean) => (
+    <FetchForm config={null} disabled={false} isFetching={isFetching} {...rest}>
+      {null}
+    </FetchForm>
+  );
+  const { rerender } = render(form(false));
+  screen.getByTestId('fetch').focus();
+  rerender(form(true));
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Stop waiting' }));
+  rerender(form(false));
+  expect(document.activeElement).toBe(screen.getByTestId('fetch'));
+
+  const field = screen.getAllByRole('textbox')[0]!;
+  field.focus();
+  rerender(form(true));
+  expect(document.activeElement).toBe(field);
+});

@@ -7,6 +7,7 @@ import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
 import { formatNumber, joinSentences, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
+import { useSharedFocus } from '../../ui/use-shared-focus';
 import { literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 
@@ -35,6 +36,7 @@ export function FetchForm({ config, disabled, isFetching, question, onFetch, onG
   const [batch, setBatch] = useState<string | null>(null);
   const [wait, setWait] = useState<string | null>(null);
   const [chosen, setChosen] = useState<string | null>(null);
+  const sharedFocus = useSharedFocus();
   const limits = fetchLimits(config);
   const batchText = batch ?? String(Math.min(10, limits.batch));
   const waitText = wait ?? String(Math.min(5, limits.wait));
@@ -77,9 +79,12 @@ export function FetchForm({ config, disabled, isFetching, question, onFetch, onG
         />
       </div>
       {isFetching ? (
-        <Button onClick={onGiveUp}>{t('client:fetch.cancel')}</Button>
+        <Button {...sharedFocus} onClick={onGiveUp}>
+          {t('client:fetch.cancel')}
+        </Button>
       ) : (
         <GuardedButton
+          {...sharedFocus}
           type="submit"
           look="primary"
           data-testid="fetch"

@@ -5,6 +5,7 @@ import { Button } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { useSharedFocus } from '../../ui/use-shared-focus';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
@@ -20,6 +21,7 @@ export interface PublishProgressProps {
 /** Progress of a bulk publish: messages sent, stored, not stored and unknown. */
 export function PublishProgress({ control, question, onContinue }: PublishProgressProps) {
   const { t } = useTranslation();
+  const sharedFocus = useSharedFocus();
   const { view } = control;
   if (view.state === 'idle') return null;
   const report = view.state === 'starting' ? null : view.report;
@@ -34,7 +36,7 @@ export function PublishProgress({ control, question, onContinue }: PublishProgre
       meta={t(`client:publish.state.${state}`)}
       right={
         isRunning && (
-          <Button size="small" onClick={control.stop} data-testid="publish-stop">
+          <Button {...sharedFocus} size="small" onClick={control.stop} data-testid="publish-stop">
             {t('client:stop')}
           </Button>
         )
@@ -88,6 +90,7 @@ export function PublishProgress({ control, question, onContinue }: PublishProgre
         {!isRunning && report !== null && onContinue !== null && (
           <div className="flex flex-wrap gap-2">
             <GuardedButton
+              {...sharedFocus}
               size="small"
               question={() => question(rest)}
               onConfirm={() => onContinue(next, rest)}
