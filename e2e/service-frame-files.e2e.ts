@@ -4,15 +4,15 @@ import type { Page } from '@playwright/test';
 import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
-import { createStream } from './support/account';
+import { askApp, createStream, publishAsApp } from './support/account';
 import { bearer, startFrameService } from './support/frame-tokens';
-import { embed, startHost, type Host } from './support/host';
+import { embed, startHost, type EmbedOptions, type Host } from './support/host';
 import { clientUrl } from './support/service';
 import { ask } from './support/service-client';
 import { expect, test } from './support/test';
 
 const patient = { timeout: 60_000 };
-const scopes = ['read', 'messages', 'publish'] as const;
+const scopes = ['read', 'messages', 'publish', 'stream-create'] as const;
 
 let cluster: Cluster;
 let host: Host;
@@ -33,12 +33,12 @@ test.afterAll(async () => {
   await cluster.dispose();
 });
 
-async function openFrame(page: Page, route: string) {
+async function openFrame(page: Page, route: string, more: Partial<EmbedOptions> = {}) {
   const { admin, app } = cluster.logins;
   const options = { urls: cluster.servers.map(clientUrl), login: admin, accounts: [app] };
   const service = await startFrameService(options, host.origins);
   const getToken = () => service.issue({ account: 'APP', scopes });
-  return { service, ...(await embed(page, host, { src: service.url, route, scopes, getToken })) };
+  return { service, ...(await embed(page, host, { src: service.url, route, scopes, getToken, ...more })) };
 }
 
 test('a frame uploads and downloads with neither a cookie nor a token in a URL', async ({ page, context }) => {
@@ -66,6 +66,29 @@ test('a frame uploads and downloads with neither a cookie nor a token in a URL',
     (await ask(service, 'GET', `${pathname}?check`, bearer((await service.issue({ account })).value))).status;
   // All three are called alice.
   expect([await statusFor('APP'), await statusFor('ORDERS'), await statusFor(null)]).toEqual([200, 404, 404]);
+});
+
+test('a frame backs up and restores, and the host gets the audit copies of the restore', async ({ page }, info) => {
+  await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
+  await publishAsApp(cluster, 'shelf', 'one');
+  const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
+  await frame.getByRole('button', { name: 'Backup…' }).click(patient);
+  const saved = page.waitForEvent('download');
+  await frame.getByRole('button', { name: 'Back up', exact: true }).click();
+  const path = info.outputPath('shelf.tar');
+  await (await saved).saveAs(path);
+
+  await frame.getByRole('link', { name: 'Restore a backup…' }).click();
+  await askApp(cluster, 'STREAM.DELETE.SHELF');
+  await frame.getByLabel('Backup files').setInputFiles(path);
+  await frame.getByRole('button', { name: 'Restore SHELF' }).click(patient);
+  const action = { actor: 'alice', action: 'streamRestore', target: 'APP/SHELF' };
+  await expect
+    .poll(() => audits, patient)
+    .toMatchObject([
+      { ...action, phase: 'intent' },
+      { ...action, phase: 'result', outcome: 'verified' },
+    ]);
 });
 
 test('a frame says that the service is away, and comes back by itself with a new token', async ({ page }) => {

@@ -173,8 +173,9 @@ test('Enter in a form publishes only while the button can be seen', async ({ pag
 
 test('a host that confirms is asked for each request, and only its yes counts', async ({ page }) => {
   const asked: (ConfirmRequest & { readonly answer: (isYes: boolean) => void })[] = [];
-  const onConfirm = (request: ConfirmRequest) => new Promise<boolean>((answer) => asked.push({ ...request, answer }));
-  const opened = await open(page, { onConfirm });
+  const confirmAction = (request: ConfirmRequest) =>
+    new Promise<boolean>((answer) => asked.push({ ...request, answer }));
+  const opened = await open(page, { confirmAction });
   const { frame, name, withdrawn } = opened;
   const press = async (button: Locator) => {
     const before = asked.length;
@@ -210,7 +211,7 @@ test('a host that confirms is asked for each request, and only its yes counts', 
 
 test('a silent host deletes nothing, nor does its yes after it has revoked the frame', async ({ page }) => {
   const answers: ((isYes: boolean) => void)[] = [];
-  const opened = await open(page, { onConfirm: () => new Promise((answer) => answers.push(answer)) });
+  const opened = await open(page, { confirmAction: () => new Promise((answer) => answers.push(answer)) });
   const button = await prepareDeletion(opened);
   await button.click();
   await expect(note(opened.frame)).toContainText('Waiting for your confirmation');

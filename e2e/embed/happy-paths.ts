@@ -138,7 +138,7 @@ export function happyPaths(stage: Stage): void {
     const { frame, audits } = await open(page, {
       scopes: ['read', 'stream-delete'],
       route: `/streams/ORDERS/${name}`,
-      onConfirm: (request) => questions.push(request) > 0,
+      confirmAction: (request) => questions.push(request) > 0,
     });
     await (await prepareDeletion(frame, name)).click();
     const action = { v: 1, actor: 'alice', action: 'streamDelete', target: `ORDERS/${name}` };

@@ -140,7 +140,7 @@ export function tokenFailures(stage: Stage): void {
     const embedded = await open(page, {
       scopes: ['read', 'stream-delete'],
       route: '/streams/ORDERS/NEW',
-      onConfirm: () => (asked.resolve(null), answer.promise),
+      confirmAction: () => (asked.resolve(null), answer.promise),
     });
     await (await prepareDeletion(embedded.frame, 'NEW')).click();
     await asked.promise;

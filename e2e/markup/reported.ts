@@ -26,7 +26,7 @@ export async function showReported(page: Page, host: Host, witness: Witness, tex
       chrome: 'full',
       height: 1600,
       getToken: () => service.issue({ name: person }),
-      onConfirm: ({ action }: ConfirmRequest) => action === 'streamPurge',
+      confirmAction: ({ action }: ConfirmRequest) => action === 'streamPurge',
     });
     await expect.poll(embedded.state).toBe('live');
     const visit = { witness, text, embedded, ...navigator(embedded) };

@@ -55,7 +55,7 @@ export async function showStored(page: Page, world: World, host: Host, witness: 
     scopes: ['read', 'messages', 'publish'],
     height: 1600,
     getToken: () => service.issue({ account: 'APP', expiresIn: 3600 }),
-    onConfirm: ({ summary }) => summaries.push(summary) < 0,
+    confirmAction: ({ summary }) => summaries.push(summary) < 0,
   });
   await expect.poll(embedded.state).toBe('live');
   const [main, dialog] = [embedded.frame.getByRole('main'), embedded.frame.getByRole('dialog')];

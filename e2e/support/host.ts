@@ -55,13 +55,13 @@ export async function startHost(): Promise<Host> {
   };
 }
 
-type Callbacks = 'onNavigated' | 'onStatus' | 'onError' | 'onConfirm' | 'onAudit' | 'onFocusExit';
+type Callbacks = 'onNavigated' | 'onStatus' | 'onError' | 'confirmAction' | 'onAudit' | 'onFocusExit';
 
 export interface EmbedOptions extends Omit<Sdk.MountOptions, Callbacks> {
   /** Default: `sandboxed`. */
   readonly variant?: HostVariant;
   /** Runs in the test, like `getToken`. */
-  readonly onConfirm?: (request: Sdk.ConfirmRequest) => Promise<boolean> | boolean;
+  readonly confirmAction?: (request: Sdk.ConfirmRequest) => Promise<boolean> | boolean;
   /** In pixels. Default: 760. */
   readonly height?: number;
 }
@@ -96,7 +96,7 @@ let mounted = 0;
 
 /** Opens the host's page, unless it is open, and mounts a frame with the SDK. Does not wait for the frame. */
 export async function embed(page: Page, host: Host, options: EmbedOptions): Promise<Embedded> {
-  const { variant = 'sandboxed', height = 760, getToken, onConfirm, ...settings } = options;
+  const { variant = 'sandboxed', height = 760, getToken, confirmAction, ...settings } = options;
   if (!page.url().startsWith(host.origin(variant))) await page.goto(host.origin(variant));
   const id = `frame${String((mounted += 1))}`;
   const heard: Heard = {
@@ -109,7 +109,7 @@ export async function embed(page: Page, host: Host, options: EmbedOptions): Prom
     withdrawn: [],
   };
   await page.exposeFunction(`${id}Calls`, (name: keyof Heard | 'confirm', value: never) => {
-    if (name === 'confirm') return onConfirm?.(value);
+    if (name === 'confirm') return confirmAction?.(value);
     heard[name].push(value);
     return name === 'requests' ? getToken(value) : undefined;
   });
@@ -127,7 +127,7 @@ export async function embed(page: Page, host: Host, options: EmbedOptions): Prom
       const handle = mount(box, {
         ...settings,
         getToken: (request) => call('requests', request),
-        onConfirm: confirms ? ask : undefined,
+        confirmAction: confirms ? ask : undefined,
         onNavigated: tell('navigated'),
         onStatus: tell('statuses'),
         onError: tell('errors'),
@@ -138,7 +138,14 @@ export async function embed(page: Page, host: Host, options: EmbedOptions): Prom
       Object.assign(box, { handle });
       document.querySelector('main')!.append(box);
     },
-    { id, settings, height, isSandboxed: variant === 'sandboxed', confirms: !!onConfirm, sdk: '/conclave-embed.js' },
+    {
+      id,
+      settings,
+      height,
+      isSandboxed: variant === 'sandboxed',
+      confirms: !!confirmAction,
+      sdk: '/conclave-embed.js',
+    },
   );
   return {
     ...heard,

@@ -8,7 +8,7 @@ export type * from './protocol';
 export interface ConclaveConsoleElement extends HTMLElement, Omit<MountedConsole, 'focus' | 'destroy'> {
   /** The frame starts when this is set. */
   getToken: MountOptions['getToken'] | undefined;
-  onConfirm: MountOptions['onConfirm'];
+  confirmAction: MountOptions['confirmAction'];
   focus(edge?: Edge | FocusOptions): void;
 }
 
@@ -37,7 +37,7 @@ function elementClass(): CustomElementConstructor {
     readonly #root = this.attachShadow({ mode: 'open' });
     #mounted: MountedConsole | undefined;
     #getToken: ConclaveConsoleElement['getToken'];
-    #onConfirm: ConclaveConsoleElement['onConfirm'];
+    #confirmAction: ConclaveConsoleElement['confirmAction'];
     /** What the frame shows now, and will show if it starts again. */
     readonly #shown: { route?: string; theme?: EmbedTheme | EmbedTheme['mode']; locale?: Locale } = {};
     #isWanted = true;
@@ -52,7 +52,7 @@ function elementClass(): CustomElementConstructor {
       );
       this.#root.adoptedStyleSheets = [sheet];
       // A property that was set before the element was defined hides the accessor.
-      for (const name of ['getToken', 'onConfirm']) {
+      for (const name of ['getToken', 'confirmAction']) {
         const early = Object.getOwnPropertyDescriptor(this, name);
         if (early && Reflect.deleteProperty(this, name)) Reflect.set(this, name, early.value);
       }
@@ -67,13 +67,13 @@ function elementClass(): CustomElementConstructor {
       this.#getToken = next;
     }
 
-    get onConfirm() {
-      return this.#onConfirm;
+    get confirmAction() {
+      return this.#confirmAction;
     }
 
-    set onConfirm(next) {
-      if (!next !== !this.#onConfirm) this.#restart();
-      this.#onConfirm = next;
+    set confirmAction(next) {
+      if (!next !== !this.#confirmAction) this.#restart();
+      this.#confirmAction = next;
     }
 
     connectedCallback() {
@@ -169,7 +169,7 @@ function elementClass(): CustomElementConstructor {
         linkBase: this.#text('link-base'),
         title: this.#text('label'),
         getToken: (request) => this.#getToken?.(request) ?? { reason: 'unavailable' },
-        onConfirm: this.#onConfirm && ((request, signal) => this.#onConfirm?.(request, signal) ?? false),
+        confirmAction: this.#confirmAction && ((request, signal) => this.#confirmAction?.(request, signal) ?? false),
         onNavigated: (navigated) => {
           this.#shown.route = navigated.route;
           tell('navigated')(navigated);

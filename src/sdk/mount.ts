@@ -42,7 +42,7 @@ export interface MountOptions {
   readonly onStatus?: ((status: Status) => void) | undefined;
   readonly onError?: ((error: EmbedError) => void) | undefined;
   /** Confirms destructive actions in the host's own page. `signal` aborts when the question is withdrawn. */
-  readonly onConfirm?: ((request: ConfirmRequest, signal: AbortSignal) => Promise<boolean> | boolean) | undefined;
+  readonly confirmAction?: ((request: ConfirmRequest, signal: AbortSignal) => Promise<boolean> | boolean) | undefined;
   readonly onAudit?: ((event: AuditEvent) => void) | undefined;
   /** Tab has left the frame. The browser has moved the focus on; a host with a focus trap can move it elsewhere. */
   readonly onFocusExit?: ((edge: Edge) => void) | undefined;
@@ -71,7 +71,7 @@ const tokenErrors = ['denied', 'login-required'] as const;
 
 /** Shows Conclave in a frame inside `element`. */
 export function mount(element: Element | ShadowRoot, options: MountOptions): MountedConsole {
-  const { src, scopes = ['read'], chrome = 'none', autoHeight = false, servers = [], onConfirm } = options;
+  const { src, scopes = ['read'], chrome = 'none', autoHeight = false, servers = [], confirmAction } = options;
   let { route, locale } = options;
   let theme = options.theme && fullTheme(options.theme);
   const address = frameAddress(src, options.linkBase);
@@ -155,7 +155,7 @@ export function mount(element: Element | ShadowRoot, options: MountOptions): Mou
       if (port === port1 && isFromFrame(event.data)) receive(event.data);
     };
     // Also without a common version: the frame knows which side is behind, and says so to both the user and the host.
-    const config = { scopes, route, chrome, autoHeight, theme, locale, servers, confirm: onConfirm !== undefined };
+    const config = { scopes, route, chrome, autoHeight, theme, locale, servers, confirm: confirmAction !== undefined };
     frame.contentWindow.postMessage(envelope('init', { version, nonce, config: plain(config) }), origin, [port2]);
     if (isRevoked) send('revoke', {});
     sendVisibility();
@@ -219,7 +219,7 @@ export function mount(element: Element | ShadowRoot, options: MountOptions): Mou
     questions.set(request.nonce, question);
     let answer: unknown;
     try {
-      answer = await onConfirm?.(request, question.signal);
+      answer = await confirmAction?.(request, question.signal);
     } finally {
       questions.delete(request.nonce);
       if (!question.signal.aborted) send('confirm-result', { nonce: request.nonce, ok: answer === true }, id);

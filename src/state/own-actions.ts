@@ -3,7 +3,7 @@ import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 
 /** Called as an action starts. */
-export type ActionWatcher = (command: Command, ending: Promise<Result<Outcome, OpError>>) => void;
+export type ActionWatcher = (command: Command, ending: Promise<Result<Pick<Outcome, 'kind'>, OpError>>) => void;
 
 const watchers = new Set<ActionWatcher>();
 

@@ -1,11 +1,14 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { JobReport, JobRequest } from '../domain/account/queries/client-queries';
+import type { Outcome } from '../domain/actions/commands/command';
 import { nameInConfig } from '../domain/actions/commands/config-name';
 import { streamPlace } from '../domain/base/ids';
 import { onHolderChange } from '../lib/storage';
+import { ok, type Result } from '../lib/result';
 import type { EngineClient } from './engine-client';
 import { useEngine } from './engine-context';
 import { followJob, type JobHandle, type JobView } from './follow-job';
+import { announceAction } from './own-actions';
 import { trust } from './trust';
 import { useRunAccountQuery, type RunAccountQuery } from './use-account-query';
 import { useClusterKey } from './use-page-search';
@@ -41,10 +44,17 @@ class JobBoard {
   /** Replaces the previous job with the same key. */
   start(key: string, ask: RunAccountQuery, order: BoardOrder): void {
     this.#leave(key);
-    const over = beginWork(workOf(order));
+    const endWork = beginWork(workOf(order));
+    let tell: (view: JobView) => void;
+    const last = new Promise<JobView>((resolve) => (tell = resolve));
+    const over = () => {
+      endWork();
+      tell(this.view(key));
+    };
+    if (order.kind === 'restore') announceAction(order.args.plan.command, last.then(endingOf));
     const followed = followJob(ask, order, (view) => {
-      if (view.state === 'ended' || view.state === 'lost') over();
       this.set(key, view);
+      if (view.state === 'ended' || view.state === 'lost') over();
     });
     this.#followed.set(key, { followed, over });
   }
@@ -67,6 +77,12 @@ class JobBoard {
 }
 
 const idle: JobView = { state: 'idle' };
+
+/** How a restore ended. Without its last report, it may have been sent. */
+function endingOf(view: JobView): Result<Pick<Outcome, 'kind'>, never> {
+  if (view.state !== 'ended' || view.report.kind !== 'restore') return ok({ kind: 'notVerified' });
+  return ok(view.report.outcome ?? { kind: 'aborted' });
+}
 
 function workOf({ kind, args }: BoardOrder): WorkInProgress {
   if (!('plan' in args)) {

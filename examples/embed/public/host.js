@@ -59,8 +59,8 @@ frame.addEventListener('conclave-error', ({ detail }) => console.warn(`Conclave:
 
 // Destructive actions are confirmed in the host's own dialog.
 
-/** @type {NonNullable<typeof frame.onConfirm>} */
-function onConfirm({ summary }, withdrawn) {
+/** @type {NonNullable<typeof frame.confirmAction>} */
+function confirmAction({ summary }, withdrawn) {
   const dialog = /** @type {HTMLDialogElement} */ (find('dialog'));
   find('#summary').textContent = summary;
   find('#cancel').onclick = () => dialog.close();
@@ -133,7 +133,7 @@ async function start() {
   document.body.classList.add('signed-in');
   frame.setAttribute('src', conclave);
   frame.setAttribute('scopes', person.scopes.join(' '));
-  Object.assign(frame, { getToken, onConfirm });
+  Object.assign(frame, { getToken, confirmAction });
   showAddress();
 }
 
