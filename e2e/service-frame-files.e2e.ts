@@ -68,7 +68,7 @@ test('a frame uploads and downloads with neither a cookie nor a token in a URL',
   expect([await statusFor('APP'), await statusFor('ORDERS'), await statusFor(null)]).toEqual([200, 404, 404]);
 });
 
-test('a frame backs up and restores, and the host gets the audit copies of the restore', async ({ page }, info) => {
+test('a frame backs up and restores, and the host gets the audit copies', { tag: '@full' }, async ({ page }, info) => {
   await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
   await publishAsApp(cluster, 'shelf', 'one');
   const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
