@@ -19,8 +19,10 @@ const wordOf = (id: string, deny: readonly string[]): Reply => {
   return { subject: 'x', payload, headers: new Map(), receivedAt: 0 as never };
 };
 
-function ask(...replies: readonly Reply[]) {
+/** Takes the replies to each request. The last ones are repeated. */
+function ask(...attempts: (readonly Reply[])[]) {
   const gather = (_: unknown, __: unknown, { expect: isLast }: GatherOptions) => {
+    const replies = attempts.length > 1 ? attempts.shift()! : attempts[0]!;
     const end = replies.findIndex((reply) => typeof isLast === 'function' && isLast(reply));
     const times = { complete: end >= 0, interrupted: false, startedAt: 0 as never, endedAt: 0 as never };
     return Promise.resolve(ok({ replies: replies.slice(0, end < 0 ? undefined : end + 1), damaged: [], ...times }));
@@ -32,12 +34,18 @@ function ask(...replies: readonly Reply[]) {
 it("permissions reported by a leaf node are not mistaken for the user's own", async () => {
   const leaf = wordOf('LEAF', ['$JS.API.>']);
   const rights = { publish: { deny: ['secret'] } };
-  expect(await ask(leaf, wordOf('HUB', ['secret']))).toMatchObject({
+  expect(await ask([leaf, wordOf('HUB', ['secret'])])).toMatchObject({
     ok: true,
     value: { user: { permissions: rights } },
   });
-  expect(await ask(leaf)).toMatchObject({
+  expect(await ask([leaf])).toMatchObject({
     ok: true,
     value: { user: { user: 'app', account: 'APP', permissions: null } },
+  });
+});
+
+it('asks again if only another server has responded in time', async () => {
+  expect(await ask([wordOf('PEER', [])], [wordOf('PEER', []), wordOf('HUB', ['secret'])])).toMatchObject({
+    value: { user: { permissions: { publish: { deny: ['secret'] } } } },
   });
 });

@@ -11,13 +11,13 @@ export interface OwnUser {
   readonly at: LocalMs;
 }
 
-/** How long to wait for our own server's reply after another server's (ms). */
-const quietMs: DurationMs = 300;
+/** How long each attempt waits for our own server's reply after another server's (ms). */
+const quietTimes: readonly DurationMs[] = [300, 1000];
 
 /**
  * Requests the authenticated user and its permissions. Works in every account from 2.10 on. A leaf node that binds the
  * account may respond as well as, or instead of, our server: it reports the right user, but the permissions of its own
- * connection.
+ * connection. On 2.10, so may another server of the cluster.
  */
 export async function requestOwnUser(
   transport: Pick<Transport, 'gather' | 'server'>,
@@ -29,14 +29,18 @@ export async function requestOwnUser(
   };
   const isOwn = ({ user }: OwnUser) => user.server?.id === transport.server?.id;
   const expect = (reply: Reply) => read(reply).some(isOwn);
-  const answer = await retryOnTimeout((deadlineMs) =>
-    transport.gather(subject('$SYS', 'REQ', 'USER', 'INFO'), '', { deadlineMs, signal, quietMs, expect }),
-  );
-  if (!answer.ok) return answer;
-  const responses = answer.value.replies.flatMap(read);
-  const own = responses.find(isOwn);
-  if (own !== undefined) return ok(own);
-  const [other] = responses;
+  let other: OwnUser | undefined;
+  for (const quietMs of quietTimes) {
+    const answer = await retryOnTimeout((deadlineMs) =>
+      transport.gather(subject('$SYS', 'REQ', 'USER', 'INFO'), '', { deadlineMs, signal, quietMs, expect }),
+    );
+    if (!answer.ok) return answer;
+    const responses = answer.value.replies.flatMap(read);
+    const own = responses.find(isOwn);
+    if (own !== undefined) return ok(own);
+    [other] = responses;
+    if (other === undefined) break;
+  }
   if (other === undefined) return err({ code: 'damaged' });
   return ok({ ...other, user: { ...other.user, permissions: null, expiresIn: null } });
 }
