@@ -63,10 +63,12 @@ async function stateOf(stream: string) {
 test('closing the page stops its upload, which leaves nothing behind', async ({ page }) => {
   await chooseUpload(page, 'closed');
   // The service gets its first read, in four ranges, and waits for the rest. Later ranges can be large enough for all of it.
-  let sent = 0;
-  await page.route('**/blobs/*', async (route) => {
-    sent += 1;
-    if (sent <= 4) await route.continue();
+  // They are held in the page, because a request that a route holds may still go out as the page closes.
+  await page.evaluate(() => {
+    const send = fetch;
+    let sent = 0;
+    window.fetch = (url, request) =>
+      request?.method === 'PUT' && ++sent > 4 ? new Promise(() => undefined) : send(url, request);
   });
   await press(page, 'Upload');
   await expect.poll(async () => (await stateOf('OBJ_closed')).messages, { timeout: 30_000 }).toBeGreaterThan(0);
