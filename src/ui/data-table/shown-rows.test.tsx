@@ -1,11 +1,13 @@
 // @vitest-environment jsdom
-import { renderHook, waitFor } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { cleanup, renderHook, waitFor } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
 import { finish } from '../../lib/steps';
 import { fc, test } from '../../testing/property';
 import type { Column } from './column';
 import { shownRows, type RowSelection } from './shown-rows';
 import { useShownRows } from './use-shown-rows';
+
+afterEach(cleanup);
 
 interface Row {
   readonly id: number;
