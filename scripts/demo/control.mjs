@@ -109,10 +109,28 @@ async function takeSocket(server, path) {
     // A starting demo binds the socket shortly before it responds.
     await delay(100);
     if (await answersAt(path)) return false;
-    // Left by a killed demo. A concurrent start may be replacing it right now, so remove it only if it is still the
-    // same file.
-    if (found === markOf(path)) rmSync(path, { force: true });
+    if (!removeLeftover(path, found)) return false;
   }
+}
+
+/**
+ * Removes the socket of a killed demo, unless it has been replaced. Concurrent starts take turns, or one could remove
+ * the socket that the other has just bound.
+ * @param {string} path
+ * @param {string | undefined} found
+ * @returns {boolean} false if another start is removing it
+ */
+function removeLeftover(path, found) {
+  const turn = `${path}.${String(found)}`;
+  try {
+    mkdirSync(turn);
+  } catch (error) {
+    if (/** @type {NodeJS.ErrnoException} */ (error).code === 'EEXIST') return false;
+    throw error;
+  }
+  if (found !== undefined && found === markOf(path)) rmSync(path, { force: true });
+  rmSync(turn, { recursive: true, force: true });
+  return true;
 }
 
 /** @param {string} path @returns {string | undefined} an id that changes when the file is replaced */
