@@ -1,4 +1,5 @@
 import { configuredAccounts } from '../src/testing/account-worlds';
+import { chooseAction } from './support/action-menu';
 import { createStream } from './support/account';
 import { expectClean } from './support/axe';
 import { goTo, pressEnter } from './support/console';
@@ -23,8 +24,7 @@ test('signing in to an account by keyboard, from an action that lacks access, ma
   if (of.ORDERS.kind !== 'password') throw new Error('this world has passwords');
   await logIn(page, world, system);
   await goTo(page, 'streams/ORDERS/THREE');
-  const stepDown = page.getByRole('button', { name: 'Step down…' }).first();
-  await pressEnter(stepDown);
+  await chooseAction(page, 'Step down leader…');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('cannot reach the JetStream API of this account', { timeout: 15_000 });
   await dialog.getByRole('link', { name: 'Set up access to ORDERS…' }).press('Enter');
@@ -56,7 +56,7 @@ test('signing in to an account by keyboard, from an action that lacks access, ma
 
   const before = await holderOf(world.cluster, 'ORDERS', 'THREE');
   await goTo(page, 'streams/ORDERS/THREE');
-  await pressEnter(stepDown);
+  await chooseAction(page, 'Step down leader…');
   await expect(dialog).toContainText('over the connection of account ORDERS');
   await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page, Response } from '@playwright/test';
 import { changingSubject } from '../scripts/changing-subject.mjs';
+import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console';
 import { isServiceMode, pageOnly } from './support/mode';
 import { holderOf, sampleServers } from './support/monitoring';
@@ -39,7 +40,7 @@ test(
     await openHealthy(page, world);
     const before = await holderOf(world.cluster, 'ORDERS', 'ORDERS');
     await goTo(page, 'streams/ORDERS/ORDERS');
-    await pressEnter(page.getByRole('button', { name: 'Step down…' }).first());
+    await chooseAction(page, 'Step down leader…');
     const dialog = page.getByRole('dialog');
     await expect(dialog.getByText('ORDERS.$JS.API.STREAM.LEADER.STEPDOWN.ORDERS', { exact: true })).toBeVisible();
     await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
@@ -68,7 +69,7 @@ test(
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
     const before = [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
-    await page.getByRole('button', { name: 'Move replica…' }).click();
+    await chooseAction(page, 'Move replica…');
     const dialog = page.getByRole('dialog');
     const from = before.at(-1)!;
     await dialog.getByLabel('Replica on').selectOption(from);
@@ -93,7 +94,7 @@ test(
     for (const place of ['meta', 'streams', 'streams/ORDERS/ORDERS', 'servers/n1', 'placement', 'activity']) {
       await goTo(page, place);
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-      await expect(page.getByRole('button', { name: /…$/ })).toHaveCount(0);
+      await expect(page.getByRole('button', { name: /…$|^Actions$/ })).toHaveCount(0);
     }
     const scripts = await loaded();
     expect(scripts.map(({ name }) => name)).toContainEqual(

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { retryingPublishOptions } from '../src/testing/new-stream';
+import { chooseAction } from './support/action-menu';
 import { askApp, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';
@@ -54,7 +55,7 @@ test(
     test.setTimeout(240_000);
     await openDemo(page, world);
     await goTo(page, 'streams/APP/SHELF');
-    await page.getByRole('button', { name: 'Backup…' }).click();
+    await chooseAction(page, 'Back up…');
     const dialog = page.getByRole('dialog');
     // Without an account connection, the dialog shows the nats CLI commands.
     await expect(dialog).toContainText('nats backup stream SHELF');
@@ -62,7 +63,7 @@ test(
     await connectApp(page);
 
     await goTo(page, 'streams/APP/SHELF');
-    await page.getByRole('button', { name: 'Backup…' }).click();
+    await chooseAction(page, 'Back up…');
     await expect(dialog).toContainText('49 messages', { timeout: 15_000 });
     await expectCleanAtRest(page);
 

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { retryingPublishOptions } from '../src/testing/new-stream';
+import { chooseAction } from './support/action-menu';
 import { askApp, createStream } from './support/account';
 import { goTo, openDemo, type Demo } from './support/console';
 import { isServiceMode } from './support/mode';
@@ -99,7 +100,7 @@ async function upload(page: Page, path: string, upTo: number) {
 
 async function backUp(page: Page, path: string): Promise<string> {
   await goTo(page, 'streams/APP/BIG');
-  await page.getByRole('button', { name: 'Backup…' }).click();
+  await chooseAction(page, 'Back up…');
   const download = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'Back up', exact: true }).click();
   await (await download).saveAs(path);

@@ -79,7 +79,7 @@ test('messages are published singly and in bulk, then fetched and acknowledged m
   expect(stored).toBeLessThan(5000);
   await expect.poll(messages).toBe(21 + stored);
 
-  await goTo(page, 'streams/ORDERS/THREE');
+  await goTo(page, 'streams/ORDERS/THREE/consumers');
   await page.getByRole('link', { name: 'Fetch…' }).click();
   await page.getByLabel('Batch size').fill('3');
   await page.getByTestId('fetch').click();

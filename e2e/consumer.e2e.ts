@@ -1,9 +1,10 @@
 import type { Page } from '@playwright/test';
 import { request } from '../scripts/cluster/request.mjs';
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { actionsButton, chooseAction } from './support/action-menu';
 import { askApp } from './support/account';
 import { expectClean } from './support/axe';
-import { goTo, openDemo, pressEnter } from './support/console';
+import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -61,7 +62,7 @@ const path = (name: string) => `streams/APP/S/consumers/${name}`;
 
 async function opened(page: Page, name: string) {
   await openDemo(page, world);
-  await goTo(page, 'streams/APP/S');
+  await goTo(page, 'streams/APP/S/consumers');
   await page.locator(`[data-testid="consumer-row"][data-consumer="${name}"] a`).first().click();
   await expect(title(page)).toHaveAttribute('data-state', 'ok', { timeout: 20_000 });
 }
@@ -86,26 +87,26 @@ test('a consumer is inspected, paused, resumed, reset and deleted on its page', 
   await expect(config).toContainText('{"team": "orders"}');
   await expect(page.getByTestId('copy-row')).toHaveCount(3);
 
-  await pressEnter(page.getByRole('button', { name: 'Pause…' }));
+  await chooseAction(page, 'Pause…');
   await page.getByRole('dialog').getByLabel('Pause for').selectOption('8 hours');
   await confirm(page, 'Pause reader');
   expect(await info('reader')).toMatchObject({ paused: true });
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('consumer-paused')).toContainText(/another (8 h|7 h 59 min)/);
   await expectClean(page);
-  await page.getByRole('button', { name: 'Resume…' }).click();
+  await chooseAction(page, 'Resume…');
   await confirm(page, 'Resume reader');
   expect((await info('reader'))['paused'] ?? false).toBe(false);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('consumer-paused')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Reset…' }).click();
+  await chooseAction(page, 'Reset…');
   await confirm(page, 'Reset reader');
   await page.keyboard.press('Escape');
   await expect(readings).toContainText(/Outstanding acks\s*0/);
 
   await delivered('reader', 2);
-  await page.getByRole('button', { name: 'Delete…' }).click();
+  await chooseAction(page, 'Delete…');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Outstanding acks: 2.');
   await dialog.getByLabel('Confirmation').fill('reader');
@@ -115,7 +116,7 @@ test('a consumer is inspected, paused, resumed, reset and deleted on its page', 
   await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
   await expect(outcome(page)).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Delete…' })).toHaveCount(0);
+  await expect(actionsButton(page)).toHaveCount(0);
 });
 
 test('the consumer page reports that its consumer was deleted or re-created with the same name', async ({ page }) => {

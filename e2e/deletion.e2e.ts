@@ -1,4 +1,5 @@
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { chooseAction } from './support/action-menu';
 import { createStream } from './support/account';
 import { goTo, openHealthy, streamRow } from './support/console';
 import { sampleServers } from './support/monitoring';
@@ -19,7 +20,7 @@ test.describe('deleting a stream', { tag: '@full' }, () => {
     await openHealthy(page, world);
     const remove = async (name: string) => {
       await goTo(page, `streams/APP/${name}`);
-      await page.getByRole('button', { name: 'Delete…' }).click();
+      await chooseAction(page, 'Delete…');
       const dialog = page.getByRole('dialog');
       const confirm = dialog.getByRole('button', { name: `Delete ${name}` });
       await expect(confirm).toHaveAttribute('aria-disabled', 'true');

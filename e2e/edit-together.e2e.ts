@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { chooseAction } from './support/action-menu';
 import { askApp, createStream } from './support/account';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openDemo, pressEnter } from './support/console';
@@ -128,7 +129,7 @@ test('sealing keeps changes made elsewhere during the review', { tag: '@full' },
   await createStream(world.cluster, { name: 'SEALED', subjects: ['sealed.a'], num_replicas: 3 });
   await openDemo(page, world);
   await goTo(page, 'streams/APP/SEALED');
-  await page.getByRole('button', { name: 'Seal…' }).click();
+  await chooseAction(page, 'Seal…');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('"sealed.a"');
   await changeElsewhere('SEALED', { subjects: ['sealed.a', 'sealed.b'] });

@@ -1,4 +1,5 @@
 import { expectUnhurt, screens } from './pages/unhurt';
+import { openStreamTab } from './support/action-menu';
 import { askAs } from './support/account';
 import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';
@@ -39,6 +40,7 @@ test('the most hostile stream and consumer that a real server accepts render as 
       await goTo(page, `streams/ORDERS/${encodeURIComponent(name)}`);
       await expect(page.getByTestId('stream-title')).toContainText(shown);
       await expect(page.getByTestId('consumer-row')).toContainText(shown.slice(0, 30), { timeout: 15_000 });
+      await openStreamTab(page, 'Configuration');
       await expect(page.getByText(/<img src=x onerror=.*DDD/)).toBeVisible();
       await expect(page.getByText('<script>conclaveHurt=1</script>\\u202e')).toBeVisible();
       await expectUnhurt(page);

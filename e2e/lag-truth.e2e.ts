@@ -17,7 +17,7 @@ let stopWriting: () => Promise<void>;
 test.beforeEach(async ({ page }) => {
   world = await startWorld({ fill: false });
   stopWriting = await writeTo(world);
-  await openHealthy(page, world, 'streams/APP/LAG');
+  await openHealthy(page, world, 'streams/APP/LAG/replicas');
   await expect(page.getByTestId('copy-row')).toHaveCount(5);
 });
 

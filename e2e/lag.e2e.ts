@@ -11,7 +11,7 @@ import { expect, test } from './support/test';
 import { startWorld, type Cluster, type World } from './support/world';
 
 const stream = 'LAG';
-const place = `streams/APP/${stream}`;
+const place = `streams/APP/${stream}/replicas`;
 /** Milliseconds: how late the last response of a frozen server can arrive. */
 const underWay = 2_000;
 /** How many messages the frozen follower misses: enough that catching up takes several polls. */

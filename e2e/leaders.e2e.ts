@@ -1,3 +1,4 @@
+import { chooseAction } from './support/action-menu';
 import { goTo, openHealthy } from './support/console';
 import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
@@ -39,7 +40,7 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
-    await page.getByRole('button', { name: 'Scale…' }).click();
+    await chooseAction(page, 'Scale…');
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Replicas', { exact: true }).selectOption('4');
     await expect(dialog).toContainText('R4 tolerates no more failures than R3');

@@ -39,7 +39,7 @@ test(
       for (const place of ['meta', 'streams/ORDERS/ORDERS', 'servers/n1', 'access']) {
         await goTo(page, place);
         await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-        await expect(page.getByRole('button', { name: /…$/ })).toHaveCount(0);
+        await expect(page.getByRole('button', { name: /…$|^Actions$/ })).toHaveCount(0);
         await expect(page.getByRole('link', { name: /…$/ })).toHaveCount(0);
       }
     } finally {

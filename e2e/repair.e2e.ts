@@ -1,5 +1,6 @@
 import { request } from '../scripts/cluster/request.mjs';
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { actionsButton, chooseAction, offeredActions } from './support/action-menu';
 import { createStream } from './support/account';
 import { goTo, openDemo } from './support/console';
 import { sampleServers } from './support/monitoring';
@@ -36,13 +37,14 @@ test(
     await openDemo(page, world);
     await goTo(page, 'streams/APP/SHORT');
     await expect(page.getByTestId('copy-row')).toHaveCount(3, { timeout: 20_000 });
-    await expect(page.getByRole('button', { name: 'Repair…' })).toHaveCount(0);
+    await expect(actionsButton(page)).toBeVisible();
+    expect(await offeredActions(page)).not.toContain('Repair…');
 
     const peer = [...(await copiesOf()).keys()].at(-1);
     await ask('admin', '$JS.API.SERVER.EVACUATE', { peer });
     await waitFor(async () => (await copiesOf()).size === 2, { what: 'two replicas' });
 
-    await page.getByRole('button', { name: 'Repair…' }).click({ timeout: 30_000 });
+    await chooseAction(page, 'Repair…', { timeout: 30_000 });
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('Back up the stream first');
     await expect(dialog).toContainText('Available once step 1 is verified.');
@@ -55,6 +57,6 @@ test(
     await expect(page.getByTestId('outcome').last()).toHaveAttribute('data-state', 'verified');
     await page.keyboard.press('Escape');
     expect([...(await copiesOf()).values()]).toEqual([20, 20, 20]);
-    await expect(page.getByRole('button', { name: 'Repair…' })).toHaveCount(0, { timeout: 20_000 });
+    await expect.poll(() => offeredActions(page), { timeout: 20_000 }).not.toContain('Repair…');
   },
 );

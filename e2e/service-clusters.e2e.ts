@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { startReceiver } from '../src/testing/webhook-receiver';
+import { chooseAction } from './support/action-menu';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, pressEnter, serverRow, waitForOverview } from './support/console';
 import { exportFile, type ExportedTable } from './support/export';
@@ -83,7 +84,7 @@ test('two clusters of one name share no rows, actions, audit log or drafts, in a
   await page.keyboard.press('Enter');
   await expect(switchOf(page)).toContainText('us (C1)');
   await goTo(page, 'streams/APP/ORDERS');
-  await pressEnter(page.getByRole('button', { name: 'Step down…' }));
+  await chooseAction(page, 'Step down leader…');
   await expect(page.getByTestId('dialog-subject')).toHaveText('us');
   await pressEnter(page.getByRole('dialog').getByRole('button', { name: /^Step down n/ }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);
@@ -140,7 +141,7 @@ test('a backup can be fetched only from its own cluster', full, async ({ page })
   await waitForOverview(page);
   await expect.poll(service.output, patient).toContain('[us] Signed in to the account APP.');
   await goTo(page, 'streams/APP/ORDERS');
-  await page.getByRole('button', { name: 'Backup…' }).click();
+  await chooseAction(page, 'Back up…');
   const saving = page.waitForEvent('download');
   await pressEnter(page.getByRole('button', { name: 'Back up', exact: true }));
   const backup = await saving;

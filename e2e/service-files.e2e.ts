@@ -8,6 +8,7 @@ import { newestLine } from '../scripts/nats-server/lines.mjs';
 import { serveCluster, type ClusterService } from '../scripts/service/for-cluster.mjs';
 import { demoBuild } from '../scripts/setup/build.mjs';
 import { tarOf } from '../src/testing/backups';
+import { chooseAction } from './support/action-menu';
 import { askApp, createStream } from './support/account';
 import { goTo } from './support/console';
 import { expect, test } from './support/test';
@@ -89,7 +90,7 @@ test('a file is uploaded, backed up, restored and downloaded unchanged', async (
   await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
 
   await goTo(page, 'streams/APP/OBJ_files');
-  await press(page, 'Backup…');
+  await chooseAction(page, 'Back up…');
   const backup = await saveWith(page, 'Back up');
   expect(backup.suggestedFilename()).toMatch(/^OBJ_files-\d{8}T\d{6}Z\.tar$/);
   const tar = new Uint8Array(await readFile(await backup.path()));

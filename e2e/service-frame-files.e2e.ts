@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { chooseAction } from './support/action-menu';
 import { askApp, createStream, publishAsApp } from './support/account';
 import { bearer, startFrameService } from './support/frame-tokens';
 import { embed, startHost, type EmbedOptions, type Host } from './support/host';
@@ -72,7 +73,7 @@ test('a frame backs up and restores, and the host gets the audit copies', { tag:
   await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
   await publishAsApp(cluster, 'shelf', 'one');
   const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
-  await frame.getByRole('button', { name: 'Backup…' }).click(patient);
+  await chooseAction(frame, 'Back up…', patient);
   const saved = page.waitForEvent('download');
   await frame.getByRole('button', { name: 'Back up', exact: true }).click();
   const path = info.outputPath('shelf.tar');

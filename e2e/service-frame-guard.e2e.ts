@@ -1,5 +1,6 @@
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import type { ConfirmRequest, EmbedScope } from '../src/sdk/protocol';
+import { chooseAction, offeredActions } from './support/action-menu';
 import { askApp, createStream, publishAsApp } from './support/account';
 import { startFrameService, type FrameService } from './support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host } from './support/host';
@@ -54,7 +55,7 @@ const stateOf = async (name: string) => (await askApp(world.cluster, `STREAM.INF
 const note = (frame: FrameLocator) => frame.getByTestId('guard-note');
 
 async function prepareDeletion({ frame, name }: Embedded & { readonly name: string }) {
-  await frame.getByRole('button', { name: 'Delete…' }).click();
+  await chooseAction(frame, 'Delete…');
   await frame.getByLabel('Confirmation').pressSequentially(name);
   return frame.getByRole('button', { name: `Delete ${name}` });
 }
@@ -139,7 +140,7 @@ for (const variant of ['sandboxed', 'same-site'] as const) {
 
 test('a deletion needs a key press, which neither pasting nor Enter is', async ({ page }) => {
   const { frame, name } = await open(page);
-  await frame.getByRole('button', { name: 'Delete…' }).click();
+  await chooseAction(frame, 'Delete…');
   await frame.getByLabel('Confirmation').fill(name);
   const button = frame.getByRole('button', { name: `Delete ${name}` });
   await expect(button).toHaveAttribute('data-guard', 'noKey');
@@ -236,11 +237,11 @@ test('a browser that cannot tell what covers a frame refuses, and names the reme
 
 test('in a frame that is taller than the window, a dialog opens where the user is looking', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 500 });
-  const { frame, box, name } = await open(page, { autoHeight: true, scopes: ['read', 'stream-edit'] });
-  const pause = frame.getByRole('button', { name: 'Pause…' });
-  await pause.scrollIntoViewIfNeeded();
-  await expect.poll(async () => (await page.locator(box).boundingBox())?.height).toBeGreaterThan(1200);
-  await pause.click();
+  const opened = await open(page, { autoHeight: true, scopes: ['read', 'stream-edit'] }, '/consumers/c');
+  const { frame, box, name } = opened;
+  await expect.poll(async () => (await page.locator(box).boundingBox())?.height).toBeGreaterThan(1000);
+  await page.evaluate(() => scrollTo(0, 400));
+  await opened.call('navigate', `/streams/APP/${name}/consumers/c?action=pause`);
   const button = frame.getByRole('dialog').getByRole('button', { name: 'Pause c' });
   await expect(button).toHaveAttribute('data-guard', 'clear');
   const { y, height } = (await frame.getByRole('dialog').boundingBox())!;
@@ -252,10 +253,10 @@ test('in a frame that is taller than the window, a dialog opens where the user i
 });
 
 const offered: readonly (readonly [EmbedScope, readonly string[], readonly string[]])[] = [
-  ['messages', ['Backup…'], []],
+  ['messages', ['Back up…'], []],
   ['stream-create', ['Duplicate…'], []],
   ['publish', ['Publish…'], ['Fetch…']],
-  ['stepdown', ['Step down…'], ['Step down…']],
+  ['stepdown', ['Step down leader…'], ['Step down leader…']],
   ['stream-edit', ['Edit…', 'Scale…', 'Seal…'], ['Edit…', 'Pause…', 'Reset…']],
   ['stream-delete', ['Purge…', 'Delete…'], ['Delete…']],
 ];
@@ -267,11 +268,10 @@ for (const [scope, onStream, onConsumer] of offered) {
     async ({ page }) => {
       const opened = await open(page, { scopes: ['read', scope] });
       const { frame, name } = opened;
-      const controls = frame.getByRole('main').locator('header').first().locator('a, button').filter({ hasText: /…$/ });
-      await expect(controls).toHaveText([...onStream]);
+      await expect.poll(() => offeredActions(frame)).toEqual(onStream);
       await opened.call('navigate', `/streams/APP/${name}/consumers/c`);
       await expect(frame.getByTestId('consumer-title')).toBeVisible();
-      await expect(controls).toHaveText([...onConsumer]);
+      await expect.poll(() => offeredActions(frame)).toEqual(onConsumer);
 
       await opened.call('navigate', `/streams/APP/${name}/messages?message=1`);
       await expect(frame.getByRole('main')).toContainText(

@@ -125,7 +125,7 @@ test(
     for (const text of await streams.allInnerTexts()) {
       expect(text.includes('-c1') && text.includes('-c2'), text).toBe(false);
     }
-    await open(page, 'streams/APP/EVENTS');
+    await open(page, 'streams/APP/EVENTS/configuration');
     await expect(page.locator('dt:text-is("Placement") + dd')).toHaveText('c1');
     await open(page, 'streams/APP/LOGS?domain=edge1');
     await expect(page.locator('[data-testid="copy-row"]')).toHaveCount(1);

@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openHealthy, serverRow, streamRow } from './support/console';
 import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
@@ -100,7 +101,7 @@ async function expectReport(row: Locator, world: World, name: string) {
 async function stepDowns(page: Page, world: World) {
   const before = await told(world, 'ORDERS');
   await goTo(page, 'streams/ORDERS/ORDERS');
-  await page.getByRole('button', { name: 'Step down…' }).first().click();
+  await chooseAction(page, 'Step down leader…');
   await confirm(page, `Step down ${before.leader}`);
   const after = await told(world, 'ORDERS');
   expect(after.leader).not.toBe(before.leader);
@@ -114,7 +115,7 @@ async function stepDowns(page: Page, world: World) {
   const old = await newIsLed();
   await expect(consumer).toHaveAttribute('data-leader', old);
   await consumer.getByRole('link', { name: 'NEW' }).click();
-  await page.getByRole('button', { name: 'Step down…' }).click();
+  await chooseAction(page, 'Step down leader…');
   await confirm(page, `Step down ${old}`);
   const next = await newIsLed(old);
   await goTo(page, 'streams/ORDERS/ORDERS');
@@ -156,7 +157,7 @@ async function oneGoes(page: Page, world: World) {
 
   await goTo(page, 'streams/ORDERS/ORDERS');
   await expect(copyRow(page, gone)).toHaveAttribute('data-presence', /^(silent|stopped)$/, { timeout: 10_000 });
-  await page.getByRole('button', { name: 'Remove peer…' }).click();
+  await chooseAction(page, 'Remove peer…');
   // The dialog preselects the first replica that is not responding.
   await page.getByRole('dialog').getByLabel('Replica on').selectOption(gone);
   await confirm(page, `Remove peer ${gone}`, 60_000);

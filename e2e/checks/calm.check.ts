@@ -18,8 +18,8 @@ const attributes = ['data-state', 'data-account', 'data-stream', 'data-server', 
 const places = [
   { place: 'streams', marks: 'stream-row', key: ['data-account', 'data-stream'] },
   { place: 'lag', marks: 'lag-row', key: ['data-key'] },
-  { place: 'streams/ORDERS/ORDERS_ALL', marks: 'copy-row', key: ['data-server'], of: 'ORDERS/ORDERS_ALL' },
-  { place: 'streams/ORDERS/INVOICES', marks: 'copy-row', key: ['data-server'], of: 'ORDERS/INVOICES' },
+  { place: 'streams/ORDERS/ORDERS_ALL/replicas', marks: 'copy-row', key: ['data-server'], of: 'ORDERS/ORDERS_ALL' },
+  { place: 'streams/ORDERS/INVOICES/replicas', marks: 'copy-row', key: ['data-server'], of: 'ORDERS/INVOICES' },
 ] as const;
 
 let world: World;

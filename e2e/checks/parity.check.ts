@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { ServerInfo } from 'nats.ws';
+import { openStreamTab } from '../support/action-menu';
 import { goTo, openDemo } from '../support/console';
 import { expect, test } from '../support/test';
 import { startWorld, type Cluster, type World } from '../support/world';
@@ -109,10 +110,7 @@ async function compareStreams(page: Page, comparison: Comparison, { streams, con
     await goTo(page, `streams/${path}`);
     await expect(page.getByTestId('stream-title')).toHaveAttribute('data-stream', config.name);
     const limits = page.getByRole('heading', { name: 'Limits' }).locator('+ dl');
-    const read = async () => ({
-      [path]: await shownValues(page.locator('main dl').first()),
-      [`${path} limits`]: await shownValues(limits),
-    });
+    const read = async () => ({ [path]: await shownValues(page.locator('main dl').first()) });
     await comparison.expect('Stream pages', read, {
       [path]: {
         Messages: state.messages,
@@ -124,6 +122,9 @@ async function compareStreams(page: Page, comparison: Comparison, { streams, con
         'Deleted msgs': state.num_deleted ?? 0,
         'Lost msgs': lost.get(path)!,
       },
+    });
+    await openStreamTab(page, 'Configuration');
+    await comparison.expect('Stream pages', async () => ({ [`${path} limits`]: await shownValues(limits) }), {
       [`${path} limits`]: {
         Messages: limit(config.max_msgs),
         'Messages per subject': limit(config.max_msgs_per_subject),
@@ -131,6 +132,7 @@ async function compareStreams(page: Page, comparison: Comparison, { streams, con
         'Message size': limit(config.max_msg_size),
       },
     });
+    await openStreamTab(page, 'Consumers');
     const own = [...consumers].filter(([consumer]) => consumer.startsWith(`${path}/`));
     await comparison.expect('Consumers on stream pages', () => shownRows(page, 'consumer-row'), each(own, consumerRow));
   }

@@ -1,6 +1,7 @@
 import type { FrameLocator, Page } from '@playwright/test';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import type { ErrorCode } from '../../src/sdk/protocol';
+import { chooseAction } from '../support/action-menu';
 import { startFrameService, type FrameService, type WantedToken } from '../support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host, type HostVariant } from '../support/host';
 import { stopServices } from '../support/service';
@@ -77,7 +78,7 @@ export async function expectProblem({ frame, errors }: Embedded, code: ErrorCode
 
 /** Opens the dialog that deletes the stream on screen, and fills it in. Returns its button. */
 export async function prepareDeletion(frame: FrameLocator, name: string) {
-  await frame.getByRole('button', { name: 'Delete…' }).click();
+  await chooseAction(frame, 'Delete…');
   const dialog = frame.getByRole('dialog');
   await dialog.getByRole('textbox').pressSequentially(name);
   return dialog.getByRole('button', { name: `Delete ${name}` });

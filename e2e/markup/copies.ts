@@ -1,3 +1,4 @@
+import { chooseAction } from '../support/action-menu';
 import { exportFile, exportJson } from '../support/export';
 import { expect } from '../support/test';
 import type { Visit } from './visit';
@@ -28,7 +29,7 @@ export async function showCopies({ page, witness, texts, main, go }: Visit) {
   for (const text of texts) {
     await go(['streams', marked(text, 'account'), stream(text)]);
     await expect(main.getByTestId('stream-title')).toContainText(stream(text));
-    await main.getByRole('button', { name: 'Backup…' }).click();
+    await chooseAction(main, 'Back up…');
     await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).first().click();
     await witness.reads(text, 'clipboard', clipboard, ` ${inShell(stream(text))} `);
     await page.keyboard.press('Escape');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
+import { chooseAction } from '../support/action-menu';
 import { goTo, waitForOverview } from '../support/console';
 import { startScriptedWorld } from '../support/scripted';
 import { startService, stopServices } from '../support/service';
@@ -91,7 +92,7 @@ async function showMoves({ page, witness, texts, main, go }: Visit) {
       const name = `${field}${String(index)}`;
       await go(['streams', 'APP', name]);
       await expect(main.getByTestId('stream-title')).toContainText(name);
-      await main.getByRole('button', { name: 'Cancel change…' }).click();
+      await chooseAction(main, 'Cancel change…');
       await witness.sees(text, page.getByRole('dialog'), field);
     }
   }

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import type { ConfirmRequest } from '../../src/sdk/protocol';
 import { shorten } from '../../src/widgets/literal';
+import { chooseAction, openStreamTab } from '../support/action-menu';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, type Embedded, type Host } from '../support/host';
 import { startScriptedWorld } from '../support/scripted';
@@ -100,9 +101,10 @@ async function showNames({ witness, text, embedded, main, go }: FrameVisit) {
   await reads('stream', main.getByTestId('stream-title'));
   await witness.reads(text, 'hostTitle', () => embedded.navigated.at(-1)?.title);
   await reads('replica', main.getByTestId('copy-row'));
-  await reads('consumerRow', main.getByTestId('consumer-row'));
   await reads('chartLegend', main.getByRole('region', { name: /lag/i }));
-  await main.getByRole('button', { name: 'Delete…' }).click();
+  await openStreamTab(main, 'Consumers');
+  await reads('consumerRow', main.getByTestId('consumer-row'));
+  await chooseAction(main, 'Delete…');
   const dialog = embedded.frame.getByRole('dialog');
   await reads('dialogTitle', dialog.getByRole('heading', { level: 2 }), `Delete stream: ${text}`);
   await reads('typedName', dialog.getByText(/^Type /), `Type ${text} `);
@@ -119,7 +121,7 @@ async function showAssets({ witness, text, main, go }: FrameVisit) {
   const inJson = (value: string) => JSON.stringify(value);
   const readsJson = (field: string, value = marked(text, field)) =>
     witness.reads(text, field, textsOf(main), inJson(value));
-  await go(['streams', 'APP', 'PLAIN']);
+  await go(['streams', 'APP', 'PLAIN', 'configuration']);
   await witness.sees(text, main, 'description', 'subject', 'source', 'placement', 'setting', 'group', 'accountName');
   const titles = attributesOf(main.locator('bdi[title]'), 'title');
   await witness.reads(text, 'nameTitle', titles, marked(text, 'source'));
@@ -161,7 +163,7 @@ async function showConnections({ witness, text, main, go }: FrameVisit) {
 
 async function showAction({ witness, text, embedded, main, go }: FrameVisit, person: string) {
   await go(['streams', 'APP', 'PLAIN']);
-  await main.getByRole('button', { name: 'Purge…' }).click();
+  await chooseAction(main, 'Purge…');
   const dialog = embedded.frame.getByRole('dialog');
   await dialog.getByLabel('Confirmation').fill('PLAIN');
   await dialog.getByRole('button', { name: 'Purge PLAIN' }).click();

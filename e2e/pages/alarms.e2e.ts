@@ -1,4 +1,5 @@
 import { addStream, nodeOf } from '../../src/testing/scripted-server/cluster';
+import { openStreamTab } from '../support/action-menu';
 import { goTo, openDemo, openHealthy, streamRow } from '../support/console';
 import { demoCluster } from './demo';
 import { expect, test } from './test';
@@ -67,6 +68,7 @@ test('an offline stream and its consumer show the reason that the servers report
   await expect(row).toContainText(reason);
   await goTo(page, 'streams/APP/NEWER');
   await expect(page.getByText(`The servers store this stream but are not running it: ${reason}`)).toBeVisible();
+  await openStreamTab(page, 'Configuration');
   await expect(page.getByText('Configuration unknown: no responding server')).toBeVisible();
   await goTo(page, 'streams/APP/NEWER/consumers/READER');
   await expect(page.getByText('The servers are not running this consumer')).toBeVisible();

@@ -31,7 +31,8 @@ const screens = {
   ],
   'the stream pages': [
     ['streams', '[data-testid="stream-row"]'],
-    ['streams/ORDERS/ORDERS', '[data-testid="raft-lane"]'],
+    ['streams/ORDERS/ORDERS', '[data-testid="consumer-row"]'],
+    ['streams/ORDERS/ORDERS/replicas', '[data-testid="raft-lane"]'],
     ['streams/ORDERS/ORDERS?log=table', 'role=table[name="Raft log"]'],
     ['streams/ORDERS/ORDERS?lag=shown&span=minutes', '.recharts-wrapper'],
     ['streams/ORDERS/ORDERS/consumers/billing', '[data-testid="consumer-title"]'],
@@ -60,7 +61,7 @@ const wizards = {
 } satisfies Screens;
 
 /** Between them, these have each drawing and each colour of a state. */
-const mainPaths = ['overview', 'meta', 'placement', 'topology?servers=n3', 'streams', 'streams/ORDERS/ORDERS'];
+const mainPaths = ['overview', 'meta', 'placement', 'topology?servers=n3', 'streams', 'streams/ORDERS/ORDERS/replicas'];
 
 type Screens = Readonly<Record<string, readonly (readonly [path: string, shown: string])[]>>;
 

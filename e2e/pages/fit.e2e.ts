@@ -10,7 +10,7 @@ test('the consumers and placement tables fit a laptop screen', async ({ page, st
   await page.setViewportSize({ width: 1_280, height: 1_400 });
   await openHealthy(page, await start());
   for (const [path, header] of [
-    ['streams/ORDERS/ORDERS', 'Outstanding acks'],
+    ['streams/ORDERS/ORDERS/consumers', 'Outstanding acks'],
     ['placement?view=table', 'Messages behind'],
   ] as const) {
     await goTo(page, path);

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
 import { hostile } from '../../src/testing/scripted-server/hostile';
+import { openStreamTab } from '../support/action-menu';
 import { goTo, openDemo } from '../support/console';
 import type { ScriptedWorld } from '../support/scripted';
 import { expect, test, type Start } from './test';
@@ -46,6 +47,7 @@ for (const width of [1440, 390]) {
       await goTo(page, `streams/${encodeURIComponent(hostileAccount)}/${encodeURIComponent(said)}`);
       await expect(page.getByTestId('stream-title')).toContainText(shown);
       await expect(page.locator('[data-testid="copy-row"]')).toHaveCount(3);
+      await openStreamTab(page, 'Consumers');
       for (const name of names) {
         const row = page.locator(`[data-testid="consumer-row"][data-consumer=${JSON.stringify(name.said)}]`);
         await expect(row).toContainText(name.shown, { timeout: 15_000 });

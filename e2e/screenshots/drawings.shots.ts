@@ -13,7 +13,7 @@ const drawings = [
   { drawing: 'placement', path: 'placement', shown: '[data-testid="placement-matrix"]' },
   { drawing: 'topology', path: 'topology', shown: '[data-testid="topology-server"]' },
   { drawing: 'lag', path: 'lag', shown: '[data-testid="lag-chart"] svg.recharts-surface' },
-  { drawing: 'stream', path: 'streams/ACC1/ORDERS', shown: '[data-testid="raft-summary"]' },
+  { drawing: 'stream', path: 'streams/ACC1/ORDERS/replicas', shown: '[data-testid="raft-summary"]' },
   { drawing: 'what-if', path: 'what-if?servers=n1,n2', shown: '[data-testid="what-if-line"]' },
 ] as const;
 

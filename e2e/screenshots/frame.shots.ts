@@ -5,6 +5,7 @@ import { choosePort } from '../../scripts/cluster/ports.mjs';
 import { startTraffic } from '../../scripts/demo/traffic.mjs';
 import { accountUsersOf } from '../../scripts/demo/users.mjs';
 import { scopes } from '../../src/domain/session/access/scopes';
+import { chooseAction } from '../support/action-menu';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, startHost } from '../support/host';
 import { stopServices } from '../support/service';
@@ -70,7 +71,7 @@ test('the frame', async ({ page, context }) => {
     await expect(frame.getByTestId('stream-title')).toBeVisible();
     await expect(frame.getByTestId('recording-since')).toContainText('since');
     await inBothThemes('stream');
-    await frame.getByRole('button', { name: 'Delete…' }).click();
+    await chooseAction(frame, 'Delete…');
     await expect(frame.getByRole('dialog').getByRole('textbox')).toBeVisible();
     await inBothThemes('delete');
     await page.keyboard.press('Escape');

@@ -3,6 +3,7 @@ import {
   createRootRoute,
   createRoute,
   createRouter,
+  Navigate,
   useParams,
   useSearch,
   type RouterHistory,
@@ -21,7 +22,7 @@ import {
 } from '../domain/base/ids';
 import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
 import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '../state/flows';
-import { paths } from '../state/paths';
+import { paths, streamTabs, type StreamTab } from '../state/paths';
 import { useCluster } from '../state/use-rows';
 import { useTenant } from '../state/use-tenant';
 import { EmptyState } from '../ui/empty-state';
@@ -45,7 +46,6 @@ import {
   PlacementPage,
   ServerPage,
   ServersPage,
-  StreamContentPage,
   StreamPage,
   StreamsPage,
   TopologyPage,
@@ -83,7 +83,8 @@ export function makeRouter(root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/consumers', () => <ConsumersPage />),
     at('/c/$cluster/expected', aboutCluster(ExpectedPage)),
     at('/c/$cluster/streams', () => <StreamsPage />),
-    at('/c/$cluster/streams/$account/$stream', Stream),
+    at('/c/$cluster/streams/$account/$stream', StreamOverview),
+    ...streamTabs.slice(1).map((tab) => at(`/c/$cluster/streams/$account/$stream/${tab}`, () => <Stream tab={tab} />)),
     at('/c/$cluster/streams/$account/$stream/consumers/$consumer', Consumer),
     at('/c/$cluster/streams/$account/$stream/publish', Publish),
     at('/c/$cluster/kv', () => <BucketsPage kind="keyValue" />),
@@ -91,8 +92,6 @@ export function makeRouter(root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/objects', () => <BucketsPage kind="objects" />),
     at('/c/$cluster/objects/$account/$bucket', Objects),
     at('/c/$cluster/streams/$account/$stream/consumers/$consumer/fetch', Fetch),
-    at('/c/$cluster/streams/$account/$stream/messages', Messages),
-    at('/c/$cluster/streams/$account/$stream/subjects', Subjects),
     at('/c/$cluster/restore', RestoreStream),
     at('/c/$cluster/create/stream', CreateStream),
     at('/c/$cluster/create/kv', () => <CreateBucket kind="keyValue" />),
@@ -172,8 +171,15 @@ function Walls() {
   return WallsScreen === undefined ? <NotFound /> : <WallsScreen />;
 }
 
-function Stream() {
-  return <StreamPage stream={useStreamKey()} />;
+function Stream({ tab }: { readonly tab: StreamTab }) {
+  return <StreamPage stream={useStreamKey()} tab={tab} />;
+}
+
+/** `log` and `lag` are released parameters of this address, for panels that are on the Replicas tab. */
+function StreamOverview() {
+  const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
+  if (!('log' in search || 'lag' in search)) return <Stream tab="overview" />;
+  return <Navigate to="/c/$cluster/streams/$account/$stream/replicas" params search replace />;
 }
 
 function Consumer() {
@@ -233,14 +239,6 @@ function Fetch() {
 /** Screens provided by flows do not load the screen translations themselves. */
 function withTranslations(screen: ReactNode) {
   return <WithTranslations>{screen}</WithTranslations>;
-}
-
-function Messages() {
-  return <StreamContentPage stream={useStreamKey()} part="StreamMessages" />;
-}
-
-function Subjects() {
-  return <StreamContentPage stream={useStreamKey()} part="StreamSubjects" />;
 }
 
 /** Returns the stream in the URL. */

@@ -18,9 +18,6 @@ export const FailureImpactPage = screen(
 export const LagPage = screen(async () => (await import('../pages/lag/lag-page')).LagPage);
 export const StreamsPage = screen(async () => (await import('../pages/streams/streams-page')).StreamsPage);
 export const BucketsPage = screen(async () => (await import('../pages/buckets/buckets-page')).BucketsPage);
-export const StreamContentPage = screen(
-  async () => (await import('../pages/streams/stream-content-page')).StreamContentPage,
-);
 export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
 export const ExpectedPage = screen(async () => (await import('../pages/expected/expected-page')).ExpectedPage);

@@ -1,19 +1,16 @@
 import type { AcceptedLoss } from '../domain/actions/commands/command';
-import { isChanging } from '../domain/actions/preconditions/group';
-import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import type { ConsumerModel, MetaGroup, ServerModel } from '../domain/cluster/model/cluster-model';
 import { isStuck } from '../domain/cluster/raft/leadership';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { literal } from '../widgets/literal';
 import { DecommissionLink } from './checklists/screens';
-import { ConsumerLinks, StreamLinks } from './client/links';
+import { ConsumerLinks } from './client/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';
 import { ServerEvacuation } from './evacuation/evacuation-button';
 import { LeadersButton } from './leaders-button';
-import { RepairButton } from './repair-button';
-import { serverTarget, useReplicaTargets } from './replica-targets';
-import { SealButton } from './stream-content/seal-button';
+import { serverTarget } from './replica-targets';
 import type { TargetOption } from './target-choice';
 
 /** No data loss is accepted until the user types the confirmation. */
@@ -51,7 +48,7 @@ export function ConsumerActions({ consumer }: { readonly consumer: ConsumerModel
   return (
     <span className="flex justify-end gap-1">
       <ConsumerLinks consumer={consumer} />
-      <PauseButton consumer={consumer} isPaused={consumer.paused} size="small" />
+      <PauseButton consumer={consumer} isPaused={consumer.paused} />
     </span>
   );
 }
@@ -74,53 +71,4 @@ export function ServerActions({ server }: { readonly server: ServerModel }) {
 /** Actions that apply to all servers. */
 export function BalanceActions() {
   return <LeadersButton away={null} />;
-}
-
-/** Actions for a stream. Those that never apply to it are hidden; those that are unavailable now show the reason. */
-export function StreamActions({ stream }: { readonly stream: StreamModel }) {
-  const { key, name } = stream;
-  const targets = useReplicaTargets(stream);
-  const first = targets[0]?.target;
-  const changing = isChanging(stream);
-  const unresponsive =
-    stream.replicas.length > 1
-      ? stream.replicas.find(({ presence }) => presence.kind === 'silent' || presence.kind === 'neverHeard')
-      : undefined;
-  return (
-    <>
-      <StreamLinks stream={stream} />
-      <CommandButton
-        command={stream.group.quorum.of > 1 ? { kind: 'streamStepDown', stream: key, preferred: null } : null}
-        name={name}
-      />
-      <CommandButton
-        command={first?.kind === 'server' && !changing ? { kind: 'streamMove', stream: key, from: first.name } : null}
-        name={name}
-        targets={targets}
-      />
-      <CommandButton
-        command={
-          unresponsive?.server != null ? { kind: 'streamPeerRemove', stream: key, server: unresponsive.server } : null
-        }
-        name={name}
-        targets={targets}
-      />
-      <CommandButton command={changing ? { kind: 'streamCancelMove', stream: key } : null} name={name} />
-      <CommandButton
-        command={
-          stream.configuredReplicas !== null && !changing
-            ? { kind: 'streamScale', stream: key, replicas: stream.configuredReplicas === 3 ? 5 : 3 }
-            : null
-        }
-        name={name}
-      />
-      <RepairButton stream={stream} />
-      <CommandButton
-        command={{ kind: 'streamPurge', stream: key, filter: null, upToSequence: null, keep: null }}
-        name={name}
-      />
-      <SealButton stream={key} offered={stream.config?.sealed === false} />
-      <CommandButton command={{ kind: 'streamDelete', stream: key }} name={name} />
-    </>
-  );
 }

@@ -12,6 +12,7 @@ export interface OpenedCommand {
   readonly targets: readonly TargetOption[];
   /** Called when the dialog closes after the command was sent, whatever the outcome. */
   readonly onSent?: (() => void) | undefined;
+  readonly onClose?: () => void;
 }
 
 const OpenCommand = createContext<(opened: OpenedCommand) => void>(() => undefined);
@@ -35,11 +36,13 @@ export function CommandHost({ children }: PropsWithChildren) {
       {opened !== null && (
         <Suspense>
           <CommandDialog
+            key={JSON.stringify(opened.command)}
             initial={opened.command}
             name={opened.name}
             targets={opened.targets}
             onClose={(wasSent) => {
               setOpened(null);
+              opened.onClose?.();
               if (wasSent) opened.onSent?.();
             }}
           />

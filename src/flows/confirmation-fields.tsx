@@ -2,6 +2,7 @@ import type { Plan } from '../domain/actions/commands/command';
 import { TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 import { literal } from '../widgets/literal';
+import { isBlocked } from './blocked';
 import { confirmationText } from './command-text';
 import type { TypedConfirmation } from './typed-confirmation';
 
@@ -15,7 +16,8 @@ export interface ConfirmationFieldsProps {
 export function ConfirmationFields({ plan, typed, onType }: ConfirmationFieldsProps) {
   const { t } = useTranslation();
   const wanted = confirmationText(plan);
-  if (wanted === null) return null;
+  // A field that is being filled in stays through a passing refusal.
+  if (wanted === null || (isBlocked(plan) && typed.target === '')) return null;
   const asksAccounts = plan.effect.kind === 'serverGoes' && plan.effect.unknownAccounts.length > 0;
   return (
     <>

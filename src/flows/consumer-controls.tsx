@@ -1,64 +1,68 @@
+import type { Command } from '../domain/actions/commands/command';
 import { pauseSince, resetSince } from '../domain/actions/preconditions/min-versions';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
 import type { ConsumerModel } from '../domain/cluster/model/cluster-model';
-import { useFlows } from '../state/flows';
-import { paths } from '../state/paths';
+import { consumerActionHref, consumerActions, type ConsumerActionId } from '../state/asset-actions';
 import { useClusterKey } from '../state/use-page-search';
 import { useServers } from '../state/use-rows';
-import { ButtonLink } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { ConsumerLinks } from './client/links';
+import { ActionMenu, type ActionHandler } from './action-menu';
 import { CommandButton } from './command-button';
+import { useOpenCommand } from './command-host';
 
 const hour = 3_600_000;
 
 interface PauseProps {
   readonly consumer: ConsumerModel;
   readonly isPaused: boolean;
-  readonly size?: 'normal' | 'small';
 }
 
 /**
  * All actions for a consumer. Those that the servers do not support are hidden; those that are unavailable now show the
  * reason.
  */
-export function ConsumerControls({ consumer, isPaused }: Omit<PauseProps, 'size'>) {
+export function ConsumerControls({ consumer, isPaused }: PauseProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const openCommand = useOpenCommand();
+  const supports = useSupportsVersion();
+  const until = serverMs(useNow() + hour);
   const { key, name, group } = consumer;
-  const { EditConsumer } = useFlows();
-  const canReset = useSupportsVersion()(resetSince);
+  const link = (id: ConsumerActionId) => ({
+    href: consumerActionHref(cluster, streamPlace(consumer.stream), name, id),
+  });
+  const plan = (command: Command, isOffered = true): ActionHandler => ({
+    isHidden: !isOffered,
+    open: (onClose) => openCommand({ command, name, targets: [], onClose }),
+  });
   return (
-    <div className="flex flex-wrap gap-2">
-      <ConsumerLinks consumer={consumer} size="normal" />
-      {EditConsumer !== undefined && (
-        <ButtonLink href={paths.editConsumer(cluster, streamPlace(consumer.stream), name)}>
-          {t('streams:edit')}
-        </ButtonLink>
-      )}
-      <CommandButton
-        command={group.quorum.of > 1 ? { kind: 'consumerStepDown', consumer: key, preferred: null } : null}
-        name={name}
-      />
-      <PauseButton consumer={consumer} isPaused={isPaused} />
-      <CommandButton command={canReset ? { kind: 'consumerReset', consumer: key, sequence: null } : null} name={name} />
-      <CommandButton command={{ kind: 'consumerDelete', consumer: key }} name={name} />
-    </div>
+    <ActionMenu
+      actions={consumerActions.map((action) => ({ ...action, label: t(action.label) }))}
+      handlers={{
+        fetch: consumer.config?.deliverSubject == null ? link('fetch') : null,
+        edit: link('edit'),
+        'step-down': plan({ kind: 'consumerStepDown', consumer: key, preferred: null }, group.quorum.of > 1),
+        pause: plan({ kind: 'consumerPause', consumer: key, until }, supports(pauseSince) && !isPaused),
+        resume: plan({ kind: 'consumerPause', consumer: key, until: null }, supports(pauseSince) && isPaused),
+        reset: plan({ kind: 'consumerReset', consumer: key, sequence: null }, supports(resetSince)),
+        delete: plan({ kind: 'consumerDelete', consumer: key }),
+      }}
+    />
   );
 }
 
 /** Pauses a consumer (default: one hour) or resumes it. Hidden unless the servers support pausing (2.11+). */
-export function PauseButton({ consumer: { key, name }, isPaused, size = 'normal' }: PauseProps) {
+export function PauseButton({ consumer: { key, name }, isPaused }: PauseProps) {
   const until = serverMs(useNow() + hour);
   const isSupported = useSupportsVersion()(pauseSince);
   return (
     <CommandButton
       command={isSupported ? { kind: 'consumerPause', consumer: key, until: isPaused ? null : until } : null}
       name={name}
-      size={size}
+      size="small"
     />
   );
 }

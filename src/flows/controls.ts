@@ -13,7 +13,7 @@ export const SaveExpected = lazyComponent(async () => (await import('./expected/
 export const ReplicaActions = lazyComponent(async () => (await import('./replica-actions')).ReplicaActions);
 export const MetaActions = lazyComponent(async () => (await import('./actions')).MetaActions);
 export const ServerActions = lazyComponent(async () => (await import('./actions')).ServerActions);
-export const StreamActions = lazyComponent(async () => (await import('./actions')).StreamActions);
+export const StreamActions = lazyComponent(async () => (await import('./stream-actions')).StreamActions);
 export const TriageActions = lazyComponent(async () => (await import('./triage-actions')).TriageActions);
 export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);
 export const WebhookTest = lazyComponent(async () => (await import('./webhook-test')).WebhookTest);

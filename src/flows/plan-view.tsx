@@ -1,15 +1,20 @@
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { Command, LostStream, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
+import type { StreamKey } from '../domain/base/ids';
+import { isConfirmedDown } from '../domain/cluster/model/presence';
 import { useAccountNames } from '../state/use-account-names';
+import { useStream } from '../state/use-rows';
 import { useTenant } from '../state/use-tenant';
 import { CodeBlock } from '../ui/code-block';
+import { formatList } from '../ui/locale';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
 import { AccessLink } from './access-link';
+import { isBlocked, lacksAccess } from './blocked';
 import { describeEffect } from './command-text';
 
 /** Shows a command's effect, the checks made and the exact request. */
@@ -20,6 +25,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   const over = literal(nameOf(request?.over ?? ''));
   const sent =
     request === null ? '' : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
+  if (permit.kind === 'refused' && isBlocked(plan)) return <Refused command={plan.command} reason={permit.reason} />;
   return (
     <div className="flex flex-col gap-4">
       {permit.kind === 'refused' && <Refused command={plan.command} reason={permit.reason} />}
@@ -50,15 +56,35 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
   const account = accountOf(command);
-  const isAccess = reason === 'noAccess' || reason === 'accountNotLive' || reason === 'notPermitted';
   const hasTenantWording = isTenant && (reason === 'noAccess' || reason === 'tooFewServers');
   return (
     <Notice
       tone="warn"
       title={t(hasTenantWording ? `rights:${reason}` : `actions:refused.${reason}`)}
-      {...(isAccess && account !== null ? { actions: <AccessLink account={account} /> } : {})}
-    />
+      {...(lacksAccess(reason) && account !== null ? { actions: <AccessLink account={account} /> } : {})}
+    >
+      {'stream' in command && causedByPeers.includes(reason) ? <MissingPeers stream={command.stream} /> : undefined}
+    </Notice>
   );
+}
+
+const causedByPeers: readonly RefusalReason[] = [
+  'noLeader',
+  'leaderSilent',
+  'noOtherMember',
+  'noSpareVote',
+  'noQuorum',
+  'othersIncomplete',
+  'notReported',
+];
+
+/** Names the servers whose return would lift the refusal. */
+function MissingPeers({ stream }: { readonly stream: StreamKey }) {
+  const { t } = useTranslation();
+  const missing = (useStream(stream)?.replicas ?? []).flatMap(({ server, presence }) =>
+    server !== null && isConfirmedDown(presence) ? [literal(server)] : [],
+  );
+  return missing.length > 0 && t('streams:unblock', { servers: formatList(missing) });
 }
 
 /** Lists each stream by name, so that the user does not accept data loss based on a count alone. */

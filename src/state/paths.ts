@@ -13,6 +13,9 @@ import { bucketOf, type BucketKind } from '../domain/base/bucket-names';
 /** Query parameters of a URL: sort, filter, tab. Empty values are omitted. */
 export type Search = Readonly<Record<string, string | undefined>>;
 
+export const streamTabs = ['overview', 'consumers', 'messages', 'subjects', 'replicas', 'configuration'] as const;
+export type StreamTab = (typeof streamTabs)[number];
+
 const bucketPlaces: Readonly<Record<BucketKind, string>> = { keyValue: 'kv', objects: 'objects' };
 
 /** Every URL of the console, as the `href` of a plain link. All start with the cluster key. */
@@ -55,8 +58,10 @@ export const paths = {
   stream: (cluster: string, stream: StreamAddress, search?: Search) =>
     // The domain is only needed to tell streams apart when leaf nodes have their own.
     place(cluster, ['streams', stream.account, stream.name], { domain: stream.domain, ...search }),
-  consumer: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
-    place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer], { domain: stream.domain }),
+  streamTab: (cluster: string, stream: StreamAddress, tab: StreamTab, search?: Search) =>
+    within(cluster, stream, tab === 'overview' ? [] : [tab], search),
+  consumer: (cluster: string, stream: StreamAddress, consumer: ConsumerName, search?: Search) =>
+    within(cluster, stream, ['consumers', consumer], search),
   publish: (cluster: string, stream: StreamAddress) =>
     place(cluster, ['streams', stream.account, stream.name, 'publish'], { domain: stream.domain }),
   fetch: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
@@ -112,13 +117,4 @@ function place(cluster: string, parts: readonly string[], search: Search = {}): 
 /** The screens under Accounts. */
 export function accountHrefs(cluster: string) {
   return { usage: paths.accounts(cluster), access: paths.access(cluster) };
-}
-
-/** The screens of one stream. */
-export function streamHrefs(cluster: string, stream: StreamAddress) {
-  return {
-    overview: paths.stream(cluster, stream),
-    messages: paths.messages(cluster, stream),
-    subjects: paths.subjects(cluster, stream),
-  };
 }

@@ -1,8 +1,19 @@
 import { clsx } from 'clsx';
-import { useId, useLayoutEffect, useRef, useState, type ButtonHTMLAttributes, type ReactNode } from 'react';
+import {
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ButtonHTMLAttributes,
+  type KeyboardEventHandler,
+  type ReactNode,
+} from 'react';
 
 export interface PopoverProps {
   readonly label: string;
+  readonly role?: 'dialog' | 'menu';
+  readonly onOpened?: (popover: HTMLElement) => void;
+  readonly onKeyDown?: KeyboardEventHandler<HTMLElement>;
   readonly align: 'left' | 'right';
   readonly className?: string | undefined;
   /** Renders the button, with these attributes. */
@@ -15,7 +26,8 @@ export interface PopoverProps {
  * A button that opens a small panel in the browser's top layer. The native popover closes on Escape and on a click
  * outside, follows its button in the tab order, and returns the focus to it.
  */
-export function Popover({ label, align, className, trigger, children }: PopoverProps) {
+export function Popover(props: PopoverProps) {
+  const { label, role = 'dialog', align, className, trigger, onOpened, onKeyDown, children } = props;
   const id = useId();
   const frame = useRef<HTMLDivElement>(null);
   const popover = useRef<HTMLDivElement>(null);
@@ -35,16 +47,20 @@ export function Popover({ label, align, className, trigger, children }: PopoverP
   }, [isOpen, align]);
   return (
     <div ref={frame} className={clsx('flex', className)}>
-      {trigger({ popoverTarget: id, 'aria-haspopup': 'dialog', 'aria-expanded': isOpen })}
+      {trigger({ popoverTarget: id, 'aria-haspopup': role, 'aria-expanded': isOpen })}
       <div
         ref={popover}
         id={id}
         popover="auto"
-        role="dialog"
+        role={role}
         aria-label={isOpen ? label : undefined}
         // The content stays until it is closed: the browser returns the focus only if it is still inside.
         onBeforeToggle={({ newState }) => newState === 'open' && setOpen(true)}
-        onToggle={({ newState }) => setOpen(newState === 'open')}
+        onToggle={({ newState, currentTarget }) => {
+          setOpen(newState === 'open');
+          if (newState === 'open') onOpened?.(currentTarget);
+        }}
+        onKeyDown={onKeyDown}
         onBlur={({ currentTarget, relatedTarget }) => {
           // The focus has moved on to a control that the popover might cover.
           if (relatedTarget?.matches(':focus-visible') && !frame.current?.contains(relatedTarget))

@@ -9,7 +9,7 @@ import { useTranslation, type Translate } from '../ui/translate';
 import { Age } from './age';
 import { leaderOf } from './data-attributes';
 import { exportedTime } from './exported';
-import { formatTallyParts, unknownText, type FormattedValue } from './format';
+import { formatCount, formatTallyParts, unknownText, type FormattedValue } from './format';
 import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time';
 import { Name } from './name';
 import { provenanceLabel } from './provenance';
@@ -93,6 +93,13 @@ export function messageTimeColumn(id: string, header: string, end: StreamEnd): S
     },
     cell: (stream) => <MessageTime stream={stream} end={end} />,
   };
+}
+
+export function consumersOf({ consumers }: StreamModel): FormattedValue {
+  const exact = formatCount(consumers?.count ?? null);
+  if (consumers === null || consumers.complete) return { value: exact, unit: '', exact };
+  const atLeast = `≥ ${exact}`;
+  return { value: atLeast, unit: '', exact: atLeast };
 }
 
 const severity: Readonly<Record<HealthMark, number>> = { ok: 0, busy: 1, unknown: 2, warn: 3, crit: 4 };

@@ -8,9 +8,10 @@ import type { Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
 import { useTranslation, type Translate } from '../ui/translate';
 import { leaderOf, streamAttributes } from './data-attributes';
-import { formatBytesParts, formatCount, unknownText, type FormattedValue } from './format';
+import { formatBytesParts, unknownText } from './format';
 import {
   commonColumns,
+  consumersOf,
   countColumn,
   messageTimeColumn,
   nameColumn,
@@ -75,13 +76,6 @@ export function StreamTable({
 
 const filterText = (stream: StreamModel) =>
   `${stream.accountName} ${stream.name} ${stream.domain} ${leaderOf(stream)} ${stream.config?.subjects.join(' ') ?? ''}`;
-
-function consumersOf({ consumers }: StreamModel): FormattedValue {
-  const exact = formatCount(consumers?.count ?? null);
-  if (consumers === null || consumers.complete) return { value: exact, unit: '', exact };
-  const atLeast = `≥ ${exact}`;
-  return { value: atLeast, unit: '', exact: atLeast };
-}
 
 /** The API level that a server needs to run the stream. Servers report it from 2.11 on. */
 function apiLevelOf({ config }: StreamModel): number | null {

@@ -60,7 +60,7 @@ export async function watchPages(browser: Browser, world: World, consumersOf: st
   const detail =
     consumersOf === null
       ? null
-      : await open(`streams/${consumersOf}`, consumers, ['data-consumer'], ['data-state', 'data-leader']);
+      : await open(`streams/${consumersOf}/consumers`, consumers, ['data-consumer'], ['data-state', 'data-leader']);
   const ended: Moment<string>[] = [];
   return {
     pages: [list.page, front.page, ...(detail === null ? [] : [detail.page])],

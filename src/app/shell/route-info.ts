@@ -15,7 +15,16 @@ export interface RouteInfo {
 }
 
 const bucketScreens = ['kv', 'objects'] as const;
-const streamParts = ['messages', 'subjects', 'publish', 'edit', 'create'] as const;
+const streamParts = [
+  'consumers',
+  'messages',
+  'subjects',
+  'replicas',
+  'configuration',
+  'publish',
+  'edit',
+  'create',
+] as const;
 const consumerParts = ['fetch', 'edit'] as const;
 
 type SubScreen =

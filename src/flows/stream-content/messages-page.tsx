@@ -4,19 +4,15 @@ import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
-import { paths, streamHrefs } from '../../state/paths';
+import { paths } from '../../state/paths';
 import { useAccountQuery } from '../../state/use-account-query';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
-import { Message } from '../../ui/message';
-import { Page } from '../../ui/page';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { formatCount } from '../../widgets/format';
-import { Name } from '../../widgets/name';
-import { StreamTabs } from '../../widgets/stream-tabs';
 import { CommandButton } from '../command-button';
 import { StreamGone, useIncarnation } from '../stream-gone';
 import { AccountQueryErrorNotice } from './account-query-error';
@@ -32,7 +28,6 @@ import { useTail } from './use-tail';
 /** Browses a stream's messages: a list from any position, and the selected message. */
 export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
   const place = streamPlace(stream);
   const [search, set] = usePageSearch(messagesSearch);
   const incarnation = useIncarnation(stream);
@@ -43,13 +38,10 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
   const onChanged = useCallback(() => setReloadCount((before) => before + 1), []);
   const common = { stream, search, set, onChanged } as const;
   return (
-    <Page
-      fill
-      title={<Name text={place.name} />}
-      lead={
-        <Message id="messages:account" elements={{ account: <Name text={place.account} className="text-text" /> }} />
-      }
-      actions={
+    <>
+      <StreamGone stream={stream} />
+      <div className="flex flex-wrap items-end justify-between gap-2 *:first:min-w-0 *:first:grow *:first:basis-64">
+        <MessagesToolbar search={search} set={set} onAgain={onChanged} />
         <CommandButton
           command={{
             kind: 'streamPurge',
@@ -61,11 +53,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
           name={place.name}
           onSent={onChanged}
         />
-      }
-    >
-      <StreamTabs current="messages" hrefs={streamHrefs(cluster, place)} />
-      <StreamGone stream={stream} />
-      <MessagesToolbar search={search} set={set} onAgain={onChanged} />
+      </div>
       {!isValidFilter ? (
         <EmptyState title={t('messages:badSubject')}>{t('messages:badSubjectBody')}</EmptyState>
       ) : search.live === 'on' ? (
@@ -86,7 +74,7 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
           query={{ stream, order: search.order, filter: search.subject, from: start.seq }}
         />
       )}
-    </Page>
+    </>
   );
 }
 

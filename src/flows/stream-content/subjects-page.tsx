@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { SubjectRow } from '../../domain/account/queries/subjects';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import { paths, streamHrefs } from '../../state/paths';
+import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Bar } from '../../ui/bar';
 import { Button, ButtonLink } from '../../ui/button';
@@ -13,8 +13,6 @@ import { DataTable } from '../../ui/data-table/data-table';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
-import { Message } from '../../ui/message';
-import { Page } from '../../ui/page';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { currentTime } from '../../ui/use-now';
@@ -22,7 +20,6 @@ import { useThrottled } from '../../ui/use-throttled';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
-import { StreamTabs } from '../../widgets/stream-tabs';
 import { StreamGone, useIncarnation } from '../stream-gone';
 import { AccountQueryErrorNotice } from './account-query-error';
 import { SubjectsStatus } from './subjects-status';
@@ -50,14 +47,7 @@ export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
   const { under, sort } = values;
   const query: SubjectsQuery = { stream, filter: '>', under, search: find, sort, notBefore, wanted };
   return (
-    <Page
-      fill
-      title={<Name text={place.name} />}
-      lead={
-        <Message id="messages:account" elements={{ account: <Name text={place.account} className="text-text" /> }} />
-      }
-    >
-      <StreamTabs current="subjects" hrefs={streamHrefs(cluster, place)} />
+    <>
       <StreamGone stream={stream} />
       <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
         <FilterField label={t('messages:tree.find')} value={values.find} onValue={(text) => set({ find: text })} />
@@ -83,7 +73,7 @@ export function SubjectsPage({ stream }: { readonly stream: StreamKey }) {
         cluster={cluster}
         onRead={(subjects) => setReach({ notBefore, wanted: subjects })}
       />
-    </Page>
+    </>
   );
 }
 

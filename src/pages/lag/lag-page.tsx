@@ -124,7 +124,7 @@ function LaggingReplicas({ rows, empty }: { readonly rows: readonly LagRow[]; re
     <div className="flex max-h-96 flex-col">
       <BoardTable
         rows={rows}
-        hrefOf={({ stream }) => paths.stream(key, streamPlace(stream))}
+        hrefOf={({ stream }) => paths.streamTab(key, streamPlace(stream), 'replicas')}
         sort={sortOf(sort)}
         onSort={(next) => set({ sort: sortText(next) })}
         filter={filter}

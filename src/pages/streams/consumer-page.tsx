@@ -131,7 +131,7 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
       lead={isGone ? <StreamLink consumer={consumer.key} /> : <Lead consumer={consumer} />}
       actions={
         <>
-          <ActivityLink href={paths.activityOf(cluster, { kind: 'consumer', consumer: consumer.key })} />
+          <ActivityLink isQuiet href={paths.activityOf(cluster, { kind: 'consumer', consumer: consumer.key })} />
           {ConsumerControls !== undefined && !isGone && <ConsumerControls consumer={consumer} isPaused={isPaused} />}
         </>
       }

@@ -26,20 +26,14 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const models = useConsumers(stream.key).rows;
   const [sort, setSort] = useState<Sort>({ column: 'consumer', direction: 'ascending' });
   const unread = unloadedConsumerCount(stream);
-  const isCounted = stream.consumers !== null && (stream.config !== null || stream.consumers.count === 0);
-  const { ConsumerActions, CreateConsumer } = useFlows();
+  const isCounted = areConsumersCounted(stream);
+  const { ConsumerActions } = useFlows();
   const columns = useMemo(() => columnsOf(t, models, ConsumerActions), [t, models, ConsumerActions]);
   return (
     <Panel
       title={t('streams:consumers')}
       meta={consumers.loaded && isCounted ? formatCount(consumers.rows.length) : undefined}
-      right={
-        CreateConsumer === undefined ? undefined : (
-          <ButtonLink size="small" href={paths.createConsumer(cluster, stream)}>
-            {t('streams:createConsumer')}
-          </ButtonLink>
-        )
-      }
+      right={<NewConsumerLink stream={stream} />}
       padding="none"
     >
       {consumers.loaded ? (
@@ -55,20 +49,39 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
           rowData={consumerRowData}
           sort={sort}
           onSort={setSort}
-          empty={
-            unread > 0 ? (
-              <EmptyState title={t('model:reading.consumers', { read: 0, of: unread })} />
-            ) : isCounted ? (
-              <EmptyState title={t('streams:consumer.none')}>{t('streams:consumer.noneBody')}</EmptyState>
-            ) : (
-              <EmptyState title={t('streams:consumer.unknown')}>{t('streams:consumer.unknownBody')}</EmptyState>
-            )
-          }
+          empty={<NoConsumers stream={stream} />}
         />
       ) : (
         <TableSkeleton label={t('model:loading')} />
       )}
     </Panel>
+  );
+}
+
+function areConsumersCounted({ consumers, config }: StreamModel): boolean {
+  return consumers !== null && (config !== null || consumers.count === 0);
+}
+
+export function NewConsumerLink({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  if (useFlows().CreateConsumer === undefined) return null;
+  return (
+    <ButtonLink size="small" href={paths.createConsumer(cluster, stream)}>
+      {t('streams:createConsumer')}
+    </ButtonLink>
+  );
+}
+
+/** Says why no consumer is listed: they are loading, there are none, or that is unknown. */
+export function NoConsumers({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const unread = unloadedConsumerCount(stream);
+  if (unread > 0) return <EmptyState title={t('model:reading.consumers', { read: 0, of: unread })} />;
+  return areConsumersCounted(stream) ? (
+    <EmptyState title={t('streams:consumer.none')}>{t('streams:consumer.noneBody')}</EmptyState>
+  ) : (
+    <EmptyState title={t('streams:consumer.unknown')}>{t('streams:consumer.unknownBody')}</EmptyState>
   );
 }
 

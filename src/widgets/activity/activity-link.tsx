@@ -3,12 +3,12 @@ import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
 /** Leads from a stream, consumer or server to its own activity. */
-export function ActivityLink({ href }: { readonly href: string }) {
+export function ActivityLink({ href, isQuiet = false }: { readonly href: string; readonly isQuiet?: boolean }) {
   const { t } = useTranslation();
   return (
-    <ButtonLink href={href} data-testid="activity-link">
+    <ButtonLink href={href} look={isQuiet ? 'quiet' : 'normal'} data-testid="activity-link">
       <History size={14} aria-hidden />
-      {t('activity:link')}
+      <span className={isQuiet ? '@max-2xl:sr-only' : undefined}>{t('activity:link')}</span>
     </ButtonLink>
   );
 }

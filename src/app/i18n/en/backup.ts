@@ -21,7 +21,7 @@ export default {
     again: 'Restore again…',
     dismiss: 'Dismiss',
   },
-  open: 'Backup…',
+  open: 'Back up…',
   running: 'Backup running…',
   ready: 'Backup ready…',
   title: 'Backup of {{stream}}',

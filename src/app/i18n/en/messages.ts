@@ -1,16 +1,9 @@
 /** Browsing a stream: messages, bodies and subjects. */
 export default {
   title: 'Messages',
-  account: 'Account {{account}}',
   notOffered: 'Messages are not available here',
   notOfferedBody:
     'Browsing a stream requires the full console and a system account user that is allowed to query accounts.',
-  tabs: {
-    label: 'Stream',
-    overview: 'Overview',
-    messages: 'Messages',
-    subjects: 'Subjects',
-  },
   seal: 'Seal…',
   sealTitle: 'Seal stream',
   message: 'Message',

@@ -48,6 +48,8 @@ export default {
     'rolling-restart': 'Rolling restart',
     messages: 'Messages',
     subjects: 'Subjects',
+    replicas: 'Replicas',
+    configuration: 'Configuration',
     publish: 'Publish',
     fetch: 'Fetch',
     edit: 'Edit',

@@ -46,6 +46,8 @@ export default {
     'rolling-restart': '滚动重启',
     messages: '消息',
     subjects: '主题',
+    replicas: '副本',
+    configuration: '配置',
     publish: '发布',
     fetch: '拉取',
     edit: '编辑',

@@ -1,0 +1,62 @@
+import { nodeOf } from '../../src/testing/scripted-server/cluster';
+import { actionsButton, openStreamTab } from '../support/action-menu';
+import { expectCleanIn } from '../support/axe';
+import { copyRow, goTo, openHealthy } from '../support/console';
+import { expect, test } from './test';
+
+const orders = 'streams/ORDERS/ORDERS';
+
+test('the menu works by keyboard, and an address opens the same plan', async ({ page, start }) => {
+  await openHealthy(page, await start(), orders);
+  const item = (name: string) => page.getByRole('menuitem', { name });
+  await actionsButton(page).press('ArrowDown');
+  await expect(item('Step down leader…')).toBeFocused();
+  await expectCleanIn('light', page, 'menu');
+  await page.keyboard.press('ArrowUp');
+  await expect(item('Delete…')).toBeFocused();
+  await page.keyboard.press('p');
+  await expect(item('Purge…')).toBeFocused();
+  await page.keyboard.press('Enter');
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('heading', { level: 2 })).toHaveText(/^Purge.*ORDERS/);
+  await page.keyboard.press('Escape');
+  await expect(actionsButton(page)).toBeFocused();
+
+  await goTo(page, `${orders}?action=delete`);
+  await expect(dialog.getByRole('heading', { level: 2 })).toHaveText('Delete stream: ORDERS');
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(/ORDERS\/ORDERS$/);
+  await goTo(page, `${orders}?action=unknown`);
+  await expect(page).toHaveURL(/ORDERS\/ORDERS$/);
+  await expect(dialog).toHaveCount(0);
+  await goTo(page, `${orders}?log=table`);
+  await expect(page).toHaveURL(/ORDERS\/replicas\?log=table$/);
+});
+
+test('the header stays in place on every tab and in every state, and a blocked plan promises nothing', async ({
+  page,
+  start,
+}) => {
+  const world = await start();
+  await openHealthy(page, world, orders);
+  const tabs = page.getByRole('navigation', { name: 'Stream', exact: true });
+  const places = async () => [await actionsButton(page).boundingBox(), (await tabs.boundingBox())?.y];
+  const before = await places();
+  for (const name of ['Consumers', 'Messages', 'Subjects', 'Configuration', 'Replicas']) {
+    await openStreamTab(page, name);
+    await expect(tabs.locator('[aria-current]')).toContainText(name);
+    await expect.poll(places).toEqual(before);
+  }
+  const lost = await page
+    .locator('[data-testid="copy-row"]:not([data-server="n1"])')
+    .evaluateAll((rows) => rows.slice(0, 2).map((row) => row.getAttribute('data-server') ?? ''));
+  for (const name of lost) nodeOf(world.server.cluster, name).up = false;
+  for (const name of lost) await expect(copyRow(page, name)).toHaveAttribute('data-presence', 'silent');
+  expect(await places()).toEqual(before);
+
+  await goTo(page, `${orders}?action=remove-peer`);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText(`Bring ${lost.join(' and ')} back.`);
+  await expect(dialog.getByLabel('Confirmation')).toHaveCount(0);
+  await expect(dialog).not.toContainText('$JS.API');
+});

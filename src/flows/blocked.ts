@@ -1,0 +1,23 @@
+import { accountOf } from '../domain/actions/commands/account-of';
+import type { CommandKind, Plan } from '../domain/actions/commands/command';
+import type { RefusalReason } from '../domain/actions/commands/refusal';
+
+/** Their plan is the review of a form, which is needed to correct it. */
+const reviews: readonly CommandKind[] = [
+  'streamCreate',
+  'streamRestore',
+  'streamUpdate',
+  'consumerCreate',
+  'consumerUpdate',
+];
+
+/** The action is possible, but not for Conclave: its plan is what a user needs to run it with the CLI. */
+export function lacksAccess(reason: RefusalReason): boolean {
+  return reason === 'noAccess' || reason === 'accountNotLive' || reason === 'notPermitted';
+}
+
+/** Whether an action on a stream or consumer cannot happen now, so that its plan must promise nothing. */
+export function isBlocked({ permit, command }: Plan): boolean {
+  if (permit.kind === 'allowed' || lacksAccess(permit.reason)) return false;
+  return accountOf(command) !== null && !reviews.includes(command.kind);
+}

@@ -1,0 +1,96 @@
+import { lazy, Suspense, useState, type ReactNode } from 'react';
+import type { Command } from '../domain/actions/commands/command';
+import { isChanging, isUnderReplicated } from '../domain/actions/preconditions/group';
+import { bucketOf } from '../domain/base/bucket-names';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import { streamActionHref, streamActions, type StreamActionId } from '../state/asset-actions';
+import { useFlows } from '../state/flows';
+import { paths } from '../state/paths';
+import { useJob } from '../state/use-job';
+import { useClusterKey } from '../state/use-page-search';
+import { ButtonLink } from '../ui/button';
+import { useTranslation } from '../ui/translate';
+import { ActionMenu, type ActionHandler } from './action-menu';
+import { useOpenCommand } from './command-host';
+import { useReplicaTargets } from './replica-targets';
+
+const BackupDialog = lazy(async () => ({ default: (await import('./client/backup-dialog')).BackupDialog }));
+const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
+const SealDialog = lazy(async () => ({ default: (await import('./stream-content/seal-dialog')).SealDialog }));
+
+/** Actions for a stream. Those that do not apply to it are hidden; those that are unavailable now show the reason. */
+export function StreamActions({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const openCommand = useOpenCommand();
+  const targets = useReplicaTargets(stream);
+  const { key, name, replicas, configuredReplicas: size } = stream;
+  const backupLabel = useBackupLabel(stream);
+  // It stays open when its action no longer applies, so that the outcome can be read.
+  const [dialog, setDialog] = useState<ReactNode>(null);
+
+  const link = (id: StreamActionId): ActionHandler => ({ href: streamActionHref(cluster, stream, id) });
+  const plan = (command: Command, isHidden = false): ActionHandler => ({
+    isHidden,
+    open: (onClose) => openCommand({ command, name, targets, onClose }),
+  });
+  const own = (render: (close: () => void) => ReactNode): ActionHandler => ({
+    open: (onClose) =>
+      setDialog(
+        render(() => {
+          setDialog(null);
+          onClose();
+        }),
+      ),
+  });
+  const changing = isChanging(stream);
+  const isSingle = stream.group.quorum.of <= 1;
+  const first = replicas.find(({ server }) => server !== null)?.server;
+  const down = replicas.find(({ presence }) => presence.kind === 'silent' || presence.kind === 'neverHeard')?.server;
+  const peer = down ?? first;
+  const handlers = {
+    publish: link('publish'),
+    edit: link('edit'),
+    'step-down': plan({ kind: 'streamStepDown', stream: key, preferred: null }, isSingle),
+    move: first == null ? null : plan({ kind: 'streamMove', stream: key, from: first }, changing),
+    'cancel-change': plan({ kind: 'streamCancelMove', stream: key }, !changing),
+    scale: plan({ kind: 'streamScale', stream: key, replicas: size === 3 ? 5 : 3 }, size === null || changing),
+    'remove-peer': peer == null ? null : plan({ kind: 'streamPeerRemove', stream: key, server: peer }, isSingle),
+    repair:
+      isUnderReplicated(stream) && size !== null
+        ? own((close) => <RepairDialog stream={key} name={name} replicas={size} onClose={close} />)
+        : null,
+    backup: { ...own((close) => <BackupDialog stream={key} onClose={close} />), label: backupLabel },
+    duplicate: link('duplicate'),
+    purge: plan({ kind: 'streamPurge', stream: key, filter: null, upToSequence: null, keep: null }),
+    seal: { ...own((close) => <SealDialog stream={key} onClose={close} />), isHidden: stream.config?.sealed !== false },
+    delete: plan({ kind: 'streamDelete', stream: key }),
+  };
+  return (
+    <>
+      <BucketLink stream={stream} />
+      <ActionMenu
+        actions={streamActions.map((action) => ({ ...action, label: t(action.label) }))}
+        handlers={handlers}
+      />
+      <Suspense>{dialog}</Suspense>
+    </>
+  );
+}
+
+/** A backup continues while its dialog is closed. */
+function useBackupLabel({ key }: StreamModel): string {
+  const { t } = useTranslation();
+  const { view } = useJob('backup', key);
+  if (view.state === 'starting' || view.state === 'running') return t('backup:running');
+  return t(view.state === 'ended' && view.end.kind === 'done' ? 'backup:ready' : 'backup:open');
+}
+
+function BucketLink({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const { KeyValueBucket, ObjectStore } = useFlows();
+  const kind = bucketOf(stream.name)?.kind;
+  if (kind === undefined || (kind === 'keyValue' ? KeyValueBucket : ObjectStore) === undefined) return null;
+  return <ButtonLink href={paths.bucket(cluster, kind, stream)}>{t(`buckets:open.${kind}`)}</ButtonLink>;
+}

@@ -1,0 +1,73 @@
+import { clsx } from 'clsx';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useFlows } from '../../state/flows';
+import { useClusterKey } from '../../state/use-page-search';
+import { useTrendCharts } from '../../state/use-trend-charts';
+import { Deferred } from '../../ui/deferred';
+import { EmptyState } from '../../ui/empty-state';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { replicaAttributes } from '../../widgets/data-attributes';
+import { QuorumText } from '../../widgets/quorum';
+import { ContactIndicator, StreamDataIndicator } from '../../widgets/replica-status';
+import { TrendPanel } from '../../widgets/trends/trend-chart';
+import { ConsumersSummary } from './consumers-summary';
+import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
+import { replicaHref, ReplicaName } from './replica-cells';
+import { StreamStats } from './stream-stats';
+
+/** The Overview tab: a stream's state and history, and its replicas and consumers in brief. */
+export function StreamOverview({ stream }: { readonly stream: StreamModel }) {
+  const { UnfinishedRestores } = useFlows();
+  return (
+    <>
+      {UnfinishedRestores !== undefined && <UnfinishedRestores stream={stream.key} />}
+      <StreamStats stream={stream} />
+      <Deferred>
+        <History stream={stream} />
+        <div className="grid items-start gap-4 @4xl:grid-cols-2">
+          <ReplicasSummary stream={stream} />
+          <ConsumersSummary stream={stream} />
+        </div>
+        <MirrorsAndSourcesPanel stream={stream} />
+      </Deferred>
+    </>
+  );
+}
+
+function History({ stream: { key, accountName, name } }: { readonly stream: StreamModel }) {
+  return <TrendPanel {...useTrendCharts('stream', key)} path={`${accountName}/${name}`} />;
+}
+
+function ReplicasSummary({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  return (
+    <Panel title={t('streams:replicas')} right={<QuorumText quorum={stream.group.quorum} />} padding="none">
+      {stream.replicas.length === 0 ? (
+        <EmptyState title={t('streams:lead.named')} />
+      ) : (
+        <ul>
+          {stream.replicas.map((replica) => (
+            <li
+              key={replica.server ?? replica.peer}
+              data-testid="copy-row"
+              {...replicaAttributes(replica)}
+              className={clsx(
+                'grid min-h-8 items-center gap-x-3 border-line px-3 py-1 not-first:border-t @md:grid-cols-[2fr_3fr_3fr]',
+                '*:min-w-0 [&_.truncate]:whitespace-normal',
+                replica.presence.kind !== 'answering' && 'hatched',
+              )}
+            >
+              <a href={replicaHref(cluster, replica)} className="flex min-h-6 wrap-anywhere hover:underline">
+                <ReplicaName replica={replica} since={null} />
+              </a>
+              <StreamDataIndicator replica={replica} />
+              <ContactIndicator status={replica.contact} presence={replica.presence} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </Panel>
+  );
+}

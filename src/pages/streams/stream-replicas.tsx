@@ -1,0 +1,34 @@
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useMay } from '../../state/use-person';
+import { Deferred } from '../../ui/deferred';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { QuorumText } from '../../widgets/quorum';
+import { LagHistoryPanel } from './lag-history-panel';
+import { RaftLogPanel } from './raft-log-panel';
+import { ReplicasTable } from './replicas-table';
+
+/** The Replicas tab: each replica's statuses, its position in the Raft log, and its lag over time. */
+export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
+  const { t } = useTranslation();
+  const hasRaftLog = useMay('watch:raftLog');
+  return (
+    <>
+      <Panel
+        title={t('streams:replicas')}
+        meta={stream.group.name === null ? undefined : <Name text={stream.group.name} />}
+        right={<QuorumText quorum={stream.group.quorum} />}
+        padding="none"
+      >
+        <ReplicasTable stream={stream} />
+      </Panel>
+      {stream.replicas.length > 1 && (
+        <Deferred>
+          {hasRaftLog && <RaftLogPanel stream={stream} />}
+          <LagHistoryPanel stream={stream} />
+        </Deferred>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import type { ReactNode } from 'react';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { useFlows } from '../../state/flows';
+import { paths, streamTabs, type StreamTab } from '../../state/paths';
+import { useClusterKey } from '../../state/use-page-search';
+import { useStream } from '../../state/use-rows';
+import { TableHostContext, useTableHost } from '../../ui/data-table/table-context';
+import { LinkTabs } from '../../ui/link-tabs';
+import { useTranslation } from '../../ui/translate';
+import { ActivityLink } from '../../widgets/activity/activity-link';
+import { formatCount } from '../../widgets/format';
+import { consumersOf } from '../../widgets/stream-columns';
+
+interface StreamTabsProps {
+  readonly stream: StreamKey;
+  readonly current: StreamTab;
+  readonly children: ReactNode;
+}
+
+/** The tabs of one stream, and the current one's content. A table's tools go beside the tabs, not into the header. */
+export function StreamTabs({ stream: key, current, children }: StreamTabsProps) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const stream = useStream(key);
+  const hasContent = useFlows().StreamMessages !== undefined;
+  const [host, slotRef] = useTableHost(true);
+  const counts: Partial<Record<StreamTab, string>> = stream
+    ? { consumers: consumersOf(stream).value, replicas: formatCount(stream.replicas.length || null) }
+    : {};
+  const tabs = streamTabs
+    .filter((id) => hasContent || id === current || (id !== 'messages' && id !== 'subjects'))
+    .map((id) => ({
+      id,
+      label: t(`streams:tabs.${id}`),
+      meta: counts[id],
+      href: paths.streamTab(cluster, streamPlace(key), id),
+    }));
+  return (
+    <>
+      <div className="flex shrink-0 *:first:min-w-0 *:first:flex-1">
+        <LinkTabs label={t('streams:stream')} current={current} tabs={tabs} />
+        <div className="flex items-center border-b border-line pl-2">
+          <div ref={slotRef} className="flex" />
+          <ActivityLink isQuiet href={paths.activityOf(cluster, { kind: 'stream', stream: key })} />
+        </div>
+      </div>
+      <TableHostContext value={host}>{children}</TableHostContext>
+    </>
+  );
+}
