@@ -1,6 +1,6 @@
 import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
-import type { CommandKind } from '../domain/actions/commands/command';
+import type { Command, CommandKind } from '../domain/actions/commands/command';
 import { mayRun } from '../domain/actions/commands/command-rights';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
@@ -19,6 +19,12 @@ import { useLack, useRights } from './use-person';
 export interface Flows {
   /** Wraps every screen, and hosts whatever was opened on it. */
   readonly CommandHost?: ComponentType<PropsWithChildren>;
+  /** Opens the plan of one command, if this page may run it. */
+  readonly CommandButton?: ComponentType<{
+    readonly command: Command | null;
+    readonly name: string;
+    readonly label?: string;
+  }>;
   readonly MetaActions?: ComponentType<{ readonly meta: MetaGroup }>;
   readonly StreamActions?: ComponentType<{ readonly stream: StreamModel }>;
   /** Actions on one replica of the stream or of one of its consumers. */
@@ -86,6 +92,7 @@ const runs =
 /** A group of controls is offered if any of them may be. Each of its controls then asks for itself. */
 const needs: Readonly<Record<keyof Flows, Need>> = {
   CommandHost: asks('runCommand'),
+  CommandButton: asks('runCommand'),
   StreamActions: asks('runCommand', 'query:message', 'query:publish'),
   ReplicaActions: asks('runCommand'),
   ConsumerActions: asks('runCommand', 'query:fetchNext'),

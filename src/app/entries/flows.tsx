@@ -27,6 +27,7 @@ import {
   UnpinAction,
   WebhookTest,
 } from '../../flows/controls';
+import { lazyComponent } from '../../flows/lazy-component';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import type { Flows } from '../../state/flows';
 import { loadPageMessages, loadWizardMessages } from '../i18n/start';
@@ -39,6 +40,7 @@ function wizard<Props extends object>(load: () => Promise<(props: Props) => Reac
   });
 }
 
+const CommandButton = lazyComponent(async () => (await import('../../flows/command-button')).CommandButton);
 const CreateStream = wizard(async () => (await import('../../flows/wizard/stream/create-stream')).CreateStream);
 const RestoreStream = wizard(async () => (await import('../../flows/restore/restore-screen')).RestoreScreen);
 const CreateBucket = wizard(async () => (await import('../../flows/wizard/bucket/create-bucket')).CreateBucket);
@@ -59,6 +61,7 @@ export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
   flows: {
     AccountActions,
     BalanceActions,
+    CommandButton,
     CommandHost,
     ConsumerActions,
     CreateBucket,

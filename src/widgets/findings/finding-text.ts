@@ -10,6 +10,8 @@ import { formatList, formatMoment } from '../../ui/locale';
 import type { MessageKey, Translate } from '../../ui/translator';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
+import type { StepAid } from './guides/guide';
+import { guides } from './guides/guides';
 
 /** The texts of a finding. */
 export interface FindingText {
@@ -29,17 +31,33 @@ export interface FindingText {
  * a number such as `3 streams`. The number of subjects selects the plural form.
  */
 export function describeFinding(t: Translate, finding: Finding): FindingText {
-  const { code, count } = finding;
-  const formatted = Object.entries(finding.values).map(([name, value]) => [name, formatValue(value)] as const);
-  const values = { ...Object.fromEntries(formatted), subject: subjectText(t, finding), count };
-  const text = (part: keyof FindingText) => t(messageOf(code, part), values);
+  const text = (part: keyof FindingText) => textOf(t, finding, part);
   return {
     title: text('title'),
     evidence: text('evidence'),
     risk: text('risk'),
-    steps: text('steps').split('\n'),
+    steps: guideSteps(t, finding).map((step) => step.text),
     avoid: text('avoid'),
   };
+}
+
+export interface GuideStep {
+  readonly text: string;
+  readonly aids: readonly StepAid[];
+}
+
+/** The steps that apply to this finding. */
+export function guideSteps(t: Translate, finding: Finding): readonly GuideStep[] {
+  const guide = guides[finding.code]?.(finding) ?? [];
+  return textOf(t, finding, 'steps')
+    .split('\n')
+    .flatMap((text, index) => (guide[index] === null ? [] : { text, aids: guide[index] ?? [] }));
+}
+
+function textOf(t: Translate, finding: Finding, part: keyof FindingText): string {
+  const { code, count } = finding;
+  const formatted = Object.entries(finding.values).map(([name, value]) => [name, formatValue(value)] as const);
+  return t(messageOf(code, part), { ...Object.fromEntries(formatted), subject: subjectText(t, finding), count });
 }
 
 function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {

@@ -4,7 +4,8 @@ export default {
     title: '{{subject}} is not responding',
     evidence: 'No shutdown was announced.',
     risk: 'Its replicas are out of service, and its clients have to reconnect.',
-    steps: 'Check the process and its log.\nRestart it with the same server name and data directory.',
+    steps:
+      'Check the process on {{subject}}.\nFind out from its log what happened.\nRestart it with the same server name and data directory.',
     avoid: 'Do not remove it from the cluster or wipe its disk.',
   },
   serverAbsent: {

@@ -18,6 +18,8 @@ export default {
     body: 'It was resolved more than five minutes ago, or Conclave has just connected and has not found it yet. Past outages are listed under Activity.',
   },
   guide: { evidence: 'Evidence', impact: 'Impact', steps: 'Do now', avoid: 'Avoid', recovery: 'Recovery' },
+  host: { label: 'How the servers are run', systemd: 'systemd', docker: 'Docker', kubernetes: 'Kubernetes' },
+  command: 'Command',
   forProvider: {
     all: 'Only whoever runs the cluster can repair this.',
     meanwhile: 'Tell them if it lasts, and do not delete or recreate streams because of it.',

@@ -3,7 +3,7 @@ export default {
     title: '{{subject}} 无响应',
     evidence: '未通告关闭。',
     risk: '其副本无法提供服务，其客户端必须重新连接。',
-    steps: '请检查进程及其日志。\n请使用相同的服务器名称和数据目录重启。',
+    steps: '检查 {{subject}} 上的进程。\n从日志中查明发生了什么。\n请使用相同的服务器名称和数据目录重启。',
     avoid: '不要将其从集群移除，也不要清空其磁盘。',
   },
   serverAbsent: {

@@ -16,6 +16,8 @@ export default {
     body: '它已在五分钟前解决，或 Conclave 刚刚连接、尚未发现它。过去的服务中断列在“活动”中。',
   },
   guide: { evidence: '证据', impact: '影响', steps: '立即处理', avoid: '避免', recovery: '恢复' },
+  host: { label: '服务器的运行方式', systemd: 'systemd', docker: 'Docker', kubernetes: 'Kubernetes' },
+  command: '命令',
   forProvider: {
     all: '只有集群的运维人员能修复此问题。',
     meanwhile: '如果问题持续，请告知他们，不要因此删除或重建流。',

@@ -1,18 +1,19 @@
 import { Ban, X } from 'lucide-react';
-import { useEffect, useId, useRef, type ReactNode } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { useFlows } from '../../../state/flows';
-import { useTenant } from '../../../state/use-tenant';
 import { IconButton } from '../../../ui/button';
 import { formatMoment, joinSentences } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { offerFocus } from '../../../ui/offer-focus';
 import { useTranslation } from '../../../ui/translate';
-import { describeFinding } from '../../../widgets/findings/finding-text';
+import { describeFinding, guideSteps } from '../../../widgets/findings/finding-text';
 import { findingTone, incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
 import { IncidentAge } from './incident-rows';
 import { RecoveryList } from './recovery-list';
+import { Section } from './section';
+import { StepList } from './step-list';
 import { SubjectLinks } from './subject-links';
 import { useIsProviders } from './use-is-providers';
 
@@ -75,9 +76,8 @@ export function IncidentGuide({ incident, isLive, onClose }: IncidentGuideProps)
 
 function Sections({ incident, isLive }: { readonly incident: Incident; readonly isLive: boolean }) {
   const { t } = useTranslation();
-  const isTenant = useTenant() !== null;
   const lead = leadFinding(incident);
-  const { evidence, risk, steps } = describeFinding(t, lead);
+  const { evidence, risk } = describeFinding(t, lead);
   const others = incident.findings.filter((one) => one !== lead);
   const isOpen = incident.phase === 'open';
   const isProviders = useIsProviders(incident);
@@ -108,14 +108,7 @@ function Sections({ incident, isLive }: { readonly incident: Incident; readonly 
       )}
       {isOpen && !isProviders && (
         <>
-          <Section title={t('incidents:guide.steps')}>
-            <ol className="flex list-decimal flex-col gap-1.5 pl-5 marker:text-text-3">
-              {steps.map((step) => (
-                <li key={step}>{step}</li>
-              ))}
-            </ol>
-            {isTenant && <p className="text-text-2">{t('incidents:forProvider.some')}</p>}
-          </Section>
+          <StepList steps={guideSteps(t, lead)} />
           <Section title={t('incidents:guide.avoid')}>
             {[...new Set(warned.map((one) => describeFinding(t, one).avoid))].map((avoid) => (
               <p key={avoid} className="flex gap-2">
@@ -156,14 +149,5 @@ function Consequence({ finding, isLive }: { readonly finding: Finding; readonly 
         )}
       </div>
     </li>
-  );
-}
-
-function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <section className="flex flex-col gap-2">
-      <h3 className="type-label text-text-3">{title}</h3>
-      {children}
-    </section>
   );
 }

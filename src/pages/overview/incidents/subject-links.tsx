@@ -18,7 +18,7 @@ const healths: Readonly<Partial<Record<FindingCode, string>>> = {
 };
 
 /** The offset keeps the underscores of names visible. */
-const link = 'text-accent underline underline-offset-4';
+export const link = 'text-accent underline underline-offset-4';
 
 interface SubjectLinksProps {
   readonly finding: Finding;

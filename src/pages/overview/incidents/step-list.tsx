@@ -1,0 +1,111 @@
+import { useState } from 'react';
+import { subjectOf } from '../../../domain/actions/commands/subject';
+import { preferences } from '../../../lib/storage';
+import { useFlows } from '../../../state/flows';
+import { paths } from '../../../state/paths';
+import { useClusterKey } from '../../../state/use-page-search';
+import { useTenant } from '../../../state/use-tenant';
+import { CodeBlock } from '../../../ui/code-block';
+import { withLabel } from '../../../ui/locale';
+import { useTranslation } from '../../../ui/translate';
+import { commandMessageKey } from '../../../widgets/command-text';
+import type { GuideStep } from '../../../widgets/findings/finding-text';
+import type { GuideScreen, StepAid } from '../../../widgets/findings/guides/guide';
+import { hostCommand, hostKinds, type HostKind } from '../../../widgets/findings/guides/host-commands';
+import { literal } from '../../../widgets/literal';
+import { Name } from '../../../widgets/name';
+import { Section } from './section';
+import { link } from './subject-links';
+
+const hostKey = 'conclave.host';
+const hostKindOf = (text: string | null) => hostKinds.find((kind) => kind === text) ?? 'systemd';
+const clusterScreens: readonly GuideScreen[] = ['meta', 'topology'];
+
+/** What to do now, each step with its commands, buttons and links. */
+export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {
+  const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
+  const [host, setHost] = useState(() => hostKindOf(preferences.get(hostKey)));
+  const isOffered = (aid: StepAid) =>
+    !isTenant || (aid.kind !== 'host' && !(aid.kind === 'screen' && clusterScreens.includes(aid.screen)));
+  const offered = steps.map(({ text, aids }) => ({ text, aids: aids.filter(isOffered) }));
+  const hostChoice = offered.some(({ aids }) => aids.some(({ kind }) => kind === 'host')) && (
+    <select
+      aria-label={t('incidents:host.label')}
+      value={host}
+      className="type-small h-6 rounded-control bg-panel text-text-2"
+      onChange={({ target }) => {
+        preferences.set(hostKey, target.value);
+        setHost(hostKindOf(target.value));
+      }}
+    >
+      {hostKinds.map((kind) => (
+        <option key={kind} value={kind}>
+          {t(`incidents:host.${kind}`)}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <Section title={t('incidents:guide.steps')} aside={hostChoice}>
+      <ol className="flex list-decimal flex-col gap-3 pl-6 marker:text-text-3">
+        {offered.map(({ text, aids }) => (
+          <li key={text} data-testid="guide-step">
+            {text}
+            <Aids aids={aids} host={host} />
+          </li>
+        ))}
+      </ol>
+      {isTenant && <p className="text-text-2">{t('incidents:forProvider.some')}</p>}
+    </Section>
+  );
+}
+
+function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host: HostKind }) {
+  const { t } = useTranslation();
+  // With systemd, the command is the same on every host.
+  const commands = new Set(
+    aids.flatMap((aid) =>
+      aid.kind === 'host' ? (hostCommand(host, aid.task, aid.server) ?? []) : aid.kind === 'shell' ? aid.text : [],
+    ),
+  );
+  const isNamed = aids.filter(({ kind }) => kind === 'repair').length > 1;
+  return (
+    <div className="mt-1.5 flex flex-wrap items-center gap-x-3 gap-y-1.5 empty:hidden">
+      {[...commands].map((text) => (
+        <div key={text} className="w-full min-w-0">
+          <CodeBlock text={text} label={t('incidents:command')} copy={t('ui:copy')} copied={t('ui:copied')} />
+        </div>
+      ))}
+      {aids.map((aid, index) => (
+        <Control key={index} aid={aid} isNamed={isNamed} />
+      ))}
+    </div>
+  );
+}
+
+/** `isNamed`: there are several buttons, so each names what it acts on. */
+function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: boolean }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const { CommandButton } = useFlows();
+  if (aid.kind === 'screen')
+    return (
+      <a href={paths[aid.screen](cluster)} className={link}>
+        {t(`shell:nav.${aid.screen}`)}
+      </a>
+    );
+  if (aid.kind === 'page')
+    return (
+      <a href={paths.subject(cluster, aid.part)} className={link}>
+        <Name text={aid.name} />
+      </a>
+    );
+  if (aid.kind !== 'repair' || CommandButton === undefined) return null;
+  const { command } = aid;
+  const name = subjectOf(command).names.at(-1) ?? '';
+  const action = t(aid.label ?? `actions:button.${commandMessageKey(command)}`);
+  const target = 'stream' in command && 'server' in command ? `${name} / ${command.server}` : name;
+  const label = isNamed ? withLabel(literal(target), action) : action;
+  return <CommandButton command={command} name={name} label={label} />;
+}

@@ -1,0 +1,13 @@
+import type { accountCodes } from '../../../domain/cluster/diagnosis/accounts/codes';
+import { screens } from './aids';
+import type { Guides } from './guide';
+
+export const accountGuides: Guides<(typeof accountCodes)[number]> = {
+  accountConnections: () => [screens('clients')],
+  accountLeafNodes: () => [screens('clients')],
+  accountStreams: () => [screens('streams')],
+  userJwtExpiring: () => [screens('clients')],
+  userJwtExpired: () => [screens('clients')],
+  signInsFailing: () => [screens('activity')],
+  signInsRefused: () => [screens('activity')],
+};

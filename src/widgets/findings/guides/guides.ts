@@ -1,0 +1,15 @@
+import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
+import { accountGuides } from './accounts';
+import type { Guides } from './guide';
+import { metaGuides } from './meta';
+import { replicaGuides } from './replicas';
+import { serverGuides } from './servers';
+import { workGuides } from './work';
+
+export const guides: Guides<FindingCode> = {
+  ...serverGuides,
+  ...metaGuides,
+  ...replicaGuides,
+  ...workGuides,
+  ...accountGuides,
+};

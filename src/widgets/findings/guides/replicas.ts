@@ -1,0 +1,25 @@
+import type { replicaCodes } from '../../../domain/cluster/diagnosis/replicas/codes';
+import { host, namedServers, pages, repair, screens, subjectStreams } from './aids';
+import type { Guides } from './guide';
+
+export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
+  consumerUnavailable: (finding) => [host('start', namedServers(finding, 'servers')), pages(finding)],
+  consumerLeaderless: () => [screens('topology')],
+  replicaConfigDiffers: (finding) => [
+    host('log', namedServers(finding, 'server')),
+    host('restart', namedServers(finding, 'server')),
+  ],
+  replicaDetached: (finding) => [[], screens('topology'), host('restart', namedServers(finding, 'servers'))],
+  replicaBehind: (finding) => [
+    screens('lag'),
+    [...host('log', namedServers(finding, 'server')), ...screens('servers', 'topology')],
+  ],
+  reconfigurationStuck: (finding) => [
+    screens('placement'),
+    subjectStreams(finding).flatMap((stream) => repair({ kind: 'streamCancelMove', stream })),
+  ],
+  leaderUnstable: () => [screens('activity'), screens('topology')],
+  uniqueTagShared: (finding) => [screens('servers'), pages(finding)],
+  placementUnmet: (finding) => [screens('servers'), pages(finding)],
+  noRoomToRebuild: () => [screens('placement')],
+};

@@ -1,0 +1,47 @@
+import type { serverCodes } from '../../../domain/cluster/diagnosis/servers/codes';
+import { host, pages, repair, screens, shell, subjectServers } from './aids';
+import type { Guide, Guides } from './guide';
+import type { HostTask } from './host-commands';
+
+/** A guide whose steps are tasks on the hosts of the finding's servers. */
+const onHosts =
+  (...steps: readonly (readonly HostTask[])[]): Guide =>
+  (finding) =>
+    steps.map((tasks) => tasks.flatMap((task) => host(task, subjectServers(finding))));
+
+const renewCertificate: Guide = (finding) => [
+  [],
+  subjectServers(finding).flatMap((server) => repair({ kind: 'serverReload', server })),
+];
+const upgrade: Guide = () => [screens('streams'), screens('servers')];
+
+export const serverGuides: Guides<(typeof serverCodes)[number]> = {
+  serverSilent: onHosts(['status'], ['log'], ['restart']),
+  serverAbsent: (finding) => [...onHosts(['status', 'log'], ['start'])(finding), pages(finding)],
+  serverStopped: onHosts(['start']),
+  serverUnheard: () => [screens('topology')],
+  serverLeaving: onHosts(['start']),
+  serverUnhealthy: onHosts(['log', 'disk'], ['restart']),
+  outOfStorage: onHosts(['disk', 'restart']),
+  writeError: onHosts(['log', 'disk'], [], ['restart']),
+  jetStreamDisabled: onHosts(['log'], ['disk'], ['restart']),
+  restartLoop: onHosts(['lastLog', 'status']),
+  memoryStoreFull: () => [screens('streams')],
+  storageFullSoon: () => [screens('streams'), screens('placement')],
+  storageReserved: () => [screens('placement')],
+  memoryHigh: (finding) => [pages(finding), screens('streams', 'clients')],
+  cpuHigh: () => [screens('servers'), screens('placement')],
+  connectionsNearLimit: () => [screens('clients')],
+  slowConsumers: () => [screens('clients')],
+  slowConsumerLinks: (finding) => [host('log', subjectServers(finding)), screens('topology')],
+  apiErrors: () => [screens('accounts'), shell('nats events --js-advisory')],
+  clientsStalled: () => [screens('clients')],
+  connectionChurn: () => [screens('clients')],
+  certificateExpiring: renewCertificate,
+  certificateExpired: renewCertificate,
+  clocksApart: () => [shell('timedatectl status')],
+  versionsDiffer: () => [screens('servers')],
+  versionLosesAssets: upgrade,
+  versionLosesMessages: upgrade,
+  versionDiverges: upgrade,
+};
