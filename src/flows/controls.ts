@@ -3,6 +3,7 @@ import { lazyComponent } from './lazy-component';
 /** The screens' controls. They load lazily because sign-in needs none of them. */
 export const AccountActions = lazyComponent(async () => (await import('./account-actions')).AccountActions);
 export const BalanceActions = lazyComponent(async () => (await import('./actions')).BalanceActions);
+export const BulkActions = lazyComponent(async () => (await import('./bulk/bulk-actions')).BulkActions);
 export const ClientActions = lazyComponent(async () => (await import('./client-actions')).ClientActions);
 export const ConsumerActions = lazyComponent(async () => (await import('./actions')).ConsumerActions);
 export const ConsumerControls = lazyComponent(async () => (await import('./consumer-controls')).ConsumerControls);

@@ -68,7 +68,10 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
   );
 }
 
-function stepStatus(t: Translate, state: SequenceStepState): { readonly mark: HealthMark; readonly word: string } {
+export function stepStatus(
+  t: Translate,
+  state: SequenceStepState,
+): { readonly mark: HealthMark; readonly word: string } {
   switch (state.kind) {
     case 'waiting':
       return { mark: 'unknown', word: '' };

@@ -27,6 +27,8 @@ export interface Flows {
   }>;
   readonly MetaActions?: ComponentType<{ readonly meta: MetaGroup }>;
   readonly StreamActions?: ComponentType<{ readonly stream: StreamModel }>;
+  /** One action on the streams that are selected in the list. */
+  readonly BulkActions?: ComponentType<{ readonly streams: readonly StreamModel[]; readonly onClear: () => void }>;
   /** Actions on one replica of the stream or of one of its consumers. */
   readonly ReplicaActions?: ComponentType<{
     readonly stream: StreamModel;
@@ -94,6 +96,10 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   CommandHost: asks('runCommand'),
   CommandButton: asks('runCommand'),
   StreamActions: asks('runCommand', 'query:message', 'query:publish'),
+  BulkActions: (rights) =>
+    (['streamStepDown', 'streamScale', 'streamPeerRemove', 'streamDelete'] as const).some((kind) =>
+      mayRun(rights, kind),
+    ),
   ReplicaActions: asks('runCommand'),
   ConsumerActions: asks('runCommand', 'query:fetchNext'),
   ConsumerControls: asks('runCommand', 'query:fetchNext'),

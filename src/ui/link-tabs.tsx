@@ -1,4 +1,5 @@
 import { clsx } from 'clsx';
+import { useEffect, useRef } from 'react';
 
 interface LinkTab {
   readonly id: string;
@@ -16,8 +17,14 @@ interface LinkTabsProps {
 
 /** Tabs for the screens of one object, each with its own URL. */
 export function LinkTabs({ label, tabs, current }: LinkTabsProps) {
+  const row = useRef<HTMLElement>(null);
+  // A narrow screen shows only some of the tabs. `scrollIntoView` would also scroll the page around a frame.
+  useEffect(() => {
+    const tab = row.current?.querySelector<HTMLElement>('[aria-current]');
+    if (row.current && tab) row.current.scrollLeft = tab.offsetLeft - (row.current.clientWidth - tab.offsetWidth) / 2;
+  }, []);
   return (
-    <nav aria-label={label} className="flex shrink-0 gap-4 overflow-x-auto border-b border-line">
+    <nav ref={row} aria-label={label} className="relative flex shrink-0 gap-4 overflow-x-auto border-b border-line">
       {tabs.map(({ id, label: word, meta, href }) => (
         <a
           key={id}

@@ -7,22 +7,28 @@ import { Popover } from './popover';
 /** A link or a command. */
 export type MenuItem = { readonly label: string } & ({ readonly href: string } | { readonly onChoose: () => void });
 
-export interface MenuGroup {
+interface MenuGroup {
   readonly id: string;
   readonly label?: string | undefined;
   readonly isDanger?: boolean;
   readonly items: readonly MenuItem[];
 }
 
+interface MenuProps {
+  readonly label: string;
+  readonly align?: 'left' | 'right';
+  readonly groups: readonly MenuGroup[];
+}
+
 /** A button with a menu, or nothing if there are no items. Arrows, Home, End and first letters move in it. */
-export function Menu({ label, groups }: { readonly label: string; readonly groups: readonly MenuGroup[] }) {
+export function Menu({ label, align = 'right', groups }: MenuProps) {
   const shown = groups.filter(({ items }) => items.length > 0);
   if (shown.length === 0) return null;
   return (
     <Popover
       role="menu"
       label={label}
-      align="right"
+      align={align}
       onOpened={(menu) => itemsIn(menu)[0]?.focus({ preventScroll: true })}
       onKeyDown={moveFocus}
       trigger={(attributes) => (

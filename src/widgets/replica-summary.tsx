@@ -11,7 +11,7 @@ export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly
   const leaderFirst = replicas.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
   return (
     // Long names shrink; the marks never do.
-    <span className="flex min-w-0 gap-2">
+    <span className={clsx('flex min-w-0', replicas.length > 3 ? 'gap-1' : 'gap-2')}>
       {leaderFirst.map((replica) => (
         <span key={replica.server ?? replica.peer ?? ''} className="inline-flex min-w-4 items-center gap-0.5">
           <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />

@@ -6,6 +6,7 @@ import type { RowTrend } from '../domain/cluster/trends/trend';
 import { isRecord } from '../lib/is-record';
 import type { Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
+import type { RowChoice } from '../ui/data-table/use-row-choice';
 import { useTranslation, type Translate } from '../ui/translate';
 import { leaderOf, streamAttributes } from './data-attributes';
 import { formatBytesParts, unknownText } from './format';
@@ -33,6 +34,7 @@ export interface StreamTableProps {
   readonly fill?: boolean;
   /** Streams may be missing. */
   readonly isPartial?: boolean;
+  readonly choice?: RowChoice | undefined;
   readonly empty: ReactNode;
 }
 
@@ -46,6 +48,7 @@ export function StreamTable({
   filter = '',
   fill = false,
   isPartial = false,
+  choice,
   empty,
 }: StreamTableProps) {
   const { t } = useTranslation();
@@ -57,7 +60,7 @@ export function StreamTable({
       rows={streams}
       order={compareStreams}
       columns={columns}
-      rowKey={(stream) => stream.key}
+      rowKey={keyOf}
       rowHref={hrefOf}
       rowTone={streamTone}
       rowData={(stream) => ({ 'data-testid': 'stream-row', ...streamAttributes(stream) })}
@@ -69,10 +72,13 @@ export function StreamTable({
       // As a page of its own, it can be the first view.
       isUrgent={fill}
       isPartial={isPartial}
+      choice={choice}
       empty={empty}
     />
   );
 }
+
+const keyOf = ({ key }: StreamModel) => key;
 
 const filterText = (stream: StreamModel) =>
   `${stream.accountName} ${stream.name} ${stream.domain} ${leaderOf(stream)} ${stream.config?.subjects.join(' ') ?? ''}`;
@@ -93,11 +99,12 @@ function streamColumns(t: Translate, trends: StreamTableProps['trends']): readon
   const common = commonColumns(t);
   const trendOf = ({ key }: StreamModel) => trends.get(key);
   return [
-    nameColumn('stream', t('streams:stream'), ({ name }) => name),
+    { ...nameColumn('stream', t('streams:stream'), ({ name }) => name), width: 'minmax(8.5rem, 3fr)' },
     common.account,
     common.state,
     { ...common.replicaCount, priority: 4, isOptional: true },
-    common.replicas,
+    // Room for the five short names of an R5 stream.
+    { ...common.replicas, width: 'minmax(12.25rem, 4.4fr)' },
     { ...countColumn('messages', t('streams:messages'), ({ state }) => state?.messages ?? null), priority: 2 },
     {
       ...countColumn('bytes', t('streams:bytes'), ({ state }) => state?.bytes ?? null, formatBytesParts),
@@ -107,7 +114,7 @@ function streamColumns(t: Translate, trends: StreamTableProps['trends']): readon
     rateColumn(t('trends:column.rate'), trendOf),
     { ...sparkColumn(t, trendOf), isOptional: true },
     { ...messageTimeColumn('firstMessage', t('streams:firstMessage'), 'first'), width: '8.5rem', isHidden: true },
-    messageTimeColumn('lastMessage', t('streams:lastMessage'), 'last'),
+    { ...messageTimeColumn('lastMessage', t('streams:lastMessage'), 'last'), isOptional: true },
     sequenceColumn('first', t('streams:first'), ({ state }) => state?.firstSeq ?? null, { isHidden: true }),
     sequenceColumn('last', t('streams:last'), ({ state }) => state?.lastSeq ?? null, { priority: 4, isOptional: true }),
     { ...countColumn('deleted', t('streams:deleted'), ({ state }) => state?.deleted ?? null), isHidden: true },

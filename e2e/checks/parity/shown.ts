@@ -50,8 +50,9 @@ export async function shownValues(parts: Locator): Promise<Shown> {
 export async function showAllColumns(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: 'Columns' });
   await button.click();
-  await page.getByRole('checkbox').first().waitFor();
-  for (const box of await page.getByRole('checkbox').all()) await box.check();
+  const boxes = page.getByRole('dialog').getByRole('checkbox');
+  await boxes.first().waitFor();
+  for (const box of await boxes.all()) await box.check();
   await page.keyboard.press('Escape');
 }
 

@@ -14,6 +14,7 @@ import { CommandHost } from '../../flows/command-host';
 import {
   AccountActions,
   BalanceActions,
+  BulkActions,
   ClientActions,
   ConsumerActions,
   ConsumerControls,
@@ -59,6 +60,7 @@ const WallsScreen = wizard(async () => {
 export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
   engineUrl,
   flows: {
+    BulkActions,
     AccountActions,
     BalanceActions,
     CommandButton,

@@ -7,6 +7,7 @@ import backup from './zh-CN/backup';
 import bucketFields from './zh-CN/bucket-fields';
 import bucketList from './zh-CN/bucket-list';
 import buckets from './zh-CN/buckets';
+import bulk from './zh-CN/bulk';
 import checks from './zh-CN/checks';
 import client from './zh-CN/client';
 import clients from './zh-CN/clients';
@@ -67,6 +68,7 @@ export const chinese = {
   'bucket-fields': bucketFields,
   'bucket-list': bucketList,
   buckets,
+  bulk,
   checks,
   client,
   clients,

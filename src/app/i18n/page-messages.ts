@@ -6,6 +6,7 @@ import audit from './en/audit';
 import backup from './en/backup';
 import bucketList from './en/bucket-list';
 import buckets from './en/buckets';
+import bulk from './en/bulk';
 import checks from './en/checks';
 import client from './en/client';
 import clients from './en/clients';
@@ -49,6 +50,7 @@ export const pageMessages = {
   checks,
   'bucket-list': bucketList,
   buckets,
+  bulk,
   client,
   clients,
   consumer,

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import * as v from 'valibot';
 import { conditionOf, conditions } from '../../domain/cluster/model/health';
 import { useFlows } from '../../state/flows';
@@ -35,7 +35,7 @@ export function StreamsPage() {
   const hasExpected = useMay('watch:expectedAssets');
   const key = useClusterKey();
   const cluster = useCluster();
-  const { CreateStream, RestoreStream } = useFlows();
+  const { BulkActions, CreateStream, RestoreStream } = useFlows();
   const streams = useStreamList();
   const trends = useRowTrends(streams.loaded ? 'stream' : null);
   const [{ filter, sort, account, health }, set] = usePageSearch(search);
@@ -48,6 +48,13 @@ export function StreamsPage() {
       ),
     [streams.rows, account, health],
   );
+  const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
+  const selected = useMemo(
+    () => (keys.size === 0 ? [] : streams.rows.filter((stream) => keys.has(stream.key))),
+    [streams.rows, keys],
+  );
+  // A deleted stream must not come back selected when another takes its name.
+  if (streams.loaded && selected.length < keys.size) setKeys(new Set(selected.map((stream) => stream.key)));
   const unseen = cluster?.summary.unseenAccounts ?? [];
   const isReading = cluster !== null && cluster.summary.reading !== null;
   const filtered = filter !== '' || account !== '' || health !== '';
@@ -109,6 +116,7 @@ export function StreamsPage() {
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
             filter={filter}
+            choice={BulkActions && { keys, onChange: setKeys }}
             isPartial={!streams.loaded || isReading || unseen.length > 0}
             empty={
               isReading ? (
@@ -128,6 +136,7 @@ export function StreamsPage() {
             }
           />
         )}
+        {BulkActions !== undefined && <BulkActions streams={selected} onClear={() => setKeys(new Set())} />}
       </div>
     </Page>
   );

@@ -1,8 +1,9 @@
 import { clsx } from 'clsx';
-import { memo, type MouseEvent } from 'react';
+import { memo, type MouseEvent, type ReactNode } from 'react';
 import type { RowData, RowTone } from './column';
 import type { Layout } from './layout';
 import { RowCells } from './row-cells';
+import { RowCheckbox } from './row-checkbox';
 
 interface BodyRowProps<Row> {
   readonly row: Row;
@@ -16,6 +17,9 @@ interface BodyRowProps<Row> {
   readonly data: ((row: Row) => RowData) | undefined;
   readonly tabbable: boolean;
   readonly onActive: (key: string) => void;
+  /** `undefined`: the table has no check boxes. */
+  readonly isTicked: boolean | undefined;
+  readonly onToggle: (key: string, isRange: boolean) => void;
 }
 
 const tones: Readonly<Record<RowTone, string>> = {
@@ -37,13 +41,33 @@ function BodyRowInner<Row>({
   data,
   tabbable,
   onActive,
+  isTicked,
+  onToggle,
 }: BodyRowProps<Row>) {
+  const first = (content: ReactNode) => {
+    const linked =
+      href === undefined ? (
+        content
+      ) : (
+        <a href={href} tabIndex={-1} className="block truncate text-inherit no-underline hover:underline">
+          {content}
+        </a>
+      );
+    return isTicked === undefined ? (
+      linked
+    ) : (
+      <div className="flex items-center [&>a]:flex-1">
+        <RowCheckbox of="row" state={isTicked ? 'all' : 'none'} onToggle={(isRange) => onToggle(rowId, isRange)} />
+        {linked}
+      </div>
+    );
+  };
   return (
     <div
       {...data?.(row)}
       role="row"
       aria-rowindex={index + 2}
-      aria-selected={tone === 'selected' ? true : undefined}
+      aria-selected={tone === 'selected' ? true : isTicked}
       data-row={rowId}
       data-index={index}
       tabIndex={tabbable ? 0 : -1}
@@ -55,20 +79,13 @@ function BodyRowInner<Row>({
         'absolute inset-x-0 top-0 flex flex-col justify-center border-b border-line focus-visible:focus-ring-inset',
         href !== undefined && 'cursor-pointer hover:bg-raised',
         tones[tone],
+        isTicked === true && tones.selected,
       )}
       style={{ transform: `translateY(${String(top)}px)`, height: layout.rowHeight }}
     >
       <RowCells
         layout={layout}
-        content={(column) =>
-          column === layout.line1[0] && href !== undefined ? (
-            <a href={href} tabIndex={-1} className="block truncate text-inherit no-underline hover:underline">
-              {column.cell(row)}
-            </a>
-          ) : (
-            column.cell(row)
-          )
-        }
+        content={(column) => (column === layout.line1[0] ? first(column.cell(row)) : column.cell(row))}
       />
     </div>
   );

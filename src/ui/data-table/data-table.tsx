@@ -7,10 +7,12 @@ import { useColumnChoice } from './column-choice';
 import { HeaderRow } from './header-row';
 import { BodyRow } from './body-row';
 import { arrange } from './layout';
+import { RowCheckbox } from './row-checkbox';
 import { TableOriginContext } from './table-context';
 import { TableTools } from './table-tools';
 import { TotalsRow } from './totals-row';
 import { useGradualRows } from './use-gradual-rows';
+import { useRowChoice, type RowChoice } from './use-row-choice';
 import { useShownRows } from './use-shown-rows';
 import { useTableKeys } from './use-table-keys';
 
@@ -44,6 +46,8 @@ export interface DataTableProps<Row> {
   readonly isPartial?: boolean;
   /** These rows are no longer updated, although the cluster's model may be. Exports say so. */
   readonly isStale?: boolean;
+  /** Gives each row a check box. */
+  readonly choice?: RowChoice | undefined;
   /** Shown when there are no rows after filtering. */
   readonly empty?: ReactNode;
   readonly className?: string;
@@ -129,6 +133,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useEffect(() => {
     if (atEnd) onEnd?.();
   }, [atEnd, shown.length, onEnd]);
+  const ticks = useRowChoice(props.choice, shown, rowKey);
   const onKeys = useTableKeys(scroller, virtual, shown, rowKey, active, setActiveKey);
 
   return (
@@ -149,14 +154,23 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         aria-busy={current === null}
         aria-rowcount={shown.length + (hasTotals ? 2 : 1)}
         aria-colcount={layout.line1.length + layout.line2.length}
-        onKeyDown={onKeys}
+        aria-multiselectable={props.choice && true}
+        onKeyDown={(event) => {
+          ticks.onKeyDown(event);
+          onKeys(event);
+        }}
         className={clsx(
           'relative min-w-0 overflow-auto',
           fill ? 'h-full min-h-0 flex-1' : 'max-h-[calc(70*var(--vh))]',
           className,
         )}
       >
-        <HeaderRow layout={layout} sort={sort} onSort={onSort} />
+        <HeaderRow
+          layout={layout}
+          sort={sort}
+          onSort={onSort}
+          before={props.choice && <RowCheckbox of="all" state={ticks.coverage} onToggle={ticks.toggleAll} />}
+        />
         <div role="rowgroup" className="relative" style={{ height: virtual.getTotalSize(), minWidth: layout.minWidth }}>
           {visible.map(({ item, row, key }) => {
             if (!admitted.has(key)) return null;
@@ -173,6 +187,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
                 data={rowData}
                 tabbable={item.index === active}
                 onActive={setActiveKey}
+                isTicked={props.choice?.keys.has(key)}
+                onToggle={ticks.toggle}
               />
             );
           })}

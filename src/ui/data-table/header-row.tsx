@@ -1,15 +1,18 @@
 import { clsx } from 'clsx';
 import { ArrowDown, ArrowUp } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { nextSort, type Column, type Sort } from './column';
 import type { Layout } from './layout';
 
 interface HeaderRowProps<Row> {
   readonly layout: Layout<Row>;
+  /** At the start of the first cell. */
+  readonly before?: ReactNode;
   readonly sort: Sort | null;
   readonly onSort: ((sort: Sort) => void) | undefined;
 }
 
-export function HeaderRow<Row>({ layout, sort, onSort }: HeaderRowProps<Row>) {
+export function HeaderRow<Row>({ layout, before, sort, onSort }: HeaderRowProps<Row>) {
   return (
     <div role="rowgroup" className="sticky top-0 z-10" style={{ minWidth: layout.minWidth }}>
       <div
@@ -18,8 +21,8 @@ export function HeaderRow<Row>({ layout, sort, onSort }: HeaderRowProps<Row>) {
         className="grid items-stretch border-b border-line bg-panel"
         style={{ gridTemplateColumns: layout.template, height: layout.headHeight }}
       >
-        {layout.line1.map((column) => (
-          <HeaderCell key={column.id} column={column} sort={sort} onSort={onSort} />
+        {layout.line1.map((column, at) => (
+          <HeaderCell key={column.id} column={column} before={at === 0 && before} sort={sort} onSort={onSort} />
         ))}
       </div>
     </div>
@@ -28,11 +31,12 @@ export function HeaderRow<Row>({ layout, sort, onSort }: HeaderRowProps<Row>) {
 
 interface HeaderCellProps<Row> {
   readonly column: Column<Row>;
+  readonly before: ReactNode;
   readonly sort: Sort | null;
   readonly onSort: ((sort: Sort) => void) | undefined;
 }
 
-function HeaderCell<Row>({ column, sort, onSort }: HeaderCellProps<Row>) {
+function HeaderCell<Row>({ column, before, sort, onSort }: HeaderCellProps<Row>) {
   const sortable = column.compare !== undefined && onSort !== undefined;
   const direction = sort?.column === column.id ? sort.direction : undefined;
   const place = clsx(
@@ -41,6 +45,7 @@ function HeaderCell<Row>({ column, sort, onSort }: HeaderCellProps<Row>) {
   );
   return (
     <div role="columnheader" aria-sort={sortable ? (direction ?? 'none') : undefined} className="flex min-w-0">
+      {before && <span className="-mr-3 flex items-center pl-3">{before}</span>}
       {sortable ? (
         <button
           type="button"

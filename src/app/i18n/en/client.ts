@@ -57,6 +57,7 @@ export default {
     backup: 'Backup of {{name}}: no file will be saved.',
     publishMany: 'Publishing to {{name}}: messages already published will remain.',
     evacuation: 'Evacuation of {{name}}: moves in progress will continue, but no new ones will start.',
+    streams: 'An action on several streams: those already changed will stay changed.',
     leaders: 'Moving leaders: those already moved will stay where they are.',
     stay: 'Keep running',
     end: 'Stop now',

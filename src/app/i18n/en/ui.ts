@@ -6,6 +6,7 @@ export default {
   loading: 'Loading',
   retry: 'Try again',
   table: {
+    select: { row: 'Select row', all: 'Select all matching rows' },
     total: 'Total',
     columns: 'Columns',
     reset: 'Reset to default',

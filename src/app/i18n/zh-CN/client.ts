@@ -54,6 +54,7 @@ export default {
     backup: '备份 {{name}}：不会保存文件。',
     publishMany: '向 {{name}} 发布：已发布的消息会保留。',
     evacuation: '迁空 {{name}}：进行中的迁移会继续，但不再开始新的迁移。',
+    streams: '对多个流的操作：已更改的流保持更改。',
     leaders: '迁移领导者：已迁移的领导者保持不变。',
     stay: '继续运行',
     end: '立即停止',

@@ -5,6 +5,7 @@ export default {
   loading: '加载中',
   retry: '重试',
   table: {
+    select: { row: '选择此行', all: '选择所有匹配的行' },
     total: '合计',
     columns: '列',
     reset: '恢复默认',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { err, ok } from '../../../lib/result';
-import { domainName, serverName, type ServerName } from '../../base/ids';
+import { accountId, domainName, serverName, streamKey, streamName, type ServerName } from '../../base/ids';
 import { localMs } from '../../base/time';
-import type { Outcome, Plan } from '../commands/command';
+import type { Command, Outcome, Plan } from '../commands/command';
 import { runSteps, type SequencePort, type SequenceStepState, type StopReason } from './run-steps';
 
 const n1 = serverName('n1');
@@ -109,5 +109,39 @@ describe('a sequence of commands', () => {
     const lost = () => Promise.resolve(err({ code: 'engineLost' } as const));
     expect(await statesOf({ run: lost })).toEqual({ states: [stop({ kind: 'engineLost' })], runs: 1 });
     expect(await statesOf({ plan: lost })).toEqual({ states: [stop({ kind: 'engineLost' })], runs: 0 });
+  });
+});
+
+describe('a run of confirmed plans', () => {
+  const basis = { leader: n1, members: [n1], asked: 'created at 1' };
+  const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
+
+  async function runOn(confirmed: Command, now: Partial<Plan['basis']>) {
+    let state: SequenceStepState | undefined;
+    let runs = 0;
+    const port: SequencePort = {
+      plan: () => Promise.resolve(ok({ ...planOf(n1), command: confirmed, basis: { ...basis, ...now } })),
+      run: () => Promise.resolve(ok(verified)).finally(() => (runs += 1)),
+      pause: () => Promise.resolve(),
+      alarm: () => null,
+    };
+    await runSteps([{ command: confirmed, basis }], port, (_, next) => void (state = next));
+    return { state, runs };
+  }
+
+  it.each([{ asked: 'created at 2' }, { members: [serverName('n2')] }])('sends nothing after %o', async (now) => {
+    expect(await runOn({ kind: 'streamDelete', stream }, now)).toEqual({
+      state: stop({ kind: 'refused', reason: 'planChanged' }),
+      runs: 0,
+    });
+  });
+
+  it('continues after an election, which makes only a step-down unnecessary', async () => {
+    const now = { leader: serverName('n2') };
+    expect(await runOn({ kind: 'streamDelete', stream }, now)).toMatchObject({ state: { kind: 'verified' }, runs: 1 });
+    expect(await runOn({ kind: 'streamStepDown', stream, preferred: null }, now)).toEqual({
+      state: { kind: 'skipped' },
+      runs: 0,
+    });
   });
 });

@@ -1,7 +1,8 @@
 import type { Result } from '../../../lib/result';
 import type { ServerName } from '../../base/ids';
-import type { Command, NotVerifiedReason, Outcome, Plan } from '../commands/command';
+import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '../commands/command';
 import { isTransientRefusal, type RefusalReason } from '../commands/refusal';
+import { sameBasis } from '../preconditions/group';
 
 /** One command in a sequence. */
 export interface SequenceStep {
@@ -9,6 +10,9 @@ export interface SequenceStep {
   /** The expected leader. If another server leads by then, the step is skipped. */
   readonly from: ServerName;
 }
+
+/** A confirmed plan is run only on the same peers and the same stream, whichever of the peers leads by then. */
+export type AnyStep = SequenceStep | ConfirmedPlan;
 
 export type SequenceStepState =
   | { readonly kind: 'waiting' }
@@ -41,7 +45,7 @@ const maxPlanAttempts = 10;
 
 /** Runs the steps in order, planning each just before it runs, and stops at the first unexpected outcome. */
 export async function runSteps(
-  steps: readonly SequenceStep[],
+  steps: readonly AnyStep[],
   port: SequencePort,
   onStep: (index: number, state: SequenceStepState) => void,
 ): Promise<void> {
@@ -58,12 +62,15 @@ export async function runSteps(
   }
 }
 
-async function runStep({ command, from }: SequenceStep, port: SequencePort): Promise<SequenceStepState> {
-  const planned = await planWithRetry(command, port);
+async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepState> {
+  const planned = await planWithRetry(step.command, port);
   if (!planned.ok) return stopped({ kind: 'engineLost' });
   const { permit, basis } = planned.value;
-  if (basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
+  const from = 'from' in step ? step.from : step.command.kind === 'streamStepDown' ? step.basis.leader : null;
+  if (from !== null && basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
   if (permit.kind === 'refused') return stopped({ kind: 'refused', reason: permit.reason });
+  if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
+    return stopped({ kind: 'refused', reason: 'planChanged' });
   const ran = await port.run(planned.value);
   return ran.ok ? stateOf(ran.value) : stopped({ kind: 'engineLost' });
 }

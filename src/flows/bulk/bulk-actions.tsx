@@ -1,0 +1,82 @@
+import { lazy, Suspense, useMemo, useState } from 'react';
+import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
+import { mayRun } from '../../domain/actions/commands/command-rights';
+import type { ServerName } from '../../domain/base/ids';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { isConfirmedDown } from '../../domain/cluster/model/presence';
+import { compareStreams } from '../../domain/cluster/model/stream-order';
+import { useRights } from '../../state/use-person';
+import { Button } from '../../ui/button';
+import { Menu } from '../../ui/menu';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import type { BulkDialogProps } from './bulk-dialog';
+
+const BulkDialog = lazy(async () => ({ default: (await import('./bulk-dialog')).BulkDialog }));
+
+interface BulkActionsProps {
+  readonly streams: readonly StreamModel[];
+  readonly onClear: () => void;
+}
+
+/** The bar below the list while streams are selected. Its dialog outlives the selection, which it may delete. */
+export function BulkActions({ streams, onClear }: BulkActionsProps) {
+  const { t } = useTranslation();
+  const rights = useRights();
+  const [opened, setOpened] = useState<Omit<BulkDialogProps, 'onClose'> | null>(null);
+  const isTooMany = streams.length > maxBulkStreams;
+  const down = useMemo(() => (isTooMany ? [] : deadPeersOf(streams)), [streams, isTooMany]);
+  const item = (action: BulkAction, label: string) =>
+    rights !== null && mayRun(rights, action.kind)
+      ? [{ label, onChoose: () => setOpened({ initial: action, streams: streams.toSorted(compareStreams) }) }]
+      : [];
+  const groups = [
+    {
+      id: 'replicas',
+      label: t('streams:menu.groups.replicas'),
+      items: [
+        ...item({ kind: 'streamStepDown' }, t('bulk:stepDown')),
+        ...item({ kind: 'streamScale', replicas: 3 }, t('actions:button.streamScale')),
+        ...down.flatMap((server) =>
+          item({ kind: 'streamPeerRemove', server }, t('bulk:removePeer', { server: literal(server) })),
+        ),
+      ],
+    },
+    {
+      id: 'final',
+      isDanger: true,
+      items: [
+        ...item({ kind: 'streamPurge' }, t('actions:button.streamPurge')),
+        ...item({ kind: 'streamDelete' }, t('actions:button.streamDelete')),
+      ],
+    },
+  ];
+  return (
+    <>
+      {streams.length > 0 && (
+        <div
+          data-testid="selection"
+          className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1"
+        >
+          <p role="status" className="type-strong">
+            {t('bulk:selected', { count: streams.length })}
+          </p>
+          {isTooMany ? (
+            <p className="text-warn-ink">{t('bulk:tooMany', { max: maxBulkStreams })}</p>
+          ) : (
+            <Menu label={t('streams:actions')} align="left" groups={groups} />
+          )}
+          <Button look="quiet" onClick={onClear}>
+            {t('bulk:clear')}
+          </Button>
+        </div>
+      )}
+      <Suspense>{opened !== null && <BulkDialog {...opened} onClose={() => setOpened(null)} />}</Suspense>
+    </>
+  );
+}
+
+function deadPeersOf(streams: readonly StreamModel[]): readonly ServerName[] {
+  const replicas = streams.flatMap((stream) => stream.replicas);
+  return [...new Set(replicas.flatMap(({ server, presence }) => (isConfirmedDown(presence) ? (server ?? []) : [])))];
+}

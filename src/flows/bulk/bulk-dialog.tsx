@@ -1,0 +1,129 @@
+import { useState } from 'react';
+import { bulkConfirmation, type BulkAction } from '../../domain/actions/balance/bulk';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { Select, TextField } from '../../ui/field';
+import { joinSentences } from '../../ui/locale';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
+import { useSequence } from '../use-sequence';
+import { LeftOut, StreamSteps } from './bulk-rows';
+import { describeBulk, detailOf } from './bulk-text';
+import { useBulkPlans, type BulkOrder } from './use-bulk-plans';
+
+export interface BulkDialogProps {
+  readonly initial: BulkAction;
+  readonly streams: readonly StreamModel[];
+  readonly onClose: () => void;
+}
+
+const sizes = Array.from({ length: maxStreamReplicas }, (_, at) => ({
+  value: String(at + 1),
+  label: `R${String(at + 1)}`,
+}));
+
+/**
+ * One plan and one confirmation for many streams. They then run one at a time until the first problem; closing stops
+ * before the next. A retry is a new plan for those that are left, to be confirmed again.
+ */
+export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
+  const { t } = useTranslation();
+  const [order, setOrder] = useState<BulkOrder>({ action: initial, streams });
+  const [typed, setTyped] = useState('');
+  const { run, start, stop, reset } = useSequence('streams');
+  const { action } = order;
+  const planned = useBulkPlans(order);
+  const isPlanned = planned.length === order.streams.length;
+  const allowed = planned.flatMap(({ stream, answer }) =>
+    answer.ok && answer.value.permit.kind === 'allowed' ? [{ stream, plan: answer.value }] : [],
+  );
+  const count = allowed.length;
+  const done = new Set(allowed.flatMap(({ stream }, at) => (isDone(run?.states[at]?.kind) ? [stream] : [])));
+  const left = order.streams.filter((stream) => !done.has(stream));
+  const consequences = describeBulk(
+    t,
+    action,
+    allowed.map(({ plan }) => plan),
+  );
+  const wanted = bulkConfirmation(action, count);
+  const isReady = run === null && isPlanned && count > 0;
+  const toType = t('actions:type', { text: literal(wanted ?? '') });
+  const planAgain = (change: Partial<BulkOrder>) => {
+    reset();
+    setTyped('');
+    setOrder({ ...order, ...change });
+  };
+  return (
+    <Dialog
+      place="drawer"
+      title={t(`bulk:title.${action.kind}`, detailOf(action))}
+      closeLabel={t('actions:close')}
+      holdsText={run?.ended === false}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{t(run === null ? 'actions:cancel' : 'actions:close')}</Button>
+          {run === null && isPlanned && count < planned.length && (
+            <Button onClick={() => planAgain({})}>{t('bulk:checkAgain')}</Button>
+          )}
+          {isReady && (
+            <GuardedButton
+              look={wanted === null ? 'primary' : 'danger'}
+              refused={wanted === null || typed.trim() === wanted ? undefined : toType}
+              isDestructive={wanted !== null}
+              question={() => ({ action: action.kind, summary: joinSentences(consequences) })}
+              onConfirm={() => void start(allowed.map(({ plan }) => plan))}
+            >
+              {t(`bulk:start.${action.kind}`, { count })}
+            </GuardedButton>
+          )}
+          {run?.ended === false && <Button onClick={stop}>{t('leaders:stop')}</Button>}
+          {run?.ended === true && left.length > 0 && (
+            <Button look="primary" onClick={() => planAgain({ streams: left })}>
+              {t('bulk:retry', { count: left.length })}
+            </Button>
+          )}
+        </>
+      }
+    >
+      <div className="flex flex-col gap-4" data-testid="bulk-plan">
+        {run === null && action.kind === 'streamScale' && (
+          <Select
+            label={t('streams:replicaCount')}
+            value={String(action.replicas)}
+            options={sizes}
+            onValue={(size) => planAgain({ action: { ...action, replicas: Number(size) } })}
+          />
+        )}
+        {!isPlanned && <p role="status">{t('bulk:planning', { done: planned.length, of: order.streams.length })}</p>}
+        {isPlanned && count === 0 && <Notice tone="warn" title={t('bulk:nothing')} announce />}
+        {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
+        {isReady && wanted !== null && (
+          <TextField
+            label={t('actions:confirmation')}
+            hint={toType}
+            mono
+            value={typed}
+            onChange={(event) => setTyped(event.target.value)}
+          />
+        )}
+        {run?.ended === false && <p role="status">{t('bulk:running', { done: done.size, of: count })}</p>}
+        {run?.ended === true && (
+          <Notice
+            tone={done.size === count ? 'ok' : 'warn'}
+            title={t(done.size === count ? 'bulk:done' : 'bulk:stopped', { done: done.size, of: count })}
+            announce
+          />
+        )}
+        {isPlanned && <LeftOut planned={planned} />}
+        {isPlanned && <StreamSteps action={action} steps={allowed} states={run?.states ?? []} />}
+      </div>
+    </Dialog>
+  );
+}
+
+const isDone = (state: string | undefined) => state === 'verified' || state === 'skipped';

@@ -1,0 +1,92 @@
+import type { BulkAction } from '../../domain/actions/balance/bulk';
+import type { SequenceStepState } from '../../domain/actions/balance/run-steps';
+import type { Plan } from '../../domain/actions/commands/command';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { describeServiceRefusal } from '../../widgets/service-refusal';
+import { Status } from '../../widgets/status';
+import { stepStatus } from '../leader-step-row';
+import { describeShare } from './bulk-text';
+import type { PlannedStream } from './use-bulk-plans';
+
+/** The streams that the run leaves out, by reason. */
+export function LeftOut({ planned }: { readonly planned: readonly PlannedStream[] }) {
+  const { t } = useTranslation();
+  const refused = planned.flatMap(({ stream, answer }) => {
+    const reason = reasonOf(t, answer);
+    return reason === null ? [] : [{ stream, reason }];
+  });
+  if (refused.length === 0) return null;
+  return (
+    <div data-testid="bulk-left-out" className="flex flex-col gap-2 border-l-2 border-warn pl-3">
+      <h3 className="type-label text-text-3">{t('bulk:leftOut', { count: refused.length })}</h3>
+      {[...new Set(refused.map(({ reason }) => reason))].map((reason) => (
+        <div key={reason}>
+          <p>{reason}</p>
+          <ul className="flex flex-wrap gap-x-4">
+            {refused
+              .filter((one) => one.reason === reason)
+              .map(({ stream }) => (
+                <li key={stream.key} className="min-w-0">
+                  <StreamPath stream={stream} />
+                </li>
+              ))}
+          </ul>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function reasonOf(t: Translate, answer: PlannedStream['answer']): string | null {
+  if (!answer.ok) return describeServiceRefusal(t, answer.error) ?? t('actions:noPlan');
+  const { permit } = answer.value;
+  return permit.kind === 'refused' ? t(`actions:refused.${permit.reason}`) : null;
+}
+
+interface StreamStepsProps {
+  readonly action: BulkAction;
+  readonly steps: readonly { readonly stream: StreamModel; readonly plan: Plan }[];
+  readonly states: readonly SequenceStepState[];
+}
+
+/** The streams of the run, each with its share of the consequences, and then with its progress. */
+export function StreamSteps({ action, steps, states }: StreamStepsProps) {
+  const { t } = useTranslation();
+  const statusOf = (state: SequenceStepState) =>
+    state.kind === 'verified' && action.kind !== 'streamStepDown'
+      ? ({ mark: 'ok', word: t('bulk:verified') } as const)
+      : stepStatus(t, state);
+  return (
+    <ul className="empty:hidden">
+      {steps.map(({ stream, plan }, at) => {
+        const state = states[at] ?? { kind: 'waiting' };
+        return (
+          <li
+            key={stream.key}
+            data-testid="bulk-step"
+            data-state={state.kind}
+            className="flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5 [&_.truncate]:whitespace-normal"
+          >
+            <StreamPath stream={stream} />
+            {state.kind === 'waiting' ? (
+              <span className="text-text-2">{describeShare(t, plan)}</span>
+            ) : (
+              <Status {...statusOf(state)} />
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function StreamPath({ stream: { accountName, name, domain } }: { readonly stream: StreamModel }) {
+  return (
+    <span className="min-w-0 wrap-anywhere">
+      <Name text={accountName} className="text-text-2" /> · <Name text={name} className="type-strong" />{' '}
+      {domain !== '' && <Name text={domain} className="type-mono text-text-3" />}
+    </span>
+  );
+}

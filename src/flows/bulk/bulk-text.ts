@@ -1,0 +1,37 @@
+import { bulkTotals, type BulkAction } from '../../domain/actions/balance/bulk';
+import type { Plan } from '../../domain/actions/commands/command';
+import type { Translate } from '../../ui/translate';
+import { formatBytes, formatCount } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+
+export function detailOf(action: BulkAction) {
+  return {
+    server: action.kind === 'streamPeerRemove' ? literal(action.server) : '',
+    replicas: action.kind === 'streamScale' ? action.replicas : 0,
+  };
+}
+
+/** The consequences of the whole run, one sentence per entry. */
+export function describeBulk(t: Translate, action: BulkAction, plans: readonly Plan[]): readonly string[] {
+  const totals = bulkTotals(plans);
+  const { kind } = action;
+  return [
+    t(`bulk:effect.${kind}`, { ...detailOf(action), count: plans.length }),
+    totals.replicasAdded > 0 &&
+      t('bulk:added', { count: totals.replicasAdded, bytes: formatBytes(totals.bytesCopied) }),
+    kind === 'streamScale' && totals.replicasRemoved > 0 && t('bulk:removed', { count: totals.replicasRemoved }),
+    kind === 'streamScale' && action.replicas === 1 && t('effects:singleReplica'),
+    (kind === 'streamPurge' || kind === 'streamDelete') && t('bulk:messagesLost', { count: totals.messagesLost }),
+    totals.consumersLost > 0 && t('bulk:consumersLost', { count: totals.consumersLost }),
+    totals.uncounted > 0 && t('bulk:uncounted', { count: totals.uncounted }),
+  ].filter((sentence) => sentence !== false);
+}
+
+/** One stream's part in the consequences, in a few words. */
+export function describeShare(t: Translate, { effect, basis }: Plan): string {
+  if (effect.kind === 'replicasChange') return t('bulk:share.scale', { from: effect.from, to: effect.to });
+  if (effect.kind === 'copyGoes') return formatBytes(effect.bytes);
+  if (effect.kind === 'messagesGo' || effect.kind === 'streamGoes')
+    return t('bulk:share.messages', { messages: formatCount(effect.messages) });
+  return t('actions:preflight.leader', { leader: literal(basis.leader ?? '') });
+}

@@ -1,0 +1,39 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+import { bulkCommand, type BulkAction } from '../../domain/actions/balance/bulk';
+import type { Command, Plan } from '../../domain/actions/commands/command';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Result } from '../../lib/result';
+import { useCommand } from '../../state/use-command';
+
+/** A new object is planned anew. */
+export interface BulkOrder {
+  readonly action: BulkAction;
+  readonly streams: readonly StreamModel[];
+}
+
+export interface PlannedStream {
+  readonly stream: StreamModel;
+  readonly answer: Result<Plan, OpError>;
+}
+
+/** Plans one stream after another, once: a plan may cost the cluster a request. Returns those planned so far. */
+export function useBulkPlans(order: BulkOrder): readonly PlannedStream[] {
+  const calls = useCommand();
+  const plan = useEffectEvent((command: Command, signal: AbortSignal) => calls.plan(command, signal));
+  const [made, setMade] = useState<{ readonly of: BulkOrder; readonly planned: readonly PlannedStream[] } | null>(null);
+  useEffect(() => {
+    const ended = new AbortController();
+    void (async () => {
+      const all: PlannedStream[] = [];
+      for (const stream of order.streams) {
+        const answer = await plan(bulkCommand(order.action, stream.key), ended.signal);
+        if (ended.signal.aborted) return;
+        all.push({ stream, answer });
+        setMade({ of: order, planned: [...all] });
+      }
+    })();
+    return () => ended.abort();
+  }, [order]);
+  return made?.of === order ? made.planned : [];
+}
