@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { request } from '../scripts/cluster/request.mjs';
 import { createStream } from './support/account';
-import { goTo, openHealthy, pressEnter } from './support/console';
+import { openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -29,8 +29,9 @@ const picture = (page: Page) => page.getByRole('list', { name: /^Example/ });
 test('a pull consumer is previewed, created by keyboard, verified and edited', full, async ({ page }) => {
   await openHealthy(page, world, 'streams/APP/HOME');
   await page.getByRole('link', { name: 'New consumer…' }).press('Enter');
-  await field(page, 'Durable name').focus();
+  await expect(field(page, 'Durable name')).toBeFocused();
   await page.keyboard.type('worker');
+  await page.getByRole('link', { name: 'Templates and import' }).press('Enter');
   await page.locator('[data-template="patientWorkers"]').press('Enter');
   await expect(picture(page)).toContainText('Message 1 on subject a is delivery number 1.');
 
@@ -42,9 +43,9 @@ test('a pull consumer is previewed, created by keyboard, verified and edited', f
   await expect(check(page)).toHaveAttribute('data-errors', '0');
   await expect(picture(page)).toContainText('Message 5 on subject b is delivery number 1.');
   await field(page, 'Filter subject').fill('home.a');
-  await field(page, 'Backoff').fill('1s, 10s, 1m');
+  await field(page, 'Backoff').fill('1s, 10 seconds, 1 min');
 
-  await page.getByRole('link', { name: '4 Review' }).press('Enter');
+  await page.keyboard.press('Enter');
   await expect(page.getByTestId('wizard-export')).toContainText(/nats consumer add .*HOME/);
   await pressEnter(page.getByRole('button', { name: 'Create worker' }));
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
@@ -57,13 +58,13 @@ test('a pull consumer is previewed, created by keyboard, verified and edited', f
     max_deliver: 5,
     filter_subject: 'home.a',
   });
-  await page.getByRole('link', { name: 'Open stream HOME' }).press('Enter');
-  await goTo(page, 'streams/APP/HOME/consumers/worker');
+  await expect(page).toHaveURL(/\/consumers\/worker\/fetch$/);
+  await page.getByTestId('wizard-created').getByRole('link', { name: 'Open consumer worker' }).press('Enter');
   await page.getByRole('link', { name: 'Edit…' }).press('Enter');
   await expect(field(page, 'Durable name')).toBeDisabled();
   await expect(page.getByRole('radio', { name: /^By start sequence/ })).toBeDisabled();
   await field(page, 'Maximum deliveries').fill('9');
-  await page.getByRole('link', { name: '3 Review' }).press('Enter');
+  await page.getByRole('link', { name: '2 Review' }).press('Enter');
   await expect(page.getByTestId('wizard-differences').locator('tbody tr')).toHaveCount(1);
   await pressEnter(page.getByRole('button', { name: 'Apply to worker' }));
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
@@ -71,7 +72,7 @@ test('a pull consumer is previewed, created by keyboard, verified and edited', f
 });
 
 test('a push consumer is created from a pasted configuration', full, async ({ page }) => {
-  await openHealthy(page, world, 'streams/APP/HOME/create/consumer');
+  await openHealthy(page, world, 'streams/APP/HOME/create/consumer?step=start');
   const config = {
     durable_name: 'pushed',
     deliver_subject: 'to.me',
@@ -86,8 +87,9 @@ test('a push consumer is created from a pasted configuration', full, async ({ pa
   await field(page, 'Delivery subject').fill('home.a');
   await expect(page.getByText('deliveries would loop back into the stream', { exact: false }).first()).toBeVisible();
   await field(page, 'Delivery subject').fill('to.me');
-  await page.getByRole('link', { name: '4 Review' }).click();
+  await page.getByRole('link', { name: '2 Review' }).click();
   await page.getByRole('button', { name: 'Create pushed' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await told('pushed')).toMatchObject(config);
+  await expect(page.getByTestId('consumer-title')).toHaveText('pushed');
 });

@@ -35,16 +35,13 @@ test(
   async ({ page }) => {
     await openHealthy(page, world, 'streams?account=APP');
     await page.getByRole('link', { name: 'New stream…' }).press('Enter');
-    await field(page, 'Name').focus();
+    await expect(field(page, 'Name')).toBeFocused();
     await page.keyboard.type('KEYS');
-    await page.locator('[data-template="eventLog"]').press('Enter');
-    await expect(page).toHaveURL(/step=essentials/);
+    await expect(field(page, 'Replicas')).toHaveValue('3');
 
     // An invalid name and a missing unit: each error appears beside its field, and the summary links to it.
-    await field(page, 'Name').focus();
     await page.keyboard.type('.A');
-    await field(page, 'Subjects').focus();
-    await page.keyboard.press('Control+a');
+    await page.keyboard.press('Tab');
     await page.keyboard.type('orders.>');
     await field(page, 'Maximum age').fill('30');
     await expect(check(page)).toHaveAttribute('data-errors', '2');
@@ -55,20 +52,23 @@ test(
     await page.keyboard.press('End');
     await page.keyboard.press('Backspace');
     await page.keyboard.press('Backspace');
-    await field(page, 'Subjects').fill('keys.a\nkeys.b.*');
-    await field(page, 'Maximum age').fill('36h');
+    await field(page, 'Subjects').fill('keys.a');
+    await page.keyboard.press('Shift+Enter');
+    await page.keyboard.type('keys.b.*');
+    await field(page, 'Maximum age').fill('1 day 12 hours');
     await field(page, 'Maximum bytes').fill('10MiB');
     await expect(page.getByText('= 10.0 MiB · 10,485,760 B')).toBeVisible();
     await expect(check(page)).toHaveAttribute('data-errors', '0');
     await expect(page.getByTestId('wizard-placement')).toHaveAttribute('data-sure', '5');
 
-    await page.getByRole('link', { name: 'Next: Advanced' }).press('Enter');
+    await page.getByRole('link', { name: 'Advanced' }).press('Enter');
     await page.keyboard.press('/');
     await page.keyboard.type('duplicate');
     await field(page, 'Duplicate window').fill('5m');
-    await page.getByRole('link', { name: 'Next: Review' }).press('Enter');
+    await page.keyboard.press('Enter');
     await expect(page.locator('[data-field-name="maxAge"]')).toContainText('36h');
-    for (const form of ['JSON', 'Kubernetes', 'Terraform']) {
+    await page.getByText('Export', { exact: true }).press('Enter');
+    for (const form of ['JSON', 'Kubernetes', 'Terraform', 'Request']) {
       await page.getByRole('button', { name: form, exact: true }).press('Enter');
       await expect(page.getByTestId('wizard-export')).toContainText('KEYS');
     }
@@ -81,36 +81,36 @@ test(
       max_age: 129_600_000_000_000,
       max_bytes: 10_485_760,
       duplicate_window: 300_000_000_000,
-      allow_direct: true,
       retention: 'limits',
       storage: 'file',
     });
-    await page.getByRole('link', { name: 'Open stream KEYS' }).press('Enter');
-    await expect(page.getByTestId('stream-title')).toBeVisible();
+    await expect(page.getByTestId('stream-title')).toContainText('KEYS');
+    await expect(outcome(page)).toHaveAttribute('data-state', 'verified');
 
     // One field changes; all others are sent back unchanged.
     await page.getByRole('link', { name: 'Edit…' }).press('Enter');
     await expect(field(page, 'Name')).toBeDisabled();
+    await expect(outcome(page)).toHaveCount(0);
     await field(page, 'Maximum age').fill('1h');
-    await page.getByRole('link', { name: '3 Review' }).press('Enter');
+    await page.getByRole('link', { name: '2 Review' }).press('Enter');
     const changes = page.getByTestId('wizard-differences').locator('tbody tr');
     await expect(changes).toHaveCount(1);
     // The stream is empty, so a lower limit deletes nothing and needs no typed confirmation.
     await expect(changes).toHaveAttribute('data-mark', 'free');
-    await pressEnter(page.getByTestId('wizard-send').getByRole('button', { name: 'Apply to KEYS' }));
+    await pressEnter(page.getByRole('button', { name: 'Apply to KEYS' }));
     await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
     expect(await told('KEYS')).toMatchObject({ max_age: 3_600_000_000_000, max_bytes: 10_485_760 });
   },
 );
 
 test('a field that the servers reject is omitted, and the stream is then created', full, async ({ page }) => {
-  await openHealthy(page, world, 'create/stream?account=APP');
+  await openHealthy(page, world, 'create/stream?account=APP&step=start');
   await page
     .getByLabel('JSON', { exact: true })
     .fill('{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "subjects": ["meters.>"], "num_replicas": "3"}');
   await page.getByLabel('Send these fields anyway').check();
   await page.getByRole('button', { name: 'Use this configuration' }).click();
-  await page.getByRole('link', { name: '4 Review' }).click();
+  await page.getByRole('link', { name: '2 Review' }).click();
   await page.getByRole('button', { name: 'Create METERS' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'failed', { timeout: 15_000 });
   // There is no stream to open.
@@ -126,14 +126,19 @@ test('a stream is duplicated into another account', full, async ({ page }) => {
   await openHealthy(page, world, 'create/stream?account=APP&step=essentials&from=ORDERS&fromAccount=ORDERS');
   await expect(field(page, 'Subjects')).not.toHaveValue('');
   await field(page, 'Name').fill('COPY');
-  await page.getByRole('link', { name: '4 Review' }).click();
-  await page.getByRole('button', { name: 'Create COPY' }).click();
+  await page.getByRole('link', { name: '2 Review' }).click();
+  // The second click of a double click on the link to the review lands here.
+  const create = page.getByRole('button', { name: 'Create COPY' });
+  await expect(create).not.toHaveAttribute('aria-disabled');
+  await create.evaluate((button) => button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 })));
+  await expect(page.getByTestId('wizard-send')).toHaveAttribute('data-phase', 'plan');
+  await create.click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
   expect(await told('COPY')).toMatchObject({ name: 'COPY' });
 });
 
 test('buckets are created with their own forms, and the client library can use them', full, async ({ page }) => {
-  await openHealthy(page, world, 'create/stream?account=APP');
+  await openHealthy(page, world, 'create/stream?account=APP&step=start');
   await page.getByRole('link', { name: 'Key-value bucket…' }).click();
   await field(page, 'Bucket name').fill('my keys');
   await expect(page.getByText('Enter a name that contains only letters', { exact: false }).first()).toBeVisible();
@@ -145,8 +150,11 @@ test('buckets are created with their own forms, and the client library can use t
   await expect(check(page)).toHaveAttribute('data-errors', '0');
   await expectCleanInBothThemes(page);
   await page.getByRole('link', { name: '2 Review' }).click();
+  await expect(page.locator('[data-field-name="denyDelete"]')).not.toContainText('denyDelete');
   await page.getByRole('button', { name: 'Create KV_made-here' }).click();
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+
+  await expect(page).toHaveURL(/\/kv\/APP\/made-here$/);
 
   await goTo(page, 'create/objects?account=APP');
   await field(page, 'Bucket name').fill('files');

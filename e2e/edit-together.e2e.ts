@@ -15,7 +15,7 @@ test.beforeAll(async () => {
 test.afterAll(() => world.dispose());
 
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
-const review = (page: Page) => page.getByRole('link', { name: '3 Review' }).click();
+const review = (page: Page) => page.getByRole('link', { name: '2 Review' }).click();
 
 async function told(name: string): Promise<Readonly<Record<string, unknown>>> {
   const { config } = await askApp(world.cluster, `STREAM.INFO.${name}`);

@@ -70,9 +70,7 @@ async function createPublishAndRead(page: Page) {
   await hostLink(page, 'Streams').click();
   await frame.getByRole('link', { name: 'New stream…' }).click();
   await field('Name').fill('REFUNDS');
-  await frame.locator('[data-template="eventLog"]').click();
   await field('Subjects').fill('refunds.new');
-  await frame.getByRole('link', { name: 'Next: Advanced' }).click();
   await frame.getByRole('link', { name: 'Next: Review' }).click();
   const create = frame.getByRole('button', { name: 'Create REFUNDS' });
   await create.click();
@@ -82,8 +80,7 @@ async function createPublishAndRead(page: Page) {
   await answerHost(page, 'REFUNDS');
   await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
 
-  await hostLink(page, 'Streams').click();
-  await frame.getByRole('link', { name: 'REFUNDS', exact: true }).click();
+  await expect(page).toHaveURL(/REFUNDS$/);
   await frame.getByRole('link', { name: 'Publish…' }).click();
   await frame.getByLabel('Body', { exact: true }).fill('order 4711');
   await frame.getByTestId('publish-send').click();

@@ -91,7 +91,8 @@ test(
     const field = (name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
     await expect(field('Name')).toHaveValue('NEXT');
     await expect(field('Maximum bytes')).toHaveValue('9007199254740993');
-    await page.getByRole('link', { name: '4 Review' }).click();
+    await page.getByRole('link', { name: '2 Review' }).click();
+    await page.getByText('Export', { exact: true }).click();
     await page.getByRole('button', { name: 'JSON', exact: true }).click();
     await expect(page.getByTestId('wizard-export')).toContainText('"of_tomorrow"');
   },

@@ -292,7 +292,6 @@ test(
     const { frame } = await open(page, { scopes: ['read', 'stream-create'], route: '/create/stream?account=ORDERS' });
     await frame.getByLabel('Name', { exact: true }).fill('MADE');
     await expect(frame.getByLabel('Account', { exact: true })).toHaveCount(0);
-    await frame.getByRole('button', { name: /Event log/ }).click();
     await expect(frame.getByTestId('wizard-estimate')).toBeVisible();
     await expect(frame.getByTestId('wizard-placement')).toHaveCount(0);
     await frame
@@ -300,8 +299,8 @@ test(
       .first()
       .click();
     const button = frame.getByRole('button', { name: 'Create MADE' });
-    await button.scrollIntoViewIfNeeded();
     await button.click();
+    await expect(frame.getByTestId('stream-title')).toContainText('MADE');
     await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
     expect(await exists('MADE')).toBe(true);
   },

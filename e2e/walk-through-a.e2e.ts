@@ -314,7 +314,8 @@ const field = (page: Page, name: string) => page.getByTestId('wizard-step').getB
 
 async function expectCreated(page: Page, name: string) {
   await page.getByRole('button', { name: `Create ${name}` }).click();
-  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
+  const outcome = page.getByTestId('wizard-created').getByTestId('outcome');
+  await expect(outcome).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
 }
 
 /** File storage, three replicas, limits retention, discard old, no limits, a duplicate window of two minutes. */

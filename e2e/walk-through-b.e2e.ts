@@ -202,6 +202,7 @@ async function create(page: Page, world: World) {
   const field = (name: string) => page.getByTestId('wizard-step').getByRole('textbox', { name, exact: true });
   await goTo(page, 'create/stream?account=ORDERS');
   await field('Name').fill('ORDERS');
+  await page.getByRole('link', { name: 'Templates and import' }).click();
   await page.locator('[data-template="eventLog"]').click();
   await expect(field('Replicas')).toHaveValue('3');
   await page
@@ -211,15 +212,14 @@ async function create(page: Page, world: World) {
   await page.getByRole('button', { name: 'Create ORDERS' }).click();
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
 
-  await page.getByRole('link', { name: 'Open stream ORDERS' }).click();
   await page.getByRole('link', { name: 'New consumer…' }).click();
   await field('Durable name').fill('NEW');
-  await page.locator('[data-template="workers"]').click();
   await page
     .getByRole('link', { name: /Review$/ })
     .first()
     .click();
   await page.getByRole('button', { name: 'Create NEW' }).click();
+  await expect(page).toHaveURL(/\/NEW\/fetch$/, { timeout: 30_000 });
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
 
   const connection = await connectAs(world.cluster, 'orders');

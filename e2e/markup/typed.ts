@@ -24,7 +24,7 @@ async function showKept({ witness, texts, service, main, go }: Visit) {
 }
 
 async function showImported({ witness, texts, main, go }: Visit) {
-  await go(['create', 'stream'], { account: 'APP' });
+  await go(['create', 'stream'], { account: 'APP', step: 'start' });
   const paste = main.getByTestId('wizard-paste');
   for (const text of texts) {
     const config = { name: marked(text, 'pastedName'), subjects: ['pasted'], [text]: 1 };

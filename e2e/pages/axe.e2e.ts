@@ -42,8 +42,7 @@ const screens = {
 /** Wizards do not depend on the state of the cluster. */
 const wizards = {
   'the stream wizard': [
-    ['create/stream', 'text=Select the account that will own the stream'],
-    ['create/stream?account=APP', '[data-testid="wizard-paste"]'],
+    ['create/stream?account=APP&step=start', '[data-testid="wizard-paste"]'],
     ['create/stream?account=APP&step=essentials', '[data-testid="wizard-check"]'],
     ['create/stream?account=APP&step=more&from=ORDERS_ALL&fromAccount=ORDERS', 'role=button[name=/^Sources 1/]'],
     ['create/stream?account=APP&step=review&from=ORDERS&fromAccount=ORDERS', '[data-testid="wizard-export"]'],

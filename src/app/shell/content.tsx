@@ -1,6 +1,7 @@
 import { Outlet, useRouterState } from '@tanstack/react-router';
 import { Fragment, Suspense, useMemo } from 'react';
 import { useFlows } from '../../state/flows';
+import { NextScreenNote } from '../../state/next-screen';
 import { paths } from '../../state/paths';
 import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
@@ -34,7 +35,9 @@ export function Content() {
       <Suspense fallback={<Skeleton label={t('ui:loading')} lines={8} className="p-5" />}>
         <TableOriginContext value={origin}>
           <CommandHost>
-            <Outlet />
+            <NextScreenNote>
+              <Outlet />
+            </NextScreenNote>
           </CommandHost>
         </TableOriginContext>
       </Suspense>

@@ -2,10 +2,12 @@ import { useState } from 'react';
 import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
 import { withDomainOption } from '../../domain/base/shell';
+import { useAccountNames } from '../../state/use-account-names';
+import { usePlan } from '../../state/use-command';
 import { CodeBlock } from '../../ui/code-block';
-import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
 
 const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
 export type ExportForm = (typeof forms)[number];
@@ -23,31 +25,63 @@ interface ExportsPanelProps {
   readonly command: Command;
 }
 
-/** Shows the configuration in the formats of other tools, ready to copy. */
+/** The configuration in the formats of other tools, and the request itself, ready to copy. Folded until it is wanted. */
 export function ExportsPanel({ exports, command }: ExportsPanelProps) {
   const { t } = useTranslation();
-  const [form, setForm] = useState<ExportForm>('cli');
-  const { text, note } = exports[form];
+  const [form, setForm] = useState<ExportForm | 'request'>('cli');
   const place = accountAndDomainOf(command);
-  const shown = form === 'cli' && place !== null ? withDomainOption(place.domain, text) : text;
+  const cli = {
+    ...exports.cli,
+    text: place === null ? exports.cli.text : withDomainOption(place.domain, exports.cli.text),
+  };
   return (
-    <Panel
-      title={t('wizard:review.exports')}
-      right={
-        <Segmented
-          label={t('wizard:review.copyAs')}
-          current={form}
-          options={forms.map((id) => ({ id, label: t(`wizard:review.form.${id}`) }))}
-          onChoose={setForm}
-        />
-      }
-    >
-      <div className="flex flex-col gap-2" data-testid="wizard-export" data-form={form}>
-        {note !== '' && <p className="text-warn-ink">{note}</p>}
-        <div className="max-h-96 overflow-y-auto">
-          <CodeBlock text={shown} label={t(`wizard:review.form.${form}`)} copy={t('ui:copy')} copied={t('ui:copied')} />
+    <details className="rounded-panel border border-line bg-panel" data-testid="wizard-export" data-form={form}>
+      <summary className="type-section cursor-pointer px-3 py-2">{t('wizard:review.exports')}</summary>
+      <div className="flex flex-col gap-2 border-t border-line p-3">
+        <div className="overflow-x-auto">
+          <Segmented
+            label={t('wizard:review.copyAs')}
+            current={form}
+            options={[...forms, 'request' as const].map((id) => ({ id, label: t(`wizard:review.form.${id}`) }))}
+            onChoose={setForm}
+          />
         </div>
+        {form === 'request' ? (
+          <Request command={command} />
+        ) : (
+          <Exported label={t(`wizard:review.form.${form}`)} {...(form === 'cli' ? cli : exports[form])} />
+        )}
       </div>
-    </Panel>
+    </details>
+  );
+}
+
+function Request({ command }: { readonly command: Command }) {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  const plan = usePlan(command);
+  if (plan === null) return <p role="status">{t('actions:planning')}</p>;
+  const request = plan.ok ? plan.value.request : null;
+  if (request === null) return <p className="text-text-2">{t('wizard:review.noRequest')}</p>;
+  const { over, subject, body } = request;
+  const label =
+    over === undefined ? t('actions:request') : t('actions:requestOver', { account: literal(nameOf(over)) });
+  return (
+    <>
+      <p className="text-text-2">{label}</p>
+      <Exported label={label} text={`${subject.join('.')}\n${body}`} note="" />
+    </>
+  );
+}
+
+function Exported({ label, text, note }: ExportText & { readonly label: string }) {
+  const { t } = useTranslation();
+  return (
+    <>
+      {note !== '' && <p className="text-warn-ink">{note}</p>}
+      <div className="max-h-96 overflow-y-auto">
+        <CodeBlock text={text} label={label} copy={t('ui:copy')} copied={t('ui:copied')} />
+      </div>
+    </>
   );
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { searchChoice } from '../../state/use-page-search';
-import { bucketSteps, createSteps, editSteps } from './steps';
+import { createSteps, plainSteps } from './steps';
 
 /**
  * Names can be 255 bytes long, and account names longer.
@@ -19,5 +19,5 @@ export const createSearch = v.object({
 });
 
 export const createStep = v.object({ domain: name, step: searchChoice(createSteps) });
-export const editStep = v.object({ domain: name, step: searchChoice(editSteps) });
-export const bucketSearch = v.object({ account: name, domain: name, step: searchChoice(bucketSteps) });
+export const editStep = v.object({ domain: name, step: searchChoice(plainSteps) });
+export const bucketSearch = v.object({ account: name, domain: name, step: searchChoice(plainSteps) });

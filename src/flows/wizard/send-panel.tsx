@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import type { Command, Outcome } from '../../domain/actions/commands/command';
 import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
+import { ok, type Result } from '../../lib/result';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
@@ -9,6 +9,8 @@ import { useTranslation } from '../../ui/translate';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '../command-run-parts';
 import { ConfirmationFields } from '../confirmation-fields';
 import { useCommandRun } from '../use-command-run';
+import { OpenCreated, type CreatedAsset } from './open-created';
+import { InFooter } from './wizard-footer';
 import type { WizardProgress } from './wizard-form';
 
 interface SendPanelProps {
@@ -18,6 +20,8 @@ interface SendPanelProps {
   readonly onProgress: (to: WizardProgress) => void;
   /** Link shown once the command may have taken effect. */
   readonly after: ReactNode;
+  /** Opened once the command is verified; `null` when editing. */
+  readonly created: CreatedAsset | null;
 }
 
 /** Plan, confirmation and outcome. This is the only part of a wizard that sends a command. */
@@ -37,19 +41,21 @@ export function SendPanel({ refusal, onProgress, ...rest }: SendPanelProps) {
   );
 }
 
-function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'refusal'>) {
+function Send({ command: initial, onProgress, after, created }: Omit<SendPanelProps, 'refusal'>) {
   const { t } = useTranslation();
   const { command, answer, plan, phase, typed, type, send, again } = useCommandRun(initial, (result) => {
-    if (result.ok && result.value.kind === 'verified') onProgress('done');
+    if (isVerified(result)) onProgress('done');
   });
   return (
     <Panel title={t('wizard:review.send')}>
       <div className="flex flex-col gap-4" data-testid="wizard-send" data-phase={phase.kind}>
         {phase.kind === 'plan' && (
           <>
-            <PlanOrPlaceholder answer={answer} />
+            {/* The request and the command line are in the export block. */}
+            <PlanOrPlaceholder answer={plan === null ? answer : ok({ ...plan, request: null, cli: '' })} />
             {plan !== null && <ConfirmationFields plan={plan} typed={typed} onType={type} />}
-            <div className="flex flex-wrap items-center gap-3">
+            <p className="text-text-3">{t('wizard:review.notYet')}</p>
+            <InFooter>
               {plan !== null && (
                 <ConfirmCommandButton
                   plan={plan}
@@ -61,15 +67,24 @@ function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'ref
                   }}
                 />
               )}
-              <span className="text-text-3">{t('wizard:review.notYet')}</span>
-            </div>
+            </InFooter>
           </>
         )}
-        {phase.kind === 'sending' && <SendingStatus isSent={phase.isSent} />}
+        {phase.kind === 'sending' && (
+          <InFooter>
+            <SendingStatus isSent={phase.isSent} />
+          </InFooter>
+        )}
         {phase.kind === 'done' && (
           <>
-            <OutcomeView answer={phase.answer} />
-            <div className="flex flex-wrap gap-2">
+            <div ref={scrollTo}>
+              {created !== null && isVerified(phase.answer) ? (
+                <OpenCreated created={created} outcome={<OutcomeView answer={phase.answer} />} />
+              ) : (
+                <OutcomeView answer={phase.answer} />
+              )}
+            </div>
+            <InFooter>
               {wasNotApplied(phase.answer) ? (
                 <Button
                   look="primary"
@@ -83,12 +98,21 @@ function Send({ command: initial, onProgress, after }: Omit<SendPanelProps, 'ref
               ) : (
                 after
               )}
-            </div>
+            </InFooter>
           </>
         )}
       </div>
     </Panel>
   );
+}
+
+/** The button can be pressed while the panel is out of view. */
+function scrollTo(outcome: HTMLElement | null): void {
+  outcome?.scrollIntoView({ block: 'nearest' });
+}
+
+function isVerified(answer: Result<Outcome, OpError>): boolean {
+  return answer.ok && answer.value.kind === 'verified';
 }
 
 /** Whether the command was not sent or the server rejected it. An unknown outcome does not count. */

@@ -1,11 +1,10 @@
 import { clsx } from 'clsx';
-import { ButtonLink } from '../../ui/button';
-import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 
-export const createSteps = ['start', 'essentials', 'more', 'review'] as const;
-export const editSteps = ['essentials', 'more', 'review'] as const;
-export const bucketSteps = ['essentials', 'review'] as const;
+/** Everyone takes the first two. The others are detours. */
+export const createSteps = ['essentials', 'review', 'more', 'start'] as const;
+/** For wizards that have no templates. */
+export const plainSteps = ['essentials', 'review', 'more'] as const;
 export type WizardStep = (typeof createSteps)[number];
 
 interface StepsProps {
@@ -16,28 +15,29 @@ interface StepsProps {
 
 const bar = 'wizard-steps';
 
-/** Shows the current step. Each step has its own URL. */
+/** Shows the two steps, and apart from them the detours. Each has its own URL. */
 export function StepBar({ steps, current, hrefOf }: StepsProps) {
   const { t } = useTranslation();
+  const link = (step: WizardStep, number: number | null) => (
+    <li key={step}>
+      <a
+        href={hrefOf(step)}
+        {...(step === current ? { 'aria-current': 'step' as const } : {})}
+        className={clsx(
+          'inline-flex h-7 items-center gap-1.5 rounded-control border px-2.5 pointer-coarse:h-9',
+          step === current ? 'border-accent text-text forced-colors:underline' : 'text-text-2 hover:bg-raised',
+          step !== current && (number === null ? 'border-transparent' : 'border-line'),
+        )}
+      >
+        {number !== null && <span className="type-mono text-text-3">{number}</span>}
+        {t(`wizard:step.${step}`)}
+      </a>
+    </li>
+  );
   return (
-    <nav id={bar} aria-label={t('wizard:steps')}>
-      <ol className="flex flex-wrap gap-1">
-        {steps.map((step, index) => (
-          <li key={step}>
-            <a
-              href={hrefOf(step)}
-              {...(step === current ? { 'aria-current': 'step' as const } : {})}
-              className={clsx(
-                'inline-flex h-7 items-center gap-1.5 rounded-control border px-2.5 pointer-coarse:h-9',
-                step === current ? 'border-accent text-text' : 'border-line text-text-2 hover:bg-raised',
-              )}
-            >
-              <span className="type-mono text-text-3">{index + 1}</span>
-              {t(`wizard:step.${step}`)}
-            </a>
-          </li>
-        ))}
-      </ol>
+    <nav id={bar} aria-label={t('wizard:steps')} className="flex flex-wrap gap-x-4 gap-y-1">
+      <ol className="flex gap-1">{steps.slice(0, 2).map((step, index) => link(step, index + 1))}</ol>
+      <ul className="flex flex-wrap gap-1">{steps.slice(2).map((step) => link(step, null))}</ul>
     </nav>
   );
 }
@@ -46,26 +46,4 @@ export function StepBar({ steps, current, hrefOf }: StepsProps) {
 export function focusStep(): void {
   document.querySelector<HTMLElement>(`#${bar} [aria-current="step"]`)?.focus({ preventScroll: true });
   document.getElementById('content')?.scrollTo({ top: 0 });
-}
-
-/** Links to the previous and next step. */
-export function StepLinks({ steps, current, hrefOf }: StepsProps) {
-  const { t } = useTranslation();
-  const at = steps.indexOf(current);
-  const before = steps[at - 1];
-  const after = steps[at + 1];
-  return (
-    <div className="flex flex-wrap justify-between gap-2">
-      {before === undefined ? (
-        <span />
-      ) : (
-        <ButtonLink href={hrefOf(before)}>{withLabel(t('wizard:back'), t(`wizard:step.${before}`))}</ButtonLink>
-      )}
-      {after !== undefined && (
-        <ButtonLink href={hrefOf(after)} look="primary">
-          {withLabel(t('wizard:next'), t(`wizard:step.${after}`))}
-        </ButtonLink>
-      )}
-    </div>
-  );
 }

@@ -5,13 +5,16 @@ import { draftsOf, readDrafts, restoreDrafts, type Drafts } from '../../domain/c
 import type { ConfigFields } from '../../domain/config/schema/field';
 import type { UnknownField } from '../../domain/config/schema/read';
 import { isRecord } from '../../lib/is-record';
-import { loadSavedDraft, type DraftKeys } from '../../state/saved-drafts';
+import { forgetDraft, loadSavedDraft, type DraftKeys, type KeptDraft } from '../../state/saved-drafts';
+import { currentTime } from '../../ui/use-now';
 import { useDraftPersistence } from './use-draft-persistence';
 import type { InitialConfig, WizardForm } from './wizard-form';
 
 export interface NewForm<F extends ConfigFields> extends WizardForm<F> {
   /** Replaces all input. `undo` restores it once. */
   readonly replace: (beginning: InitialConfig<F>) => void;
+  /** Gives up the stored draft and returns the input, for the form of another account; `null` if there is none. */
+  readonly handOver: () => KeptDraft | null;
 }
 
 interface Typed {
@@ -24,10 +27,11 @@ export function useNewForm<F extends ConfigFields>(
   fields: F,
   beginning: InitialConfig<F>,
   keys: DraftKeys,
+  handed: KeptDraft | null = null,
 ): NewForm<F> {
   const first = useMemo(() => draftsOf(fields, beginning.config), [fields, beginning]);
-  const [kept] = useState(() => loadSavedDraft(keys.own) ?? loadSavedDraft(keys.released));
-  const [restoredAt, setRestoredAt] = useState(kept?.at ?? null);
+  const [kept] = useState(() => handed ?? loadSavedDraft(keys.own) ?? loadSavedDraft(keys.released));
+  const [restoredAt, setRestoredAt] = useState(handed === null ? (kept?.at ?? null) : null);
   const [unknown, setUnknown] = useState(kept === null ? beginning.unknown : unknownOf(kept.beside));
   const [replaced, setReplaced] = useState<Typed | null>(null);
   // Widened on purpose: the form library's types would recurse endlessly into drafts.
@@ -63,6 +67,10 @@ export function useNewForm<F extends ConfigFields>(
     base,
     restoredAt,
     isTouched,
+    handOver: () => {
+      for (const key of [keys.own, keys.released]) forgetDraft(key);
+      return isTouched ? { at: currentTime(), drafts: typed, beside: unknown } : null;
+    },
     replace: (next) => {
       const drafts = draftsOf(fields, next.config);
       const isLost = Object.keys(typed).some(

@@ -1,9 +1,10 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
 import type { ConfigFields } from '../../domain/config/schema/field';
 import { Button } from '../../ui/button';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
+import { offerFocus } from '../../ui/offer-focus';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
@@ -13,7 +14,8 @@ import { FormFrameProvider, type FormFrame } from './form/frame';
 import { FieldGrid, GroupList } from './form/group-list';
 import { fieldOf } from './form/path';
 import { ProblemSummary } from './form/problem-summary';
-import { focusStep, StepBar, StepLinks, type WizardStep } from './steps';
+import { focusStep, StepBar, type WizardStep } from './steps';
+import { FooterSlot, WizardFooter } from './wizard-footer';
 import type { WizardForm } from './wizard-form';
 
 interface WizardPageProps {
@@ -30,6 +32,8 @@ interface WizardPageProps {
   readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'restoredAt' | 'undo' | 'restart'>;
   /** A notice about the input. */
   readonly notice?: ReactNode;
+  /** The choice of the account, above the first page's fields. */
+  readonly place?: ReactNode;
   readonly start: ReactNode;
   readonly review: ReactNode;
   /** Shown next to the form: possible placement and storage estimates. */
@@ -46,6 +50,13 @@ export function WizardPage(props: WizardPageProps) {
   useEffect(() => {
     if (wanted.current !== null && focusField(wanted.current)) wanted.current = null;
   }, [step, search]);
+  const [slot, setSlot] = useState<HTMLElement | null>(null);
+  const form = useRef<HTMLFormElement>(null);
+  // A new asset starts with its name.
+  useEffect(() => {
+    const first = form.current?.querySelector<HTMLInputElement>('[data-step="essentials"] [data-field]');
+    if (first?.value === '') offerFocus(first, { preventScroll: true });
+  }, []);
   const drawn = useRef(step);
   useEffect(() => {
     if (drawn.current === step) return;
@@ -59,44 +70,70 @@ export function WizardPage(props: WizardPageProps) {
     wanted.current = path;
     onStep(place);
   };
+  const errors = frame.problems.filter(({ severity }) => severity === 'error');
+  const moveOn = () => (errors[0] === undefined ? onStep('review') : go(errors[0].paths[0] ?? ''));
   return (
     <FormProvider {...wizard.form}>
       <FormFrameProvider frame={frame}>
-        <Page title={title} lead={lead}>
-          <StepBar steps={steps} current={step} hrefOf={hrefOf} />
-          <DraftNotice {...wizard} />
-          {notice}
-          <div
-            className={step === 'start' ? 'max-w-5xl' : 'grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_22rem]'}
-          >
-            <form
-              noValidate
-              className="flex min-w-0 flex-col gap-4"
-              onSubmit={(event) => event.preventDefault()}
-              data-testid="wizard-step"
-              data-step={step}
+        {/* The guard of a frame looks for typing in its button's section. The margin keeps focus clear of the footer. */}
+        <section className="**:scroll-mb-16">
+          <Page title={title} lead={lead}>
+            <StepBar steps={steps} current={step} hrefOf={hrefOf} />
+            <DraftNotice {...wizard} />
+            {notice}
+            <div
+              className={step === 'start' ? 'max-w-5xl' : 'grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_22rem]'}
             >
-              {step === 'start' && start}
-              {step === 'essentials' && (
-                <Panel title={t('wizard:step.essentials')}>
-                  <FieldGrid fields={essentials} />
-                </Panel>
+              <form
+                ref={form}
+                noValidate
+                className="flex min-w-0 flex-col gap-4"
+                onSubmit={(event) => event.preventDefault()}
+                onKeyDown={(event) => {
+                  if (!isEnterInField(event)) return;
+                  event.preventDefault();
+                  moveOn();
+                }}
+                data-testid="wizard-step"
+                data-step={step}
+              >
+                {step === 'start' && start}
+                {step === 'essentials' && (
+                  <Panel title={t('wizard:step.essentials')}>
+                    <div className="flex flex-col gap-4">
+                      {props.place}
+                      <FieldGrid fields={essentials} />
+                    </div>
+                  </Panel>
+                )}
+                {step === 'more' && <GroupList elsewhere={new Set(essentials)} search={search} onSearch={setSearch} />}
+                {step === 'review' && <FooterSlot value={slot}>{review}</FooterSlot>}
+              </form>
+              {step !== 'start' && (
+                <div className="flex min-w-0 flex-col gap-4 @4xl:sticky @4xl:top-4">
+                  <ProblemSummary problems={frame.problems} gaps={gaps} onGo={go} />
+                  {aside}
+                </div>
               )}
-              {step === 'more' && <GroupList elsewhere={new Set(essentials)} search={search} onSearch={setSearch} />}
-              {step === 'review' && review}
-              {step !== 'start' && <StepLinks steps={steps} current={step} hrefOf={hrefOf} />}
-            </form>
-            {step !== 'start' && (
-              <div className="flex min-w-0 flex-col gap-4 @4xl:sticky @4xl:top-4">
-                <ProblemSummary problems={frame.problems} gaps={gaps} onGo={go} />
-                {aside}
-              </div>
-            )}
-          </div>
-        </Page>
+            </div>
+          </Page>
+          <WizardFooter
+            step={step}
+            hrefOf={hrefOf}
+            errors={frame.isTouched || step === 'review' ? errors.length : 0}
+            onFirstError={moveOn}
+            slotRef={setSlot}
+          />
+        </section>
       </FormFrameProvider>
     </FormProvider>
   );
+}
+
+/** Shift+Enter starts a new line, and an input method takes Enter for itself. */
+function isEnterInField({ key, shiftKey, nativeEvent, target }: KeyboardEvent): boolean {
+  const isField = target instanceof Element && target.matches('[data-fields] :is(input, textarea)');
+  return key === 'Enter' && !shiftKey && !nativeEvent.isComposing && isField;
 }
 
 /** Notice that a draft was restored or the input was replaced. */

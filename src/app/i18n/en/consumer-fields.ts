@@ -133,11 +133,11 @@ export default {
     },
   },
   template: {
-    workers: 'Shared workers',
-    patientWorkers: 'Workers with backoff',
-    reader: 'Sequential reader',
-    fromNowOn: 'New messages only',
-    oneAtATime: 'Pinned client',
+    workers: 'Pull: shared workers',
+    patientWorkers: 'Pull: workers with backoff',
+    reader: 'Pull: sequential reader',
+    fromNowOn: 'Pull: new messages only',
+    oneAtATime: 'Pull: pinned client',
   },
   templateHelp: {
     workers: 'Clients pull messages and acknowledge each one.',

@@ -10,7 +10,9 @@ export default {
   consumer: {
     create: 'New consumer',
     edit: 'Edit {{name}}',
-    open: 'Open stream {{stream}}',
+    open: 'Open consumer {{name}}',
+    pull: 'A pull consumer on stream {{stream}}. For a push consumer, set a delivery subject under Advanced.',
+    push: 'A push consumer on stream {{stream}}.',
     lead: 'On stream {{stream}}.',
     nameless: 'Enter a name or a durable name. Conclave needs it to verify that the consumer was created.',
   },
@@ -21,7 +23,7 @@ export default {
   chooseAccountBody: 'Select the account that will own the stream.',
   steps: 'Steps',
   step: {
-    start: 'Start',
+    start: 'Templates and import',
     essentials: 'Essentials',
     more: 'Advanced',
     review: 'Review',
@@ -72,6 +74,9 @@ export default {
   serverDefault: 'server default',
   readAs: '= {{value}}',
   since: 'Requires nats-server {{since}} or later.',
+  newLine: 'Shift+Enter starts a new line.',
+  unreplicated:
+    'R1 is not replicated: it is unavailable while its server is down, and lost with that server’s storage. There is room for R3.',
   final: 'Once enabled, this cannot be disabled.',
   add: 'Add',
   remove: 'Remove',
@@ -92,8 +97,11 @@ export default {
   },
   fault: {
     notNumber: 'Enter a number.',
-    unitMissing: 'Add a unit, for example 30s, 5m, 36h or 7d.',
-    unknownUnit: 'Unknown unit. Use KiB, MiB, GiB or TiB for sizes, and ms, s, m, h or d for durations.',
+    unitMissing: 'Add a unit, for example 30s, 90 min or 7 days.',
+    months: 'Months differ in length. Enter days, for example 30 days. For minutes, use min.',
+    comma: 'Use a point for decimals, for example 1.5.',
+    unknownUnit:
+      'Unknown unit. Use KiB, MiB, GiB or TiB for sizes, and seconds, minutes, hours, days or weeks for durations.',
     notWhole: 'The value must be an integer in its smallest unit.',
     notTime: 'Enter a date and time, for example 2026-01-31 14:00.',
     keyTwice: 'This key is used more than once.',
@@ -141,8 +149,6 @@ export default {
     endsMirror: 'stops mirroring permanently',
   },
   start: {
-    what: 'Account and name',
-    name: 'Consumer name',
     templates: 'Start from a template',
     paste: 'Start from a configuration',
     pasteHelp:
@@ -274,7 +280,9 @@ export default {
       json: 'JSON',
       kubernetes: 'Kubernetes',
       terraform: 'Terraform',
+      request: 'Request',
     },
+    noRequest: 'No request can be sent for this configuration.',
     missing: 'This format cannot express these settings, so the result will differ: {{fields}}.',
     byFile: 'The command uses a configuration file because the CLI has no flags for these settings: {{fields}}.',
     send: 'Apply',

@@ -126,11 +126,11 @@ export default {
     },
   },
   template: {
-    workers: '多客户端分摊',
-    patientWorkers: '多客户端分摊（带退避）',
-    reader: '顺序读取',
-    fromNowOn: '仅新消息',
-    oneAtATime: '固定客户端',
+    workers: '拉取：多客户端分摊',
+    patientWorkers: '拉取：多客户端分摊（带退避）',
+    reader: '拉取：顺序读取',
+    fromNowOn: '拉取：仅新消息',
+    oneAtATime: '拉取：固定客户端',
   },
   templateHelp: {
     workers: '客户端拉取消息并逐条确认。',

@@ -172,7 +172,12 @@ function linesOf(draft: unknown): readonly string[] {
 
 /** Splits a list of durations on spaces or commas. */
 export function wordsOf(draft: unknown): readonly string[] {
-  return typeof draft === 'string' ? draft.split(/[\s,;]+/).filter((word) => word !== '') : [];
+  return typeof draft === 'string'
+    ? draft
+        .split(/\s*[,;，、]\s*|\s+(?=[\d.+-])/)
+        .map((word) => word.trim())
+        .filter((word) => word !== '')
+    : [];
 }
 
 function isUnlimited(draft: unknown): boolean {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../../testing/property';
 import { count } from '../../base/count';
+import { wordsOf } from './draft';
 import { bytesText, durationText, parseBytes, parseCount, parseDuration, parseTimestamp } from './units';
 
 const value = <T>(read: { ok: true; value: T } | { ok: false; error: string }): T | string =>
@@ -14,6 +15,10 @@ describe('parsing sizes', () => {
     ['10G', 10_737_418_240],
     ['10GB', 10_000_000_000],
     ['1.5MiB', 1_572_864],
+    ['2 gigabytes', 2_000_000_000],
+    ['10Gi', 10_737_418_240],
+    ['512 bytes', 512],
+    ['512字节', 512],
     ['.5k', 512],
     ['1,000,000', 1_000_000],
     ['1_000', 1_000],
@@ -29,7 +34,9 @@ describe('parsing sizes', () => {
     ['GiB', 'notNumber'],
     ['ten', 'notNumber'],
     ['1e9', 'notNumber'],
-    ['1,00', 'notNumber'],
+    ['1,00', 'comma'],
+    ['1,5 GB', 'comma'],
+    ['1 constructor', 'unknownUnit'],
     ['10 XiB', 'unknownUnit'],
     ['0.5', 'notWhole'],
     ['0.1KiB', 'notWhole'],
@@ -54,6 +61,8 @@ describe('parsing counts', () => {
     ['1,000,000', 1_000_000],
     ['2.5M', 2_500_000],
     ['1k', 1_000],
+    ['2 million', 2_000_000],
+    ['10万', 100_000],
     ['18446744073709551615', 18_446_744_073_709_551_615n],
   ])('%s', (text, amount) => {
     expect(value(parseCount(text))).toBe(amount);
@@ -81,6 +90,15 @@ describe('parsing durations', () => {
     ['5µs', 5_000],
     ['5us', 5_000],
     ['1ns', 1],
+    ['7 days', 604_800_000_000_000],
+    ['1 Week', 604_800_000_000_000],
+    ['7天', 604_800_000_000_000],
+    ['1.5 hours', 5_400_000_000_000],
+    ['90 min', 5_400_000_000_000],
+    ['90 Minutes', 5_400_000_000_000],
+    ['1小时30分钟', 5_400_000_000_000],
+    ['1 day 12 hours', 129_600_000_000_000],
+    ['1 day and 12 hours', 129_600_000_000_000],
     ['0', 0],
     ['-1s', -1_000_000_000],
   ])('%s', (text, ns) => {
@@ -90,15 +108,24 @@ describe('parsing durations', () => {
   it.each([
     ['30', 'unitMissing'],
     ['1h30', 'unitMissing'],
-    ['1mo', 'unknownUnit'],
+    ['1mo', 'months'],
+    ['1 month', 'months'],
+    ['1 year 6 Months', 'months'],
+    ['3个月', 'months'],
+    ['1,5 hours', 'comma'],
+    ['2 fortnights', 'unknownUnit'],
     // The `nats` CLI reads this as a month.
-    ['1M', 'unknownUnit'],
+    ['1M', 'months'],
     ['.5ns', 'notWhole'],
     ['soon', 'notNumber'],
     ['', 'notNumber'],
     ['1h, 2h', 'notNumber'],
   ])('rejects %s: %s', (text, fault) => {
     expect(value(parseDuration(text))).toBe(fault);
+  });
+
+  it('keeps each number of a list with its unit', () => {
+    expect(wordsOf('1 second, 10 s;1m 2m ')).toEqual(['1 second', '10 s', '1m', '2m']);
   });
 
   it('formats a duration in its largest exact unit and round-trips it', () => {

@@ -4,13 +4,21 @@ import { minute, second } from '../schema/duration';
 import { bucketOf } from '../../base/bucket-names';
 import { bucketPath, bucketProblems, emptyBuckets, keyValueStream, objectStream } from './buckets';
 import { effectiveStream } from './effective';
-import { streamTemplates } from './templates';
+import { streamConfig } from './fields';
 
 describe('a key-value bucket', () => {
   const plain = { ...emptyBuckets.keyValue, name: 'CONFIG' };
 
   it('is the same stream that clients create for it', () => {
-    const template = streamTemplates.keyValue.make({ name: 'CONFIG', replicas: 1, origins: [] });
+    const template = streamConfig({
+      name: 'KV_CONFIG',
+      subjects: ['$KV.CONFIG.>'],
+      maxMsgsPerSubject: 1,
+      discard: 'new',
+      allowRollup: true,
+      denyDelete: true,
+      allowDirect: true,
+    });
     expect(keyValueStream(plain)).toEqual(template);
     expect(bucketOf(keyValueStream(plain).name)).toEqual({ kind: 'keyValue', name: 'CONFIG' });
   });

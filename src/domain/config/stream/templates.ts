@@ -67,22 +67,6 @@ export const streamTemplates = {
         allowRollup: true,
       }),
   },
-  /** A key-value bucket, with the name and layout that clients expect. */
-  keyValue: {
-    since: '2.9',
-    origins: 'none',
-    make: ({ name, replicas }) =>
-      streamConfig({
-        name: `KV_${name}`,
-        replicas,
-        subjects: [`$KV.${name}.>`],
-        maxMsgsPerSubject: 1,
-        discard: 'new',
-        allowRollup: true,
-        denyDelete: true,
-        allowDirect: true,
-      }),
-  },
   /** A read-only mirror of one stream, for another site or for local reads. */
   mirror: {
     since: '2.9',

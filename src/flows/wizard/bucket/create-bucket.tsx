@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { accountId, domainName, streamName } from '../../../domain/base/ids';
+import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import type { ConfigFields, ConfigOf } from '../../../domain/config/schema/field';
 import type { BucketKind } from '../../../domain/base/bucket-names';
 import {
@@ -13,85 +13,99 @@ import {
 } from '../../../domain/config/stream/buckets';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
+import { useFlows } from '../../../state/flows';
 import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
 import { useCluster } from '../../../state/use-rows';
 import { joinSentences } from '../../../ui/locale';
-import { Page } from '../../../ui/page';
-import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
 import { shownProblems } from '../form/problems';
 import { bucketSearch } from '../search';
-import { bucketSteps } from '../steps';
-import { AccountChoice } from '../stream/account-choice';
+import { plainSteps } from '../steps';
 import { Estimates } from '../stream/estimates';
+import { InAccount, type AccountStart } from '../stream/in-account';
 import { PlacementPreview } from '../stream/placement-preview';
+import { replicaWarnings } from '../stream/stream-check';
 import { StreamReview } from '../stream/stream-review';
-import { useStreamContext } from '../stream/use-stream-context';
 import { useNewForm } from '../use-new-form';
 import { usePlaceSearch } from '../use-place-search';
 import { WithDraftKeys } from '../with-draft-keys';
-import type { InitialConfig } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
 import { bucketFormTexts } from './bucket-form-text';
 
 /** Creates a key-value bucket or object store: `/c/$cluster/create/kv?account=…` and `/create/objects`. */
 export function CreateBucket({ kind }: { readonly kind: BucketKind }) {
   const { t } = useTranslation();
-  const cluster = useCluster();
   const [{ account, domain }, set] = usePlaceSearch(bucketSearch);
-  if (cluster === null) return null;
-  if (account === '')
-    return (
-      <Page title={t(`bucket-fields:title.${kind}`)} lead={t('wizard:chooseAccountBody')}>
-        <Panel title={t('wizard:account')}>
-          <AccountChoice cluster={cluster} account={account} domain={domain} onChoose={set} />
-        </Panel>
-      </Page>
-    );
-  const place = [domain, account].join('\n');
+  const title = t(`bucket-fields:title.${kind}`);
   return (
-    <WithDraftKeys what={kind} place={place} title={t(`bucket-fields:title.${kind}`)}>
-      {(keys) =>
-        kind === 'keyValue' ? (
-          <BucketWizard kind={kind} fields={keyValueFields} beginning={noKeys} streamOf={keyValueStream} keys={keys} />
-        ) : (
-          <BucketWizard kind={kind} fields={objectFields} beginning={noObjects} streamOf={objectStream} keys={keys} />
-        )
-      }
-    </WithDraftKeys>
+    <InAccount key={kind} title={title} account={account} domain={domain} onChoose={set}>
+      {(start) => (
+        <WithDraftKeys what={kind} place={[domain, account].join('\n')} title={title}>
+          {(keys) =>
+            kind === 'keyValue' ? (
+              <BucketWizard
+                kind={kind}
+                fields={keyValueFields}
+                empty={emptyBuckets.keyValue}
+                streamOf={keyValueStream}
+                start={start}
+                keys={keys}
+              />
+            ) : (
+              <BucketWizard
+                kind={kind}
+                fields={objectFields}
+                empty={emptyBuckets.objects}
+                streamOf={objectStream}
+                start={start}
+                keys={keys}
+              />
+            )
+          }
+        </WithDraftKeys>
+      )}
+    </InAccount>
   );
 }
-
-const noKeys = { config: emptyBuckets.keyValue, unknown: [] };
-const noObjects = { config: emptyBuckets.objects, unknown: [] };
 
 interface BucketWizardProps<F extends ConfigFields> {
   readonly kind: BucketKind;
   readonly fields: F;
-  readonly beginning: InitialConfig<F>;
+  readonly empty: ConfigOf<F>;
+  readonly start: AccountStart;
   readonly streamOf: (config: ConfigOf<F>) => StreamConfig;
   readonly keys: DraftKeys;
 }
 
-function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamOf, keys }: BucketWizardProps<F>) {
+function BucketWizard<F extends ConfigFields>({ kind, fields, empty, start, streamOf, keys }: BucketWizardProps<F>) {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [search, set] = usePlaceSearch(bucketSearch);
   const texts = useMemo(() => bucketFormTexts(t), [t]);
-  const wizard = useNewForm(fields, beginning, keys);
+  const { known, replicas, handed, choice } = start;
+  const beginning = useMemo(() => ({ config: { ...empty, replicas }, unknown: [] }), [empty, replicas]);
+  const wizard = useNewForm(fields, beginning, keys, handed);
+  const { KeyValueBucket, ObjectStore } = useFlows();
   const account = accountId(search.account);
   const domain = domainName(search.domain);
-  const known = useStreamContext(account, domain, null);
   const { config, faults, isDone } = wizard;
   const stream = useMemo(() => streamOf(config), [streamOf, config]);
   const problems = useMemo(
-    () => (isDone ? [] : shownProblems(t, fields, texts, faults, problemsOf(config, stream, known.context))),
+    () =>
+      isDone
+        ? []
+        : [
+            ...shownProblems(t, fields, texts, faults, problemsOf(config, stream, known.context)),
+            ...replicaWarnings(t, texts, stream, faults, known),
+          ],
     [t, fields, texts, faults, config, stream, known, isDone],
   );
   if (cluster === null) return null;
   const name = cluster.accounts.find(({ id }) => id === account)?.name ?? account;
+  const address = { domain, account, name: streamName(stream.name) };
+  const mayBrowse = (kind === 'keyValue' ? KeyValueBucket : ObjectStore) !== undefined;
   return (
     <WizardPage
       title={t(`bucket-fields:title.${kind}`)}
@@ -99,13 +113,14 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
         t('wizard:stream.lead', { account: shorten(literal(name), 40) }),
         ...(config['name'] === '' ? [] : [t('bucket-fields:made', { name: shorten(literal(stream.name), 60) })]),
       ])}
-      steps={bucketSteps}
+      steps={plainSteps}
       step={search.step}
       hrefOf={(step) => paths.createBucket(cluster.key, kind, { ...search, step })}
-      onStep={(step) => set({ step: step === 'review' ? step : 'essentials' })}
+      onStep={(step) => set({ step: step === 'start' ? 'essentials' : step })}
       wizard={wizard}
       frame={{ fields, texts, problems, locks: noLocks, version: known.context.version, isTouched: wizard.isTouched }}
-      essentials={Object.keys(fields)}
+      essentials={essentials.filter((field) => field in fields)}
+      place={choice(wizard.handOver)}
       gaps={known.gaps}
       start={null}
       review={
@@ -116,7 +131,8 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
           known={known}
           commandOf={(body) => ({ kind: 'streamCreate', account, domain, config: body })}
           onProgress={wizard.progress}
-          href={paths.stream(cluster.key, { domain, account, name: streamName(stream.name) })}
+          href={mayBrowse ? paths.bucket(cluster.key, kind, address) : paths.stream(cluster.key, address)}
+          stream={streamKey(domain, account, address.name)}
         />
       }
       aside={
@@ -129,6 +145,7 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, beginning, streamO
   );
 }
 
+const essentials = ['name', 'history', 'ttl', 'replicas', 'maxBytes', 'storage', 'description'];
 const noLocks = new Map<string, never>();
 
 /** Returns what servers and clients would reject, mapped to the bucket fields that cause it. */

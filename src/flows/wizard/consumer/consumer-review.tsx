@@ -1,12 +1,15 @@
 import type { Command } from '../../../domain/actions/commands/command';
-import { streamPlace, type StreamKey } from '../../../domain/base/ids';
+import { consumerName, streamPlace, type StreamKey } from '../../../domain/base/ids';
 import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import { consumerChanges } from '../../../domain/config/consumer/diff';
 import { effectiveConsumer } from '../../../domain/config/consumer/effective';
-import { consumerFields, nameOfConsumer, type ConsumerConfig } from '../../../domain/config/consumer/fields';
+import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
 import type { UnknownField } from '../../../domain/config/schema/read';
+import { useFlows } from '../../../state/flows';
+import { paths } from '../../../state/paths';
+import { useClusterKey } from '../../../state/use-page-search';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
@@ -26,18 +29,25 @@ interface ConsumerReviewProps {
   readonly context: ConsumerContext;
   readonly command: Command;
   readonly onProgress: (to: WizardProgress) => void;
-  readonly href: string;
 }
 
 /** Review step: the differences, the exports for other tools and the request. */
 export function ConsumerReview(props: ConsumerReviewProps) {
-  const { stream, config, unknown, leaveOut, context, command, onProgress, href } = props;
+  const { stream, config, unknown, leaveOut, context, command, onProgress } = props;
   const { t } = useTranslation();
   const { texts, problems } = useFormFrame();
   const { edited } = context;
-  const { name } = streamPlace(stream);
+  const cluster = useClusterKey();
+  const place = streamPlace(stream);
+  const consumer = consumerName(nameOfConsumer(config));
+  const href = paths.consumer(cluster, place, consumer);
+  const link = (
+    <ButtonLink href={href}>{t('wizard:consumer.open', { name: shorten(literal(consumer), 24) })}</ButtonLink>
+  );
+  const mayFetch = useFlows().ConsumerFetchScreen !== undefined && !isPush(config);
+  const screen = mayFetch ? { href: paths.fetch(cluster, place, consumer), link } : { href };
   const isRefused = problems.some(({ severity }) => severity === 'error');
-  const isNameless = nameOfConsumer(config) === '';
+  const isNameless = consumer === '';
   const effective = (one: ConsumerConfig) => effectiveConsumer(one, context);
   const differences =
     edited === null
@@ -52,16 +62,16 @@ export function ConsumerReview(props: ConsumerReviewProps) {
         differences={differences}
       />
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
-      <ExportsPanel exports={consumerExports(t, texts, name, config, unknown, edited !== null)} command={command} />
       <SendPanel
         command={command}
         refusal={isRefused ? t('wizard:problems.fix') : isNameless ? t('wizard:consumer.nameless') : null}
         onProgress={onProgress}
-        after={
-          <ButtonLink href={href} look="primary">
-            {t('wizard:consumer.open', { stream: shorten(literal(name), 40) })}
-          </ButtonLink>
-        }
+        after={link}
+        created={edited === null ? { stream, consumer, ...screen } : null}
+      />
+      <ExportsPanel
+        exports={consumerExports(t, texts, place.name, config, unknown, edited !== null)}
+        command={command}
       />
     </>
   );

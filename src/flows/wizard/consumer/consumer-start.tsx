@@ -1,9 +1,7 @@
 import { nameOfConsumer, type ConsumerConfig, type consumerFields } from '../../../domain/config/consumer/fields';
 import { consumerTemplates, type ConsumerTemplateName } from '../../../domain/config/consumer/templates';
-import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { useFormFrame } from '../form/frame';
-import { FieldGrid } from '../form/group-list';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
 import type { InitialConfig } from '../wizard-form';
@@ -13,15 +11,12 @@ interface ConsumerStartProps {
   readonly onStart: (beginning: InitialConfig<typeof consumerFields>) => void;
 }
 
-/** First step: a name, then a template or a pasted configuration. */
+/** Other ways to start: a template, which keeps the name and the filter, or a pasted configuration. */
 export function ConsumerStart({ typed, onStart }: ConsumerStartProps) {
   const { t } = useTranslation();
   const { version } = useFormFrame();
   return (
     <>
-      <Panel title={t('wizard:start.name')}>
-        <FieldGrid fields={['durableName']} />
-      </Panel>
       <TemplateCards
         version={version}
         cards={templateNames.map((id) => ({
@@ -31,7 +26,14 @@ export function ConsumerStart({ typed, onStart }: ConsumerStartProps) {
           help: t(`consumer-fields:templateHelp.${id}`),
           // The durable name also serves as the name, so the user enters only one.
           onChoose: () =>
-            onStart({ config: { ...consumerTemplates[id].make(nameOfConsumer(typed)), name: '' }, unknown: [] }),
+            onStart({
+              config: {
+                ...consumerTemplates[id].make(nameOfConsumer(typed)),
+                name: '',
+                filterSubject: typed.filterSubject,
+              },
+              unknown: [],
+            }),
         }))}
       />
       <PastePanel

@@ -10,7 +10,7 @@ import { jsonText } from '../../../domain/config/schema/json-text';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
 import { shownProblems } from '../form/problems';
-import { createSteps, editSteps, type WizardStep } from '../steps';
+import { createSteps, plainSteps, type WizardStep } from '../steps';
 import type { WizardForm } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
 import { consumerFormTexts } from './consumer-form-text';
@@ -36,7 +36,6 @@ interface ConsumerWizardProps {
   /** Wraps the review step. */
   readonly around?: (review: ReactNode) => ReactNode;
   readonly commandOf: (config: string) => Command;
-  readonly streamHref: string;
 }
 
 const plain = consumerConfig({ ackPolicy: 'explicit' });
@@ -44,7 +43,7 @@ const plain = consumerConfig({ ackPolicy: 'explicit' });
 /** Wizard for creating or editing a consumer. */
 export function ConsumerWizard(props: ConsumerWizardProps) {
   const { title, lead, stream, streamConfig, wizard, edited, step, hrefOf, onStep } = props;
-  const { start = null, notice, around, commandOf, streamHref } = props;
+  const { start = null, notice, around, commandOf } = props;
   const { t } = useTranslation();
   const texts = useMemo(() => consumerFormTexts(t), [t]);
   const { context, gaps } = useConsumerContext(stream, streamConfig, edited);
@@ -64,14 +63,13 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
       context={context}
       command={commandOf(jsonText(consumerSettings(config, unknown)))}
       onProgress={wizard.progress}
-      href={streamHref}
     />
   );
   return (
     <WizardPage
       title={title}
       lead={lead}
-      steps={edited === null ? createSteps : editSteps}
+      steps={edited === null ? createSteps : plainSteps}
       step={step}
       hrefOf={hrefOf}
       onStep={onStep}
@@ -95,22 +93,21 @@ export function ConsumerWizard(props: ConsumerWizardProps) {
   );
 }
 
-/** Fields of the first page, enough for most consumers. */
+/** Fields of the first page: enough for most consumers, plus those that this one started with. */
 function essentialsOf(config: ConsumerConfig): readonly string[] {
   return [
     'durableName',
-    'name',
-    'description',
-    'filterSubject',
-    'filterSubjects',
+    ...(config.durableName === '' && config.name !== '' ? ['name'] : []),
+    config.filterSubjects.length > 0 ? 'filterSubjects' : 'filterSubject',
+    ...(isPush(config) ? ['deliverSubject', 'deliverGroup'] : []),
     'deliverPolicy',
     'ackPolicy',
     'optStartSeq',
     'optStartTime',
     'ackWait',
     'maxDeliver',
-    'backoff',
+    ...(config.backoff.length > 0 ? ['backoff'] : []),
     'maxAckPending',
-    ...(isPush(config) ? ['deliverSubject', 'deliverGroup'] : []),
+    'description',
   ];
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import { consumerFields } from '../../../domain/config/consumer/fields';
+import { consumerFields, isPush } from '../../../domain/config/consumer/fields';
 import { defaults } from '../../../domain/config/schema/config';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { paths } from '../../../state/paths';
@@ -59,7 +59,9 @@ function Create({ stream, streamConfig, keys, title }: CreateProps) {
   return (
     <ConsumerWizard
       title={title}
-      lead={t('wizard:consumer.lead', { stream: shorten(literal(place.name), 60) })}
+      lead={t(isPush(wizard.config) ? 'wizard:consumer.push' : 'wizard:consumer.pull', {
+        stream: shorten(literal(place.name), 60),
+      })}
       stream={stream}
       streamConfig={first}
       wizard={wizard}
@@ -77,7 +79,6 @@ function Create({ stream, streamConfig, keys, title }: CreateProps) {
         />
       }
       commandOf={(config) => ({ kind: 'consumerCreate', stream, config })}
-      streamHref={paths.stream(cluster, place)}
     />
   );
 }

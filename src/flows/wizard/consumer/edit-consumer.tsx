@@ -88,7 +88,6 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
         config,
         present: jsonText(consumerSettings(present.config, present.unknown)),
       })}
-      streamHref={paths.stream(cluster, place)}
     />
   );
 }

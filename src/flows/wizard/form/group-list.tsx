@@ -52,7 +52,7 @@ export function GroupList({ elsewhere, search: text, onSearch: setText }: GroupL
 export function FieldGrid({ fields: shown }: { readonly fields: readonly string[] }) {
   const { fields } = useFormFrame();
   return (
-    <div className="grid gap-x-6 gap-y-4 @xl:grid-cols-2">
+    <div data-fields="" className="grid gap-x-6 gap-y-4 @xl:grid-cols-2">
       {shown.map((field) => (
         <div key={field} className={wide.has(fields[field]?.kind ?? '') ? 'min-w-0 @xl:col-span-2' : 'min-w-0'}>
           <FieldControl field={field} />

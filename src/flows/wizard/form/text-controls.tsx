@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import { TextArea, TextField } from '../../../ui/field';
+import { useTranslation } from '../../../ui/translate';
 import { literal } from '../../../widgets/literal';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
@@ -50,6 +51,7 @@ function suggestionsFor(typed: string, names: readonly string[]): readonly strin
 
 /** A list with one entry per line, so that fifty subjects can be pasted at once. */
 export function LinesControl(place: FormFieldSlot) {
+  const { t } = useTranslation();
   const { value, set } = useDraft(place.path);
   const notes = useNotes(place, true);
   const lines = textOf(value).split('\n').length;
@@ -57,7 +59,7 @@ export function LinesControl(place: FormFieldSlot) {
     <TextArea
       label={place.label}
       configKey={notes.configKey}
-      hint={<NoteLines notes={notes} />}
+      hint={<NoteLines notes={notes.isLocked ? notes : { ...notes, lines: [...notes.lines, t('wizard:newLine')] }} />}
       error={notes.error}
       mono
       rows={Math.min(Math.max(lines + 1, 2), 10)}

@@ -22,6 +22,7 @@ import { WithDraftKeys } from '../with-draft-keys';
 import { WithInitialData } from '../with-initial-data';
 import { streamFormTexts } from './stream-form-text';
 import { StreamWizard } from './stream-wizard';
+import { useStreamContext } from './use-stream-context';
 
 /** Edits a stream: `/c/$cluster/streams/$account/$stream/edit`. */
 export function EditStream({ stream }: { readonly stream: StreamKey }) {
@@ -81,6 +82,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
     // oxlint-disable-next-line react-hooks/exhaustive-deps
     [present, members, consumers, stored],
   );
+  const known = useStreamContext(place.account, place.domain, edited);
   return (
     <StreamWizard
       title={title}
@@ -88,7 +90,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
       account={place.account}
       domain={place.domain}
       wizard={wizard}
-      edited={edited}
+      known={known}
       notice={<OldDraft fields={streamFields} texts={texts} keys={keys} wizard={wizard} />}
       around={(review) => (
         <RefetchConfig

@@ -12,28 +12,43 @@ export function checkStream(
   texts: FormTexts,
   config: StreamConfig,
   faults: readonly DraftFault[],
-  { context, hasAllStreams }: KnownContext,
+  known: KnownContext,
 ): readonly ShownProblem[] {
+  const { context, hasAllStreams } = known;
   const found = validateStream(config, context);
   // A missing upstream can be reported only if all streams are known.
-  const known = hasAllStreams ? found : found.filter(({ rule }) => rule !== 'originMissing');
-  return shownProblems(t, streamFields, texts, faults, known);
+  const sure = hasAllStreams ? found : found.filter(({ rule }) => rule !== 'originMissing');
+  return [...shownProblems(t, streamFields, texts, faults, sure), ...replicaWarnings(t, texts, config, faults, known)];
 }
 
-/** Fields of the first page: enough for most streams, plus those that the chosen kind requires. */
-export function essentialsOf({ mirror, sources }: StreamConfig): readonly string[] {
+/** Warns of a new R1 stream or bucket where it could be replicated. Servers accept it, so it is not one of their rules. */
+export function replicaWarnings(
+  t: Translate,
+  texts: FormTexts,
+  config: StreamConfig,
+  faults: readonly DraftFault[],
+  { context, replicas }: KnownContext,
+): readonly ShownProblem[] {
+  const isRead = !faults.some(({ path }) => path === 'replicas');
+  if (context.edited !== null || replicas !== 3 || config.replicas > 1 || !isRead) return [];
+  const [place, text] = [texts.label('replicas'), t('wizard:unreplicated')];
+  return [{ id: 'replicas single', severity: 'warning', paths: ['replicas'], place, text, code: null }];
+}
+
+/** Fields of the first page: enough for most streams, plus those that the chosen kind relies on. */
+export function essentialsOf({ mirror, sources, discard, maxMsgsPerSubject }: StreamConfig): readonly string[] {
   return [
     'name',
-    'description',
     ...(mirror === null ? ['subjects'] : ['mirror']),
     ...(sources.length > 0 ? ['sources'] : []),
-    'retention',
-    'discard',
-    'storage',
-    'replicas',
     'maxAge',
+    'replicas',
     'maxBytes',
     'maxMsgs',
-    'maxMsgsPerSubject',
+    'retention',
+    'storage',
+    ...(discard === 'old' ? [] : ['discard']),
+    ...(maxMsgsPerSubject === 'unlimited' ? [] : ['maxMsgsPerSubject']),
+    'description',
   ];
 }

@@ -1,4 +1,5 @@
 import type { Command } from '../../../domain/actions/commands/command';
+import type { StreamKey } from '../../../domain/base/ids';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
 import { jsonText } from '../../../domain/config/schema/json-text';
@@ -18,6 +19,7 @@ import { SendPanel } from '../send-panel';
 import { UnknownFieldsNotice } from '../unknown-fields-notice';
 import type { WizardProgress } from '../wizard-form';
 import { streamExports } from './stream-exports';
+import { streamFormTexts } from './stream-form-text';
 import type { KnownContext } from './use-stream-context';
 
 interface StreamReviewProps {
@@ -30,12 +32,24 @@ interface StreamReviewProps {
   readonly onProgress: (to: WizardProgress) => void;
   /** The URL of the existing or future stream. */
   readonly href: string;
+  readonly stream: StreamKey;
 }
 
 /** Review step: the differences, the exports for other tools and the request. */
-export function StreamReview({ config, unknown, leaveOut, known, commandOf, onProgress, href }: StreamReviewProps) {
+export function StreamReview({
+  config,
+  unknown,
+  leaveOut,
+  known,
+  commandOf,
+  onProgress,
+  href,
+  stream,
+}: StreamReviewProps) {
   const { t } = useTranslation();
-  const { texts, problems } = useFormFrame();
+  const { problems } = useFormFrame();
+  // The form may be that of a bucket, whose fields are not these.
+  const texts = streamFormTexts(t);
   const { edited, version } = known.context;
   const effective = (one: StreamConfig) => effectiveIn(known.context, one);
   const differences =
@@ -52,17 +66,18 @@ export function StreamReview({ config, unknown, leaveOut, known, commandOf, onPr
         differences={differences}
       />
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
-      <ExportsPanel exports={streamExports(t, texts, config, unknown, edited !== null)} command={command} />
       <SendPanel
         command={command}
         refusal={isRefused(problems) ? t('wizard:problems.fix') : null}
         onProgress={onProgress}
+        created={edited === null ? { stream, href } : null}
         after={
           <ButtonLink href={href} look="primary">
             {t('wizard:stream.open', { name: shorten(literal(config.name), 40) })}
           </ButtonLink>
         }
       />
+      <ExportsPanel exports={streamExports(t, texts, config, unknown, edited !== null)} command={command} />
     </>
   );
 }

@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react';
 import type { StreamConfig, streamFields } from '../../../domain/config/stream/fields';
 import { streamTemplates, type Template, type TemplateName } from '../../../domain/config/stream/templates';
 import { paths } from '../../../state/paths';
@@ -10,7 +9,6 @@ import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { literal, shorten } from '../../../widgets/literal';
 import { useFormFrame } from '../form/frame';
-import { FieldGrid } from '../form/group-list';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
 import type { InitialConfig } from '../wizard-form';
@@ -18,28 +16,21 @@ import type { InitialConfig } from '../wizard-form';
 interface StreamStartProps {
   readonly account: string;
   readonly domain: string;
-  /** The account and domain picker, shown next to the name. */
-  readonly place: ReactNode;
   /** A replica count that suits the cluster's size. */
   readonly replicas: number;
-  /** The name as typed. */
+  /** The name and the subjects as typed. */
   readonly name: string;
+  readonly subjects: StreamConfig['subjects'];
   readonly onStart: (beginning: InitialConfig<typeof streamFields>) => void;
 }
 
-/** First step: a name, then a template, a pasted configuration or an existing stream. */
-export function StreamStart({ account, domain, place, replicas, name, onStart }: StreamStartProps) {
+/** Other ways to start: a template, a pasted configuration or an existing stream. */
+export function StreamStart({ account, domain, replicas, name, subjects, onStart }: StreamStartProps) {
   const { t } = useTranslation();
   const { version } = useFormFrame();
   const cluster = useClusterKey();
   return (
     <>
-      <Panel title={t('wizard:start.what')}>
-        <div className="flex flex-col gap-4">
-          {place}
-          <FieldGrid fields={['name']} />
-        </div>
-      </Panel>
       <TemplateCards
         version={version}
         cards={templateNames.map((id) => ({
@@ -47,7 +38,7 @@ export function StreamStart({ account, domain, place, replicas, name, onStart }:
           since: streamTemplates[id].since,
           name: t(`stream-fields:template.${id}`),
           help: t(`stream-fields:templateHelp.${id}`),
-          onChoose: () => onStart({ config: filled(streamTemplates[id], name, replicas), unknown: [] }),
+          onChoose: () => onStart({ config: filled(streamTemplates[id], name, subjects, replicas), unknown: [] }),
         }))}
       />
       <Panel title={t('bucket-fields:start')}>
@@ -77,12 +68,12 @@ const templateNames = Object.keys(streamTemplates).filter((id): id is TemplateNa
 /** Placeholder for a name that has not been typed yet. */
 const blankName = 'NAME';
 
-/** Fills a template with the typed name. Without a name, the fields derived from it stay empty. */
-function filled(template: Template, typed: string, replicas: number): StreamConfig {
-  const name = typed.trim().replace(/^KV_/, '');
+/** Fills a template with the typed name and subjects. Without a name, the fields derived from it stay empty. */
+function filled(template: Template, typed: string, subjects: StreamConfig['subjects'], replicas: number): StreamConfig {
+  const name = typed.trim();
   const config = template.make({ name: name === '' ? blankName : name, replicas, origins: [''] });
-  if (name !== '') return config;
-  return { ...config, name: config.name.replace(blankName, ''), subjects: [] };
+  const derived = name === '' ? [] : config.subjects;
+  return { ...config, name, subjects: subjects.length > 0 && template.origins === 'none' ? subjects : derived };
 }
 
 /** Maximum streams in the list. Each stream's page also has its own duplicate button. */

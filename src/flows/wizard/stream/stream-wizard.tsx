@@ -1,12 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
 import type { Command } from '../../../domain/actions/commands/command';
-import type { AccountId, DomainName } from '../../../domain/base/ids';
+import { streamKey, streamName, type AccountId, type DomainName } from '../../../domain/base/ids';
 import { locksOf } from '../../../domain/config/form/field-locks';
-import type { EditedStream } from '../../../domain/config/stream/context';
 import { effectiveIn } from '../../../domain/config/stream/effective';
 import { streamConfig, streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
-import { createSteps, editSteps, type WizardStep } from '../steps';
+import { createSteps, plainSteps, type WizardStep } from '../steps';
 import type { WizardForm } from '../wizard-form';
 import { WizardPage } from '../wizard-page';
 import { Estimates } from './estimates';
@@ -15,7 +14,7 @@ import { checkStream, essentialsOf } from './stream-check';
 import { streamFormTexts } from './stream-form-text';
 import { StreamReview } from './stream-review';
 import { upstreamSuggestions } from './upstream-suggestions';
-import { useStreamContext } from './use-stream-context';
+import type { KnownContext } from './use-stream-context';
 
 interface StreamWizardProps {
   readonly title: string;
@@ -23,13 +22,13 @@ interface StreamWizardProps {
   readonly account: AccountId;
   readonly domain: DomainName;
   readonly wizard: WizardForm<typeof streamFields>;
-  /** `null` when creating. */
-  readonly edited: EditedStream | null;
+  readonly known: KnownContext;
   readonly step: WizardStep;
   readonly hrefOf: (step: WizardStep) => string;
   readonly onStep: (step: WizardStep) => void;
   /** The start step, if there is one. */
   readonly start?: ReactNode;
+  readonly place?: ReactNode;
   readonly notice?: ReactNode;
   /** Wraps the review step. */
   readonly around?: (review: ReactNode) => ReactNode;
@@ -41,13 +40,13 @@ const plain = streamConfig({ name: 'S' });
 
 /** Wizard for creating or editing a stream. */
 export function StreamWizard(props: StreamWizardProps) {
-  const { title, lead, account, domain, wizard, edited, step, hrefOf, onStep } = props;
+  const { title, lead, account, domain, wizard, known, step, hrefOf, onStep } = props;
   const { start = null, notice, around, commandOf, streamHref } = props;
   const { t } = useTranslation();
   const texts = useMemo(() => streamFormTexts(t), [t]);
-  const known = useStreamContext(account, domain, edited);
   const { config, faults, unknown, isDone } = wizard;
   const { context } = known;
+  const { edited } = context;
   const problems = useMemo(
     () => (isDone ? [] : checkStream(t, texts, config, faults, known)),
     [t, texts, config, faults, known, isDone],
@@ -65,13 +64,14 @@ export function StreamWizard(props: StreamWizardProps) {
       commandOf={commandOf}
       onProgress={wizard.progress}
       href={streamHref(config)}
+      stream={streamKey(domain, account, streamName(config.name))}
     />
   );
   return (
     <WizardPage
       title={title}
       lead={lead}
-      steps={edited === null ? createSteps : editSteps}
+      steps={edited === null ? createSteps : plainSteps}
       step={step}
       hrefOf={hrefOf}
       onStep={onStep}
@@ -89,6 +89,7 @@ export function StreamWizard(props: StreamWizardProps) {
       }}
       essentials={essentialsOf(wizard.base)}
       gaps={known.gaps}
+      place={props.place}
       start={start}
       review={around?.(review) ?? review}
       aside={

@@ -3,6 +3,7 @@ import type { AccountId, DomainName } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
+import { suggestedReplicas } from '../../../domain/config/stream/suggested-replicas';
 import { useAccountQuery, type AccountQueryResult } from '../../../state/use-account-query';
 import { useStatus } from '../../../state/use-engine-state';
 import { useServers } from '../../../state/use-rows';
@@ -20,6 +21,8 @@ export interface KnownContext {
   readonly context: StreamContext;
   /** Whether all of the account's streams were read, so that a missing one does not exist. */
   readonly hasAllStreams: boolean;
+  /** The replicas that suit a new stream; `null` until what decides them has been read or has failed. */
+  readonly replicas: number | null;
   /** Sentences describing what could not be checked. */
   readonly gaps: readonly string[];
 }
@@ -51,8 +54,10 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
       room: rows.length === 0 || isTenant ? null : room,
       edited,
     };
+    const isRead = servers.loaded && limits !== null && (!isTenant || streams !== null);
     return {
       context,
+      replicas: isRead ? suggestedReplicas(context, rows.filter((row) => row.domain === domain).length) : null,
       hasAllStreams: streams?.ok === true && streams.value.complete,
       gaps: [
         ...streamGaps(t, streams),
