@@ -325,6 +325,6 @@ test(
     await expect(frame.getByTestId('stream-title')).toHaveText('FRAMED');
     await expect(frame.getByText('Open the console in its own tab to make changes.')).toBeVisible();
     await expect(frame.getByRole('link', { name: 'Edit…' })).toHaveCount(0);
-    await expect(frame.getByRole('button', { name: /…$/ }).filter({ hasText: /Delete|Purge/ })).toHaveCount(0);
+    await expect(frame.getByRole('button', { name: 'Actions', exact: true })).toHaveCount(0);
   },
 );
