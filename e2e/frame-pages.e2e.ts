@@ -72,7 +72,7 @@ test('a tenant is not told to repair a server', async ({ page }) => {
   try {
     const finding = frame.getByTestId('finding').filter({ hasText: 'n3 is not responding' });
     await expect(finding).toContainText('Only whoever runs the cluster can repair this.');
-    await finding.getByRole('link').click();
+    await finding.getByRole('link').first().click();
     await expect(frame.getByTestId('incident-guide')).toContainText('Tell them if it lasts');
 
     // A guide that the host opens leaves the focus in the host.

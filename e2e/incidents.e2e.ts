@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expectCleanInBothThemes } from './support/axe';
-import { openDemo, openHealthy } from './support/console';
+import { goTo, openDemo, openHealthy } from './support/console';
 import { actorName, isServiceMode } from './support/mode';
 import { expect, test } from './support/test';
 import { heal, startWorld, type World } from './support/world';
@@ -28,9 +28,22 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   const guide = page.getByTestId('incident-guide');
   await expect(guide.getByRole('heading', { level: 2 })).toBeFocused();
   await expect(guide.getByRole('link', { name: 'ORDERS / RETURNS' })).toBeVisible();
-  await expect(guide).toContainText('same server name and data directory');
+  await expect(guide.getByTestId('likely-cause')).toContainText('The process has ended');
+  await expect(guide.getByTestId('guide-step').last()).toContainText(/same server name.*systemctl restart nats-server/);
+  await guide.getByLabel('How the servers are run').selectOption('Docker');
   await expect(guide.getByTestId('recovery-check').first()).toHaveAttribute('data-state', 'open');
   await expectCleanInBothThemes(page);
+
+  // The pages concerned lead to the same guide, beside them. Each consequence has its own.
+  await guide.getByRole('link', { name: 'ORDERS / RETURNS' }).click();
+  await expect(guide).toBeHidden();
+  await page.getByTestId('incident-banner').getByRole('link', { name: 'Open guide' }).click();
+  await expect(guide).toContainText('docker restart n3');
+  await guide.getByRole('link', { name: 'unavailable, no replica left' }).click();
+  await expect(guide.getByRole('heading', { level: 2 })).toHaveText(/ unavailable$/);
+  await expect(page).toHaveURL(/streams\/ORDERS\/RETURNS\?incident=.*&finding=/);
+  await goTo(page, 'overview');
+  await problems(page).getByRole('link').click();
 
   await guide.getByRole('button', { name: 'Acknowledge' }).click();
   await expect(problems(page)).toContainText(new RegExp(`Acknowledged .* by ${actorName()}`));
@@ -57,7 +70,11 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await expect(badge(page)).toBeVisible();
   await heal(world.cluster);
   await expect(guide).toHaveAttribute('data-phase', 'resolved', settled);
-  await expect(guide.locator('[data-testid="recovery-check"][data-state="done"]')).toHaveCount(3);
+  await expect(guide.getByTestId('recovery-check').filter({ hasText: 'available' })).toHaveAttribute(
+    'data-state',
+    'done',
+  );
+  await expect(guide.locator('[data-testid="recovery-check"]:not([data-state="done"])')).toHaveCount(0);
   await guide.getByRole('heading', { level: 2 }).press('Escape');
   await expect(page.getByTestId('resolved-incident').getByRole('link')).toBeFocused();
 });

@@ -47,12 +47,16 @@ test('the header stays in place on every tab and in every state, and a blocked p
     await expect(tabs.locator('[aria-current]')).toContainText(name);
     await expect.poll(places).toEqual(before);
   }
+  const header = page.getByRole('main').locator('header').first();
+  const headerBefore = await header.boundingBox();
   const lost = await page
     .locator('[data-testid="copy-row"]:not([data-server="n1"])')
     .evaluateAll((rows) => rows.slice(0, 2).map((row) => row.getAttribute('data-server') ?? ''));
   for (const name of lost) nodeOf(world.server.cluster, name).up = false;
   for (const name of lost) await expect(copyRow(page, name)).toHaveAttribute('data-presence', 'silent');
-  expect(await places()).toEqual(before);
+  // The incident's banner comes below it.
+  expect(await header.boundingBox()).toEqual(headerBefore);
+  expect(await actionsButton(page).boundingBox()).toEqual(before[0]);
 
   await goTo(page, `${orders}?action=remove-peer`);
   const dialog = page.getByRole('dialog');

@@ -78,7 +78,7 @@ test('the frame', async ({ page, context }) => {
 
     await page.getByRole('link', { name: 'Overview' }).click();
     await world.cluster.kill('n3');
-    await frame.getByTestId('finding').first().getByRole('link').click();
+    await frame.getByTestId('finding').first().getByRole('link').first().click();
     await expect(frame.getByTestId('incident-guide')).toBeVisible();
     await inBothThemes('incident');
     await service.stop();

@@ -51,6 +51,7 @@ import {
   TopologyPage,
   WithTranslations,
 } from './screens';
+import { WithGuide } from './shell/with-guide';
 
 /**
  * All three documents share these routes. Search parameters stay plain strings so that URLs can be written by hand;
@@ -58,8 +59,16 @@ import {
  */
 export function makeRouter(root: () => ReactNode, history: RouterHistory = createHashHistory()) {
   const rootRoute = createRootRoute({ component: root, notFoundComponent: NotFound });
-  const at = (path: string, component: () => ReactNode) =>
-    createRoute({ getParentRoute: () => rootRoute, path, component });
+  const at = (path: string, Screen: () => ReactNode) =>
+    createRoute({
+      getParentRoute: () => rootRoute,
+      path,
+      component: () => (
+        <WithGuide>
+          <Screen />
+        </WithGuide>
+      ),
+    });
   const routeTree = rootRoute.addChildren([
     at('/', Home),
     at('/connect', Home),

@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
-import type { ReactNode } from 'react';
+import { useContext, type ReactNode } from 'react';
 import { TableHostContext, useTableHost } from './data-table/table-context';
+import { PageBannerContext } from './page-banner';
 
 export interface PageProps {
   readonly title: ReactNode;
@@ -17,6 +18,7 @@ export interface PageProps {
 /** The shared layout of all screens, so that the title is in the same position everywhere. */
 export function Page({ title, lead, actions, fill = false, isSteady = false, children }: PageProps) {
   const [host, slotRef] = useTableHost(false);
+  const banner = useContext(PageBannerContext);
   return (
     <div
       className={clsx(
@@ -41,6 +43,7 @@ export function Page({ title, lead, actions, fill = false, isSteady = false, chi
           </div>
           {isSteady && <p className="min-h-[3lh] basis-full text-text-2 @lg:min-h-[2lh] @5xl:min-h-lh">{lead}</p>}
         </header>
+        {banner}
         {children}
       </TableHostContext>
     </div>

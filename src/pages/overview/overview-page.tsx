@@ -1,14 +1,12 @@
-import { clsx } from 'clsx';
 import * as v from 'valibot';
-import { isKnownWhenDisconnected, isDegraded, type Incident } from '../../domain/cluster/diagnosis/incident';
+import { isDegraded } from '../../domain/cluster/diagnosis/incident';
 import type { ClusterRow } from '../../engine/protocol';
-import { useStaleness } from '../../state/use-engine-state';
 import { useFlows } from '../../state/flows';
 import { useIncidents } from '../../state/use-incidents';
 import { usePageSearch } from '../../state/use-page-search';
 import { useMay } from '../../state/use-person';
 import { useCluster, useServers } from '../../state/use-rows';
-import { defaultRange, useTrendCharts } from '../../state/use-trend-charts';
+import { useTrendCharts } from '../../state/use-trend-charts';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -16,9 +14,8 @@ import { RangeSwitch } from '../../widgets/trends/range-switch';
 import { RecordingNote } from '../../widgets/trends/trend-chart';
 import { Reasons, Verdict } from './headline';
 import { HistoryPanel } from './history-panel';
-import { IncidentGuide } from './incidents/incident-guide';
 import { ProblemList, QuietLists } from './incidents/incident-lists';
-import type { IncidentRowsProps } from './incidents/incident-rows';
+import { useIsCurrent } from './incidents/use-is-current';
 import { MetaPanel } from './meta-panel';
 import { ServersPanel } from './servers-panel';
 import { Tiles } from './tiles';
@@ -35,51 +32,21 @@ export function OverviewPage() {
       </Page>
     );
   }
-  return <WithGuide cluster={cluster} />;
+  return <Overview cluster={cluster} />;
 }
 
 const search = v.object({ incident: v.fallback(v.string(), '') });
 
-/** The guide stands beside the page, or takes its place where there is no room for both. */
-function WithGuide({ cluster }: { readonly cluster: ClusterRow }) {
-  const [{ incident: selected }, set] = usePageSearch(search);
-  const { rows, loaded } = useIncidents();
-  const isEngineLost = useStaleness() === 'engine';
-  const isCurrent = (one: Incident) => cluster.link === 'live' || (!isEngineLost && isKnownWhenDisconnected(one));
-  const incident = rows.find(({ id }) => id === selected);
-  const isOpen = selected !== '' && loaded;
-  return (
-    <div className={clsx('@container', isOpen && 'flex h-full')}>
-      <div className={clsx(isOpen && 'hidden min-w-0 flex-1 overflow-y-auto @5xl:block')}>
-        <Overview cluster={cluster} incidents={rows} selected={selected} isCurrent={isCurrent} />
-      </div>
-      {isOpen && (
-        <IncidentGuide
-          incident={incident}
-          isLive={incident !== undefined && isCurrent(incident)}
-          onClose={() => {
-            // The link is hidden until the page has been rendered without the guide.
-            const link = document.querySelector<HTMLElement>('a[aria-current="true"][href*="incident="]');
-            set({ incident: '' });
-            requestAnimationFrame(() => link?.focus());
-          }}
-        />
-      )}
-    </div>
-  );
-}
-
-interface OverviewProps extends Pick<IncidentRowsProps, 'incidents' | 'selected' | 'isCurrent'> {
-  readonly cluster: ClusterRow;
-}
-
-function Overview({ cluster, ...props }: OverviewProps) {
+function Overview({ cluster }: { readonly cluster: ClusterRow }) {
+  const [{ incident: selected }] = usePageSearch(search);
+  const incidents = useIncidents().rows;
+  const isCurrent = useIsCurrent();
   const { tenant, accounts } = cluster;
   const servers = useServers();
   const { onRange, ...chart } = useTrendCharts(tenant === undefined ? 'cluster' : 'account', tenant ?? '');
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
-  const listed = { ...props, range: range === defaultRange ? '' : range };
+  const listed = { incidents, selected, isCurrent };
   const hasWebhook = useMay('webhookStatus');
   // A tenant learns of a meta group's trouble from the verdict.
   const metas = tenant === undefined ? cluster.metas : [];

@@ -1,4 +1,4 @@
-/** Incidents on the overview, and their guide. */
+/** Incidents, their banners and their guide. */
 export default {
   problems: 'Problems',
   advice: 'Advice ({{count}})',
@@ -17,7 +17,58 @@ export default {
     title: 'This incident is not listed',
     body: 'It was resolved more than five minutes ago, or Conclave has just connected and has not found it yet. Past outages are listed under Activity.',
   },
-  guide: { evidence: 'Evidence', impact: 'Impact', steps: 'Do now', avoid: 'Avoid', recovery: 'Recovery' },
+  openGuide: 'Open guide',
+  partOf: 'Part of the incident: {{title}}',
+  brief: {
+    streamUnreachable: 'unavailable, no replica left',
+    streamNoQuorum: 'unavailable, quorum lost',
+    streamLeaderless: 'unavailable, no leader',
+    streamReduced: 'under-replicated, still available',
+    consumerUnavailable: 'cannot deliver',
+  },
+  cause: {
+    serverStopped: 'It was shut down cleanly',
+    serverUnheard: 'It is cut off from part of the cluster',
+    meshed: 'The other servers still reach each other.',
+    closed: {
+      verdict: 'The process has ended',
+      routes_one: 'Its route to {{count}} server closed at once.',
+      routes_other: 'Its routes to {{count}} servers closed at once.',
+      doubt: 'A firewall or proxy that closes all its connections looks the same.',
+    },
+    open: {
+      verdict: 'The process is frozen',
+      routes_one: '{{count}} server still has an open route to it.',
+      routes_other: '{{count}} servers still have open routes to it.',
+      doubt: 'A host that has lost power, or a network that drops all its packets, looks the same.',
+    },
+    closedLater: {
+      verdict: 'The process froze, or its host became unreachable',
+      routes_one: 'Its route to {{count}} server stayed open at first, and has closed since.',
+      routes_other: 'Its routes to {{count}} servers stayed open at first, and have closed since.',
+      doubt: 'Check on its host whether the process still exists.',
+    },
+    unknown: {
+      verdict: 'It may be down, frozen or cut off',
+      doubt: 'Conclave has not seen what became of its routes when it stopped responding, so it cannot tell which.',
+    },
+  },
+  repaired: {
+    waiting: 'Repair carried out at {{time}}. Waiting for newer data to see whether it helped.',
+    helped: 'The repair at {{time}} helped. No longer found: {{title}}',
+    helpedSome: 'The repair at {{time}} helped in part: fewer are affected than before. Continue with the others.',
+    didNotHelp: 'The repair at {{time}} has not helped so far. Newer data still shows: {{title}}',
+    unknown: 'Whether the repair at {{time}} helped is unknown until Conclave is connected again.',
+  },
+  summary: { copy: 'Copy summary', label: 'Summary to copy', stale: 'not current: Conclave is disconnected' },
+  guide: {
+    cause: 'Likely cause',
+    evidence: 'Evidence',
+    impact: 'Impact',
+    steps: 'Do now',
+    avoid: 'Avoid',
+    recovery: 'Recovery',
+  },
   host: { label: 'How the servers are run', systemd: 'systemd', docker: 'Docker', kubernetes: 'Kubernetes' },
   command: 'Command',
   forProvider: {
@@ -26,9 +77,11 @@ export default {
     some: 'Any step on a server is for whoever runs the cluster.',
   },
   recovery: {
-    cause: 'Cause cleared',
+    cause: 'No longer found: {{title}}',
+    available: '{{names}} available',
+    allAvailable: 'All affected streams available',
     server: '{{server}} back in service',
-    consequences: 'Consequences cleared',
+    consequences: 'Other consequences cleared',
     replicas: 'Replicas on {{server}} in sync',
     done: 'yes',
     open: 'not yet',

@@ -19,6 +19,8 @@ export interface Finding {
   /** When the problem began if the data shows that, else when it was first seen. */
   readonly firstSeen: LocalMs;
   readonly lastSeen: LocalMs;
+  /** When the evidence was received, if it is polled less often than the rule runs. */
+  readonly asOf?: LocalMs;
   /** `quiet`: recovered, but not for long enough to be cleared. */
   readonly phase: 'open' | 'quiet';
 }

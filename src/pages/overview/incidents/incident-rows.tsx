@@ -1,16 +1,17 @@
 import { clsx } from 'clsx';
-import { ChevronRight } from 'lucide-react';
+import { Ban, ChevronRight } from 'lucide-react';
 import { compareSeverity } from '../../../domain/cluster/diagnosis/finding';
 import { isSetAside, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { paths } from '../../../state/paths';
-import { useClusterKey } from '../../../state/use-page-search';
+import { ButtonLink } from '../../../ui/button';
 import { formatMoment } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { Message } from '../../../ui/message';
 import { useTranslation } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
+import { describeFinding } from '../../../widgets/findings/finding-text';
 import { incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
 import { formatAge } from '../../../widgets/format';
+import { useGuideHref } from './use-guide-href';
 import { useIsProviders } from './use-is-providers';
 
 export interface IncidentRowsProps {
@@ -19,8 +20,6 @@ export interface IncidentRowsProps {
   readonly isCurrent: (incident: Incident) => boolean;
   /** The id of the incident whose guide is open. */
   readonly selected: string;
-  /** The chart's range, which opening a guide keeps. */
-  readonly range: string;
 }
 
 const phases: readonly Incident['phase'][] = ['open', 'recovering', 'resolved'];
@@ -52,16 +51,18 @@ export function IncidentRows({ incidents, className, ...shown }: IncidentRowsPro
 
 type RowProps = Omit<IncidentRowsProps, 'incidents'> & { readonly incident: Incident; readonly isFirst: boolean };
 
-function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
+function Row({ incident, isFirst, isCurrent, selected }: RowProps) {
   const isLive = isCurrent(incident);
   const { t } = useTranslation();
-  const cluster = useClusterKey();
+  const href = useGuideHref()(incident.id);
   const { id, phase, severity, triage } = incident;
   const lead = leadFinding(incident);
   const { title, detail, firstStep } = summariseIncident(t, incident);
-  const step = useIsProviders(incident) ? t('incidents:forProvider.all') : firstStep;
+  const isProviders = useIsProviders(incident);
+  const step = isProviders ? t('incidents:forProvider.all') : firstStep;
   const tone = incidentTone(incident, isLive);
   const isAdvice = severity === 'advice';
+  const isNext = phase === 'open' && isFirst && !isAdvice && triage === null;
   return (
     <li
       data-testid={testIdOf(incident)}
@@ -70,7 +71,7 @@ function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
       data-state={tone}
       data-as-of={lead.lastSeen}
       className={clsx(
-        'relative flex items-center gap-3 border-b border-line px-3 py-1.5 last:border-b-0 hover:bg-raised',
+        'relative flex flex-wrap items-center gap-x-3 border-b border-line px-3 py-1.5 last:border-b-0 hover:bg-raised',
         id === selected && 'bg-raised shadow-[inset_2px_0_0_var(--color-accent)]',
       )}
     >
@@ -83,14 +84,20 @@ function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
       )}
       <span className="min-w-0 flex-1 wrap-anywhere">
         <a
-          href={paths.overview(cluster, { incident: id, range })}
+          href={href}
           aria-current={id === selected ? 'true' : undefined}
           className={clsx('after:absolute after:inset-0', phase === 'open' ? 'type-strong' : 'text-text-2')}
         >
           {title}
         </a>
         {phase === 'open' && <span className="block text-text-2">{detail}</span>}
-        {phase === 'open' && isFirst && !isAdvice && triage === null && <span className="block">{step}</span>}
+        {isNext && <span className="block">{step}</span>}
+        {isNext && !isProviders && (
+          <span className="flex gap-2 sm:hidden">
+            <Ban size={14} aria-hidden className="mt-0.75 shrink-0 text-crit" />
+            {describeFinding(t, lead).avoid}
+          </span>
+        )}
         {triage !== null && <span className="type-small block text-text-2">{triageText(t, triage)}</span>}
       </span>
       {!isAdvice && (
@@ -102,6 +109,13 @@ function Row({ incident, isFirst, isCurrent, selected, range }: RowProps) {
         </span>
       )}
       <ChevronRight size={14} aria-hidden className="shrink-0 text-text-3" />
+      {isNext && (
+        <span className="relative my-2 grid w-full sm:hidden">
+          <ButtonLink href={href} look="primary" className="min-h-11">
+            {t('incidents:openGuide')}
+          </ButtonLink>
+        </span>
+      )}
     </li>
   );
 }

@@ -7,6 +7,7 @@ import type { RuleInput } from '../rule-input';
 import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
 import { cleanStops } from './clean-stops';
 import { restartLoopId } from './restart-loop';
+import { routeEvidence } from './route-evidence';
 import type { ServerVerdict } from './servers-rule';
 
 /**
@@ -17,15 +18,19 @@ export function serverDown(): FindingRule {
   /** A write error lasts as long as the process. */
   const failedRuns = new Map<ServerName, ServerId | null>();
   const isCleanStop = cleanStops();
+  const routesTo = routeEvidence();
   return (input) =>
     [...input.model.servers.values()].flatMap((server) => {
-      const { name, health } = server;
+      const { name, health, presence } = server;
       const id = serverDownId(name);
+      const routes = presence.kind === 'silent' ? routesTo(name, presence.since, input) : {};
       const verdict = absenceOf(server, input.model, isCleanStop(server, input)) ?? storeFailureOf(server, input);
       if (verdict === 'unknown') return unknown(id);
       if (verdict === 'good') return health === null && failedRuns.get(name) === server.id ? unknown(id) : [];
       if (verdict.code === 'writeError') failedRuns.set(name, server.id);
-      return bad({ id, subjects: [serverSubject(name)], causedBy: [restartLoopId(name)], raiseAfter: 1, ...verdict });
+      const values = verdict.code === 'serverSilent' ? routes : verdict.values;
+      const subjects = [serverSubject(name)] as const;
+      return bad({ id, subjects, causedBy: [restartLoopId(name)], raiseAfter: 1, ...verdict, values });
     });
 }
 

@@ -1,0 +1,102 @@
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import { findingAbout, streamOf, type Concern } from '../../../domain/cluster/diagnosis/concern';
+import { compareSeverity, type Finding } from '../../../domain/cluster/diagnosis/finding';
+import { isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { paths } from '../../../state/paths';
+import { useIncidents } from '../../../state/use-incidents';
+import { useClusterKey } from '../../../state/use-page-search';
+import { useStream } from '../../../state/use-rows';
+import { ButtonLink } from '../../../ui/button';
+import { joinFacts } from '../../../ui/locale';
+import { Mark } from '../../../ui/mark';
+import { useTranslation } from '../../../ui/translate';
+import { describeFinding } from '../../../widgets/findings/finding-text';
+import { incidentTone, summariseIncident } from '../../../widgets/findings/incident-text';
+import { IncidentAge } from './incident-rows';
+import { link } from './subject-links';
+import { useGuideHref } from './use-guide-href';
+import { useIsCurrent } from './use-is-current';
+import { useIsProviders } from './use-is-providers';
+
+interface IncidentBannerProps {
+  readonly concern: Concern;
+  /** The id of the incident whose guide is open. */
+  readonly selected: string;
+}
+
+const maxRows = 3;
+
+/** The problems that concern a page. Each opens its guide beside it. */
+export function IncidentBanner(props: IncidentBannerProps) {
+  const { concern } = props;
+  return concern.kind === 'stream' || concern.kind === 'consumer' ? (
+    <OfStream {...props} stream={streamOf(concern)} />
+  ) : (
+    <Rows {...props} hosts={[]} />
+  );
+}
+
+function OfStream({ stream, ...props }: IncidentBannerProps & { readonly stream: StreamKey }) {
+  const hosts = useStream(stream)?.replicas.flatMap(({ server }) => server ?? []) ?? [];
+  return <Rows {...props} hosts={hosts} />;
+}
+
+function Rows({ concern, selected, hosts }: IncidentBannerProps & { readonly hosts: readonly ServerName[] }) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const rows = useIncidents()
+    .rows.filter(isProblem)
+    .flatMap((incident) => {
+      const finding = findingAbout(incident, concern, hosts);
+      return finding ? { incident, finding } : [];
+    })
+    .toSorted((a, b) => compareSeverity(a.finding.severity, b.finding.severity) || a.incident.since - b.incident.since);
+  if (rows.length === 0) return null;
+  return (
+    <section
+      aria-label={t('incidents:problems')}
+      className="shrink-0 divide-y divide-line rounded-panel border border-line bg-panel"
+    >
+      {rows.slice(0, maxRows).map((row) => (
+        <Row key={row.incident.id} {...row} isSelected={row.incident.id === selected} />
+      ))}
+      {rows.length > maxRows && (
+        <p className="px-3 py-1.5">
+          <a href={paths.overview(cluster)} className={link}>
+            {t('incidents:more', { count: rows.length - maxRows })}
+          </a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+interface RowProps {
+  readonly incident: Incident;
+  readonly finding: Finding;
+  readonly isSelected: boolean;
+}
+
+function Row({ incident, finding, isSelected }: RowProps) {
+  const { t } = useTranslation();
+  const isLive = useIsCurrent()(incident);
+  const href = useGuideHref()(incident.id);
+  const { title, firstStep } = summariseIncident(t, incident);
+  const step = useIsProviders(incident) ? t('incidents:forProvider.all') : firstStep;
+  const own = finding === leadFinding(incident) ? '' : describeFinding(t, finding).title;
+  return (
+    <div data-testid="incident-banner" className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1.5">
+      <Mark tone={incidentTone(incident, isLive)} label={t(`incidents:severity.${incident.severity}`)} size={14} />
+      <div className="min-w-0 flex-1 basis-52 wrap-anywhere">
+        <p className="type-strong">{joinFacts([title, own])}</p>
+        <p className="text-text-2">{step}</p>
+      </div>
+      <span className="type-small ml-auto text-text-2">
+        <IncidentAge incident={incident} isLive={isLive} />
+      </span>
+      <ButtonLink href={href} aria-current={isSelected ? 'true' : undefined}>
+        {t('incidents:openGuide')}
+      </ButtonLink>
+    </div>
+  );
+}
