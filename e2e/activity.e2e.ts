@@ -121,28 +121,24 @@ test('a message that reached max_deliver is read and published again', async ({ 
   await expect(failed(2)).toContainText(/1Message terminated · not JSON/);
 
   const dialog = page.getByRole('dialog');
-  const publishAgain = async () => {
-    await page.getByRole('button', { name: 'Read message 1' }).click();
-    await expect(dialog).toContainText(/jobs\.mail.*X-Trace.*ada/);
-    await dialog.getByRole('button', { name: 'Publish again…' }).click();
-    await expect(dialog).toContainText(/gets it again.*jobs\.mail.*worker.*Nats-Msg-Id/);
-    await dialog.getByRole('button', { name: 'Publish again', exact: true }).click();
-  };
-  await publishAgain();
-  await expect(page.getByTestId('publish-answer')).toContainText('Stored as sequence 3.');
+  await page.getByRole('button', { name: 'Read message 1' }).click();
+  await expect(dialog).toContainText(/jobs\.mail.*X-Trace.*ada/);
+  await dialog.getByRole('link', { name: 'Edit and publish again…' }).click();
+  await expect(page.getByTestId('republish')).toContainText(/gets it again.*worker.*Unchanged.*Nats-Msg-Id: job-1/);
+  await page.getByTestId('publish-send').click();
+  await expect(page.getByTestId('publish-answer')).toContainText('Stored in JOBS as sequence 3');
   await expectCleanAtRest(page);
   const again = await afterwards;
   expect([again?.seq, again?.string(), again?.headers?.get('X-Trace')]).toEqual([3, '{"to":"ada"}', 'abc']);
-  await page.keyboard.press('Escape');
-  await publishAgain();
-  await expect(page.getByTestId('publish-answer')).toHaveAttribute('data-state', 'duplicate');
-  await page.keyboard.press('Escape');
+  await page.getByTestId('publish-send').click();
+  await expect(page.getByTestId('publish-answer').first()).toHaveAttribute('data-state', 'duplicate');
+  await page.goBack();
 
   const { streams, consumers } = await manager();
   await streams.deleteMessage('JOBS', 2);
   await page.getByRole('button', { name: 'Read message 2' }).click();
   await expect(dialog).toContainText('No message at sequence 2');
-  await expect(dialog.getByRole('button', { name: 'Publish again…' })).toHaveCount(0);
+  await expect(dialog.getByRole('link', { name: 'Edit and publish again…' })).toHaveCount(0);
   await page.keyboard.press('Escape');
   await consumers.delete('JOBS', 'worker');
   await expect(page.getByTestId('deletion')).toContainText('by deployer');

@@ -1,9 +1,11 @@
 import type { Page } from '@playwright/test';
+import { readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { expectClean } from './support/axe';
 import { goTo, openDemo } from './support/console';
+import { addConnection } from './support/login';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -12,6 +14,7 @@ const count = 1200;
 let world: World;
 let publish: (subject: string, body: string | Uint8Array) => Promise<void>;
 let remove: (seq: number) => Promise<void>;
+let stored: (seq: number) => Promise<Buffer>;
 let stop: () => Promise<void>;
 
 test.beforeEach(async () => {
@@ -27,6 +30,7 @@ test.beforeEach(async () => {
   publish = async (subject, body) => {
     await jetstream.publish(subject, body);
   };
+  stored = async (seq) => Buffer.from((await manager.streams.getMessage('LOG', { seq })).data);
   remove = async (seq) => {
     await manager.streams.deleteMessage('LOG', seq);
   };
@@ -50,6 +54,9 @@ const inGrid = (page: Page) => page.getByRole('grid', { name: 'Messages' });
 test('messages are listed, located, filtered and read; deleted ranges and new messages appear', async ({ page }) => {
   for (const seq of [1190, 1191, 1192]) await remove(seq);
   await openDemo(page, world);
+  await goTo(page, 'access?account=APP');
+  const { user, password } = world.cluster.logins.app;
+  await addConnection(page, 'APP', { user, password });
   await goTo(page, 'streams/APP/LOG');
   await page.getByRole('navigation', { name: 'Stream' }).getByRole('link', { name: 'Messages' }).click();
 
@@ -102,6 +109,44 @@ test('messages are listed, located, filtered and read; deleted ranges and new me
   await dialog.getByRole('button', { name: 'Close' }).last().click();
   await expect(reader).toContainText('No message at sequence 1,201');
   await expect(row(page).first()).toContainText('1,200');
+
+  await test.step('a range is searched, and its matches are saved', async () => {
+    await publish('log.note', '\ufeffGrüße\r\nMessage 119\r\n');
+    await page.getByRole('button', { name: 'Search or save' }).click();
+    await page.getByLabel('From (default: oldest)').fill('1001');
+    await expect(page.getByTestId('range-cost')).toContainText(/up to 202 messages.*1,001 to 1,202/);
+    await page.getByLabel('Text in bodies and headers').fill('MESSAGE 119');
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('search-status')).toContainText(/^8 matches.*Read 198 messages.*4 sequences held no/);
+    await expect(row(page).first().locator('mark')).toHaveText('message 119');
+    expect(page.url()).not.toContain('MESSAGE');
+    await expectClean(page);
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save matches as JSON lines' }).click();
+    const lines = (await readFile(await (await download).path(), 'utf8')).trimEnd().split('\n');
+    expect(lines.slice(-2).map((line): unknown => JSON.parse(line))).toMatchObject([
+      { seq: '1202', subject: 'log.note', body: '\ufeffGrüße\r\nMessage 119\r\n' },
+      { summary: { complete: true, messages: 8 } },
+    ]);
+  });
+
+  await test.step('a match is published again, unchanged and then edited', async () => {
+    await row(page).last().click();
+    await page.getByRole('link', { name: 'Edit and publish again…' }).click();
+    const answer = page.getByTestId('publish-answer').first();
+    await page.getByTestId('publish-send').click();
+    await expect(answer).toContainText(/sequence 1,203.*the one that was sent/);
+    await page.getByLabel('Body', { exact: true }).fill('edited\n');
+    await page.getByTestId('publish-send').click();
+    await expect(answer).toContainText('sequence 1,204');
+    expect([await stored(1203), await stored(1204)]).toEqual([await stored(1202), Buffer.from('edited\r\n')]);
+    await expectClean(page);
+    await answer.getByRole('link', { name: 'View message 1,204' }).click();
+    await expect(reader).toContainText('edited');
+    await page.keyboard.press('Escape');
+    await page.setViewportSize({ width: 390, height: 800 });
+    await expect(row(page).first().getByText('edited')).toBeVisible();
+  });
 });
 
 test(

@@ -167,6 +167,12 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     'query:accountLimits': query('accountLimits', place),
     'query:message': query('message', { stream, at: { kind: 'sequence', seq: 1 } }, 'seq: 1'),
     'query:messagePage': query('messagePage', { stream, order: 'oldest', from: null, filter: '', limit: 9 }, 'seq: 1'),
+    'query:messageSearch': query(
+      'messageSearch',
+      { stream, from: 1, to: 1, filter: '', text: 'x', matchCase: false, wanted: 9 },
+      'next: 2',
+    ),
+    'query:messageLines': query('messageLines', { stream, from: 1, to: 1, filter: '', only: null }, 'next: 2'),
     'query:sequenceAt': query('sequenceAt', { stream, time: 0 }, 'value: 1'),
     'query:deleted': query('deleted', { stream }),
     'query:subjects': query('subjects', { stream, ...list }, 'label'),

@@ -62,8 +62,8 @@ export const paths = {
     within(cluster, stream, tab === 'overview' ? [] : [tab], search),
   consumer: (cluster: string, stream: StreamAddress, consumer: ConsumerName, search?: Search) =>
     within(cluster, stream, ['consumers', consumer], search),
-  publish: (cluster: string, stream: StreamAddress) =>
-    place(cluster, ['streams', stream.account, stream.name, 'publish'], { domain: stream.domain }),
+  publish: (cluster: string, stream: StreamAddress, search?: Search) =>
+    place(cluster, ['streams', stream.account, stream.name, 'publish'], { domain: stream.domain, ...search }),
   fetch: (cluster: string, stream: StreamAddress, consumer: ConsumerName) =>
     place(cluster, ['streams', stream.account, stream.name, 'consumers', consumer, 'fetch'], { domain: stream.domain }),
   /** The page of a finding's subject. */

@@ -117,7 +117,7 @@ class Exchange {
       if (typeof this.options.expect === 'number') this.#count();
       return;
     }
-    const { subject, headers, status, added } = message;
+    const { subject, headers, status, added, earlier } = message;
     const reply = {
       subject,
       payload: unpacked.value,
@@ -125,6 +125,7 @@ class Exchange {
       receivedAt,
       ...(status === undefined ? {} : { status }),
       ...(added === undefined ? {} : { added }),
+      ...(earlier === undefined ? {} : { earlier }),
     };
     this.#replies.push(reply);
     const { expect } = this.options;

@@ -42,9 +42,10 @@ export interface LinkMessage {
   readonly subject: string;
   readonly payload: Uint8Array;
   readonly headers: ReadonlyMap<string, string>;
-  /** Both as in `Reply`. */
+  /** These three as in `Reply`. */
   readonly status?: number;
   readonly added?: ReadonlyMap<string, string>;
+  readonly earlier?: readonly (readonly [name: string, value: string])[];
   /** The server's "no responders" status instead of a reply. */
   readonly noResponders: boolean;
 }

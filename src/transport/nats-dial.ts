@@ -269,12 +269,22 @@ function read(message: Msg): LinkMessage {
   if (found === undefined) return { subject, payload, headers: new Map(), noResponders: false };
   const headers = new Map<string, string>();
   const added = new Map<string, string>();
+  const earlier: (readonly [string, string])[] = [];
   for (const key of found.keys()) {
+    for (const value of found.values(key).slice(0, -1)) earlier.push([key, value]);
     headers.set(key.toLowerCase(), found.get(key));
     added.set(key, found.last(key));
   }
   const noResponders = found.code === 503 && payload.byteLength === 0;
-  return { subject, payload, headers, noResponders, added, ...(found.code === 0 ? {} : { status: found.code }) };
+  return {
+    subject,
+    payload,
+    headers,
+    noResponders,
+    added,
+    ...(earlier.length === 0 ? {} : { earlier }),
+    ...(found.code === 0 ? {} : { status: found.code }),
+  };
 }
 
 /**

@@ -105,6 +105,8 @@ export interface Reply {
    * stored message. Omitted if there are no headers or the client library cannot parse them.
    */
   readonly added?: ReadonlyMap<string, string>;
+  /** The other values of repeated names. Omitted if no name is repeated. */
+  readonly earlier?: readonly (readonly [name: string, value: string])[];
   /** Arrival time, before decompression. */
   readonly receivedAt: LocalMs;
 }

@@ -6,11 +6,17 @@ import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
-import { scanLeader, scanReplicas, type ScannedMessage, type ScanRequest, type ScanResult } from './scan-forward';
+import {
+  batchBytes,
+  scanLeader,
+  scanReplicas,
+  type ScannedMessage,
+  type ScanRequest,
+  type ScanResult,
+} from './scan-forward';
 import { streamFacts } from './stream-facts';
 
-/** Maximum body bytes per batch and per page. */
-const batchBytes = 4 * 1024 * 1024;
+/** Maximum body bytes per page. */
 const pageBytes = 2 * batchBytes;
 /** Maximum batches or scans per page. Limits the search for a rare subject in a long stream. */
 const maxReads = 40;
@@ -42,10 +48,10 @@ export async function messagePage(
   const read = await (asked.order === 'oldest' ? oldestFirst : newestFirst)(scanForward, asked, state);
   if (!read.ok) return read;
   const { found, next, ended } = read.value;
-  return ok({ messages: found.map(headOf), next, ended, from, state });
+  return ok({ messages: found.map(listItemOf), next, ended, from, state });
 }
 
-function headOf({ seq, subject, time, body }: ScannedMessage): MessageListItem {
+export function listItemOf({ seq, subject, time, body }: ScannedMessage): MessageListItem {
   return { seq, subject, time, size: body.length, preview: previewOf(body) };
 }
 

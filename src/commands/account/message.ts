@@ -4,7 +4,7 @@ import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
 import { err, ok, type Result } from '../../lib/result';
-import { readHeaderBlock, storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
+import { storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 import { decompressBody } from './decompress-body';
@@ -25,9 +25,8 @@ export async function message(
   const found = await getMessage(deps, streamPlace(stream), queryOf(at));
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
-  const { headerBlock, ...rest } = found.value;
-  const headers = readHeaderBlock(headerBlock);
-  return ok({ ...rest, headers, opened: await decompressBody(rest.body, encodingOf(headers)) });
+  const { seq, subject, time, timeText, headers, body } = found.value;
+  return ok({ seq, subject, time, timeText, headers, body, opened: await decompressBody(body, encodingOf(headers)) });
 }
 
 /** The request body of `STREAM.MSG.GET`. */
@@ -73,7 +72,7 @@ function queryOf(at: MessageAt): MessageQuery {
 }
 
 /** The body's compression, as declared by the publisher. */
-function encodingOf(headers: StreamMessage['headers']): string {
+export function encodingOf(headers: StreamMessage['headers']): string {
   if (headers.kind !== 'read') return '';
   return headers.fields.find(([name]) => name.toLowerCase() === 'content-encoding')?.[1].toLowerCase() ?? '';
 }

@@ -50,6 +50,8 @@ const handlers: QueryHandlers = {
     (await import('./restore-leftovers')).freeRestoredName(deps, args, page),
   message: async (deps, args) => (await import('./message')).message(deps, args),
   messagePage: async (deps, args, signal) => (await import('./message-page')).messagePage(deps, args, signal),
+  messageSearch: async (deps, args, signal) => (await import('./message-search')).messageSearch(deps, args, signal),
+  messageLines: async (deps, args, signal) => (await import('./message-lines')).messageLines(deps, args, signal),
   sequenceAt: async (deps, args, signal) => (await import('./sequence-at')).sequenceAt(deps, args, signal),
   deleted: async (deps, args) => (await import('./deleted')).deleted(deps, args),
   subjects: async (deps, args, signal) => (await import('./subjects')).subjects(deps, args, signal),

@@ -25,11 +25,16 @@ export interface ScanRequest {
 
 export type ScannedMessage = Omit<StoredMessage, 'headerBlock'>;
 
-export interface ScanResult {
-  readonly messages: readonly ScannedMessage[];
+export interface ScanResult<Message extends ScannedMessage = ScannedMessage> {
+  readonly messages: readonly Message[];
   /** More messages match, up to the last sequence of interest. */
   readonly more: boolean;
 }
+
+/** Maximum body bytes per batch. */
+export const batchBytes = 4 * 1024 * 1024;
+/** Messages per scan of the leader in a long read. Few, so that progress shows even over a slow connection. */
+export const leaderReadMessages = 65;
 
 /** If a batch has no end marker this long (ms) after its last reply, the rest was lost in transit. */
 const quietMs = 1000;
@@ -69,7 +74,7 @@ export async function scanReplicas(
     max_bytes: maxBytes,
     next_by_subj: filter === '' ? '>' : filter,
   });
-  const read = ({ added, status, payload }: Reply) => readDirectReply(added, status, payload);
+  const read = ({ added, status, payload, earlier }: Reply) => readDirectReply(added, status, payload, earlier);
   const isLast = (reply: Reply) => {
     const { kind, ...rest } = read(reply);
     return kind !== 'message' || ('pending' in rest && rest.pending === null);
@@ -87,6 +92,8 @@ export async function scanReplicas(
   // Only the leader can return a message byte for byte if the client library cannot parse its headers.
   if (damaged.length > 0 || parts.some(({ kind }) => kind === 'unreadable')) return null;
   if (last.kind === 'message') return backOff();
+  // A mirror with `mirror_direct` responds too, and may hold only some of the messages.
+  if (replies.some(({ added }) => (added?.get('Nats-Stream') ?? place.name) !== place.name)) return null;
   const messages = parts.flatMap((part) => (part.kind === 'message' ? [part.message] : []));
   return ok(upTo(scan, messages, last.kind === 'end' && last.pending !== null && last.pending > 0));
 }
@@ -110,7 +117,7 @@ export async function scanLeader(
   place: StreamAddress,
   scan: ScanRequest,
   signal: AbortSignal,
-): Promise<Result<ScanResult, AccountQueryFailure>> {
+): Promise<Result<ScanResult<StoredMessage>, AccountQueryFailure>> {
   const { from, filter, maxMessages, maxBytes } = scan;
   const found: StoredMessage[] = [];
   let bytes = 0;

@@ -3,6 +3,7 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, render, renderHook } from '@testing-library/react';
 import * as v from 'valibot';
 import { afterEach, beforeAll, beforeEach, expect, it, vi, type MockInstance } from 'vitest';
+import { emptyDraft } from '../../domain/account/queries/publish-draft';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { ClusterRow, EngineStatus } from '../../engine/protocol';
 import { usePublishDraft } from './use-publish-draft';
@@ -83,7 +84,7 @@ async function openFrame(firstHolder: string) {
   return { client, giveTokenOf, revoke, expire: () => lose('expired') };
 }
 
-const openDraft = () => renderHook(() => usePublishDraft('C1\nNEW', null)).result;
+const openDraft = () => renderHook(() => usePublishDraft('C1\nNEW', () => emptyDraft)).result;
 const typeDraft = () => {
   const draft = openDraft();
   act(() => draft.current[1]({ body: 'half' }));

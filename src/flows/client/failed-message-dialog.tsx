@@ -1,16 +1,13 @@
-import { useState } from 'react';
 import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import { count } from '../../domain/base/count';
 import { consumerPlace } from '../../domain/base/ids';
 import { useAccountQuery } from '../../state/use-account-query';
-import { useMay } from '../../state/use-person';
-import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { MessageContent } from '../stream-content/message-reader';
-import { RepublishDialog } from './republish-dialog';
+import { RepublishLink } from './republish-link';
 
 interface FailedMessageDialogProps {
   readonly failure: FailedMessage;
@@ -23,22 +20,15 @@ export function FailedMessageDialog({ failure, onClose }: FailedMessageDialogPro
   const { stream } = consumerPlace(failure.consumer);
   const seq = count(BigInt(failure.sequence));
   const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
-  const [isPublishing, setPublishing] = useState(false);
-  const mayPublish = useMay('query:publish');
   const stored = answer?.ok === true ? answer.value : null;
   const message = stored !== null && stored.time > (failure.time ?? Infinity) + maxClockSkew ? null : stored;
-  if (isPublishing && message !== null)
-    return <RepublishDialog stream={stream} message={message} onBack={() => setPublishing(false)} onClose={onClose} />;
   return (
     <Dialog
       place="wide"
       title={t('activity:failed.message', { sequence: formatCount(seq) })}
       closeLabel={t('ui:close')}
       onClose={onClose}
-      actions={
-        message !== null &&
-        mayPublish && <Button onClick={() => setPublishing(true)}>{t('activity:again.start')}</Button>
-      }
+      actions={message !== null && <RepublishLink stream={stream} seq={seq} />}
     >
       <div className="flex flex-col gap-4" data-testid="reader" aria-live="polite">
         {message === stored ? (

@@ -20,20 +20,22 @@ export interface PublishFormProps {
 }
 
 /** The fields of the publish form. */
-export function PublishForm(props: PublishFormProps) {
+export function PublishForm(props: PublishFormProps & { readonly isSingle?: boolean }) {
   const { t } = useTranslation();
-  const { draft, onChange } = props;
+  const { draft, onChange, isSingle = false } = props;
   return (
     <>
-      <Segmented
-        label={t('client:publish.mode')}
-        current={draft.mode}
-        options={[
-          { id: 'one', label: t('client:publish.one') },
-          { id: 'many', label: t('client:publish.many') },
-        ]}
-        onChoose={(mode) => onChange({ mode })}
-      />
+      {!isSingle && (
+        <Segmented
+          label={t('client:publish.mode')}
+          current={draft.mode}
+          options={[
+            { id: 'one', label: t('client:publish.one') },
+            { id: 'many', label: t('client:publish.many') },
+          ]}
+          onChoose={(mode) => onChange({ mode })}
+        />
+      )}
       <SubjectField {...props} />
       <BodyField {...props} />
       {draft.mode === 'many' && <BulkFields {...props} />}

@@ -1,54 +1,50 @@
 import { useState } from 'react';
-import type { PublishAck } from '../../domain/account/queries/publish';
+import * as v from 'valibot';
+import type { StreamMessage } from '../../domain/account/queries/messages';
 import {
   faultsOf,
   isFaultless,
   publicationOf,
   publishManyArgsOf,
   type DraftFaults,
+  type PublishDraft,
 } from '../../domain/account/queries/publish-draft';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { draftFrom, republicationOf, republishRefusal, withEditedId } from '../../domain/account/queries/republish';
+import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
+import { randomId } from '../../lib/random-id';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
-import { useClusterKey } from '../../state/use-page-search';
+import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useStoreKey, useStream } from '../../state/use-rows';
 import { ButtonLink } from '../../ui/button';
-import { EmptyState } from '../../ui/empty-state';
-import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { currentTime } from '../../ui/use-now';
-import { Age } from '../../widgets/age';
-import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 import { named, useQuestion } from '../guard/questions';
+import { MessageContent } from '../stream-content/message-reader';
+import { sequenceOf } from '../stream-content/messages-search-params';
 import { StreamGone } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
-import { describeQueryFailure } from './failure-text';
 import { PublishForm } from './publish-form';
 import { PublishProgress } from './publish-progress';
-import { usePublishDraft } from './use-publish-draft';
+import { PublishResults, readBack, type PublishResultEntry } from './publish-results';
+import { RepublishPanel } from './republish-panel';
+import { firstDraft, usePublishDraft } from './use-publish-draft';
 
 /** Maximum results kept on screen. */
 const maxResultsShown = 50;
 
-/** The result of one publish. */
-interface PublishResultEntry {
-  readonly number: number;
-  readonly at: number;
-  readonly result: Result<PublishAck, AccountQueryFailure | OpError>;
-}
+const publishSearch = v.object({ again: searchText('') });
 
-/** Publishes one or many messages to a stream. */
+/** Publishes one or many messages to a stream, or the stored message that `again` in the address names. */
 export function PublishScreen({ stream: key }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
@@ -57,6 +53,9 @@ export function PublishScreen({ stream: key }: { readonly stream: StreamKey }) {
   const { account, name } = streamPlace(key);
   const { own, name: accountName } = useOwnConnection(account);
   const shown = literal(name);
+  const again = sequenceOf(usePageSearch(publishSearch)[0].again);
+  const draftKey = `${store ?? ''}\n${key}`;
+  const canSend = own === 'live';
   return (
     <Page
       title={t('client:publish.title', { stream: shown })}
@@ -71,13 +70,13 @@ export function PublishScreen({ stream: key }: { readonly stream: StreamKey }) {
       <ConnectionNotice account={account} name={accountName} own={own} />
       {store === null || stream === undefined ? (
         <Skeleton label={t('ui:loading')} lines={8} />
+      ) : again === null ? (
+        <Publisher key={draftKey} {...{ draftKey, stream: key, model: stream, canSend }} original={null} />
       ) : (
-        <Publisher
-          key={`${store}\n${key}`}
-          draftKey={`${store}\n${key}`}
-          stream={key}
-          model={stream}
-          canSend={own === 'live'}
+        <Republisher
+          key={`${draftKey}\n${String(again)}`}
+          {...{ draftKey, stream: key, model: stream, canSend }}
+          seq={again}
         />
       )}
     </Page>
@@ -91,11 +90,34 @@ interface PublisherProps {
   readonly canSend: boolean;
 }
 
-function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
+/** Loads the message. It gets a draft of its own, so that what the user was writing is kept. */
+function Republisher({ seq, draftKey, ...rest }: PublisherProps & { readonly seq: Count }) {
+  const { stream } = rest;
+  const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
+  // The form stays if the message is removed meanwhile.
+  const [original, keep] = useState<StreamMessage | null>(null);
+  if (original === null && answer?.ok === true && answer.value !== null) keep(answer.value);
+  if (original === null) return <MessageContent stream={stream} seq={seq} answer={answer} />;
+  return <Publisher {...rest} draftKey={`${draftKey}\n${String(seq)} ${original.timeText}`} original={original} />;
+}
+
+function Publisher({
+  draftKey,
+  stream,
+  model,
+  canSend,
+  original,
+}: PublisherProps & { readonly original: StreamMessage | null }) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const bulkJob = useJob('publishMany', stream);
-  const [draft, change] = usePublishDraft(draftKey, model);
+  const [draft, setDraft] = usePublishDraft(draftKey, () =>
+    original === null
+      ? firstDraft(model)
+      : draftFrom(original, `${streamPlace(stream).name}-${String(original.seq)}.bin`),
+  );
+  const change = (part: Partial<PublishDraft>) =>
+    setDraft(original === null ? part : withEditedId(original, draft, part, randomId().slice(0, 8)));
   const [answers, setAnswers] = useState<readonly PublishResultEntry[]>([]);
   const [sending, setSending] = useState(false);
   const faults = faultsOf(draft);
@@ -104,21 +126,30 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
   const send = async () => {
     if (sending) return;
     setSending(true);
-    const result = await ask('publish', { stream, publication: publicationOf(draft) });
+    const publication = original === null ? publicationOf(draft) : republicationOf(original, draft);
+    const result = await ask('publish', { stream, publication });
+    const check = original !== null && result.ok ? await readBack(ask, stream, result.value, publication.body) : null;
     setSending(false);
     setAnswers((before) =>
-      [{ number: (before[0]?.number ?? 0) + 1, at: currentTime(), result }, ...before].slice(0, maxResultsShown),
+      [{ number: (before[0]?.number ?? 0) + 1, at: currentTime(), result, check }, ...before].slice(0, maxResultsShown),
     );
   };
   const isRunning = bulkJob.view.state === 'running' || bulkJob.view.state === 'starting';
   const start = (part: { readonly from?: number; readonly count?: number } = {}) =>
     bulkJob.start({ kind: 'publishMany', args: { stream, ...publishManyArgsOf(draft), ...part } });
-  const refused = refusalOf(t, { canSend, isRunning, faults });
+  const obstacle = original === null ? null : republishRefusal(model?.config ?? null, draft.subject);
+  const refused =
+    obstacle === null ? refusalOf(t, { canSend, isRunning, faults }) : t(`messages:again.refusal.${obstacle}`);
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
+      {original !== null && (
+        <div className="min-w-0 @4xl:col-span-2">
+          <RepublishPanel stream={stream} message={original} draft={draft} />
+        </div>
+      )}
       <Panel title={t('client:publish.message')}>
         <form noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
-          <PublishForm draft={draft} faults={faults} model={model} onChange={change} />
+          <PublishForm draft={draft} faults={faults} model={model} onChange={change} isSingle={original !== null} />
           <div className="flex flex-wrap gap-2">
             <GuardedButton
               type="submit"
@@ -144,7 +175,7 @@ function Publisher({ draftKey, stream, model, canSend }: PublisherProps) {
           />
         )}
         <Panel title={t('client:publish.results')} padding="none">
-          <PublishResults answers={answers} />
+          <PublishResults stream={stream} answers={answers} />
         </Panel>
       </div>
     </div>
@@ -160,37 +191,4 @@ function refusalOf(
   if (now.isRunning) return t('client:publish.running');
   if (now.faults.fields.subject !== undefined) return t('client:publish.subjectInvalid');
   return isFaultless(now.faults) ? undefined : t('client:publish.faulty');
-}
-
-function PublishResults({ answers }: { readonly answers: readonly PublishResultEntry[] }) {
-  const { t } = useTranslation();
-  if (answers.length === 0) return <EmptyState title={t('client:publish.nothingYet')} />;
-  return (
-    // Announce new rows, not changing ages.
-    <ul aria-live="polite" aria-relevant="additions" className="flex max-h-96 flex-col overflow-y-auto" tabIndex={0}>
-      {answers.map(({ number, at, result }) => (
-        <li
-          key={number}
-          data-testid="publish-answer"
-          data-state={result.ok ? (result.value.duplicate ? 'duplicate' : 'stored') : 'failed'}
-          className="flex items-start justify-between gap-3 border-b border-line px-3 py-1.5 last:border-b-0"
-        >
-          <span className="flex min-w-0 gap-2">
-            <Mark tone={result.ok ? 'ok' : 'warn'} className="mt-1" />
-            <span className="min-w-0 wrap-anywhere">{describePublishResult(t, result)}</span>
-          </span>
-          <span className="type-small shrink-0 text-text-3">
-            <Age at={at} ago />
-          </span>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-function describePublishResult(t: Translate, result: PublishResultEntry['result']): string {
-  if (!result.ok) return describeQueryFailure(t, result.error);
-  const { stream, sequence, duplicate } = result.value;
-  const values = { stream: literal(stream), sequence: formatCount(sequence) };
-  return t(duplicate ? 'client:publish.duplicate' : 'client:publish.stored', values);
 }

@@ -20,12 +20,10 @@ const keptDraft = v.object({
 /** The input of the publish form. `key` names the cluster too, because clusters may share a stream name. */
 export function usePublishDraft(
   key: string,
-  model: StreamModel | null,
+  first: () => PublishDraft,
 ): readonly [PublishDraft, (part: Partial<PublishDraft>) => void] {
   const name = `publish\n${key}`;
-  const [draft, setDraft] = useState<PublishDraft>(
-    () => drafts.get(key) ?? keptInput(name, keptDraft) ?? firstDraft(model),
-  );
+  const [draft, setDraft] = useState<PublishDraft>(() => drafts.get(key) ?? keptInput(name, keptDraft) ?? first());
   const change = (part: Partial<PublishDraft>) => {
     // A file loads asynchronously; keep what was typed in the meantime.
     const next = { ...(drafts.get(key) ?? draft), ...part };
@@ -37,7 +35,7 @@ export function usePublishDraft(
 }
 
 /** Starts with the stream's first subject without wildcards. */
-function firstDraft(model: StreamModel | null): PublishDraft {
+export function firstDraft(model: StreamModel | null): PublishDraft {
   const literalSubject = model?.config?.subjects.find((subject) => !/(^|\.)[*>](\.|$)/.test(subject));
   return { ...emptyDraft, subject: literalSubject ?? '' };
 }

@@ -20,6 +20,7 @@ import { HexView } from '../../widgets/body/hex-view';
 import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { RepublishLink } from '../client/republish-link';
 import { CommandButton } from '../command-button';
 import { AccountQueryErrorNotice } from './account-query-error';
 import type { MessageListRow } from './message-rows';
@@ -75,7 +76,8 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
     >
       <div className="flex min-h-0 flex-1 flex-col gap-4 overflow-y-auto p-3" data-testid="reader" aria-live="polite">
         <MessageContent stream={stream} seq={seq} answer={answer} />
-        <div className="flex shrink-0 justify-end">
+        <div className="flex shrink-0 flex-wrap justify-end gap-2">
+          {answer?.ok === true && answer.value !== null && <RepublishLink stream={stream} seq={seq} size="small" />}
           <CommandButton
             size="small"
             command={

@@ -11,6 +11,7 @@ import { PreviewText } from '../../widgets/body/preview-text';
 import { exportedTime } from '../../widgets/exported';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
+import { MatchText } from './match-text';
 import type { MessageListRow } from './message-rows';
 import type { MessagesSearch } from './messages-search-params';
 
@@ -98,7 +99,7 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       header: t('messages:size'),
       width: '6rem',
       align: 'end',
-      priority: 2,
+      priority: 3,
       value: { bytes: (row) => (row.kind === 'message' ? row.message.size : null) },
       cell: (row) => row.kind === 'message' && formatBytes(row.message.size),
     },
@@ -106,14 +107,20 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       id: 'preview',
       header: t('messages:preview'),
       width: 'minmax(10rem, 3fr)',
-      priority: 3,
+      priority: 2,
       value: {
         preview: (row) => (row.kind === 'message' ? previewText(row.message.preview) : null),
         preview_kind: (row) => (row.kind === 'message' ? row.message.preview.kind : null),
         preview_is_cut: (row) =>
           row.kind === 'message' ? row.message.preview.kind !== 'empty' && row.message.preview.cut : null,
       },
-      cell: (row) => row.kind === 'message' && <PreviewText preview={row.message.preview} />,
+      cell: (row) =>
+        row.kind === 'message' &&
+        (row.message.match === undefined ? (
+          <PreviewText preview={row.message.preview} />
+        ) : (
+          <MatchText match={row.message.match} />
+        )),
     },
   ];
 }

@@ -1,12 +1,11 @@
-import { useCallback, useState, type UIEvent } from 'react';
+import { useCallback, useState } from 'react';
 import type { MessagePage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
-import { paths } from '../../state/paths';
 import { useAccountQuery } from '../../state/use-account-query';
-import { useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
@@ -16,12 +15,12 @@ import { formatCount } from '../../widgets/format';
 import { CommandButton } from '../command-button';
 import { StreamGone, useIncarnation } from '../stream-gone';
 import { AccountQueryErrorNotice } from './account-query-error';
-import { MessageReader } from './message-reader';
+import { MessagePanes, type MessagesPartProps } from './message-panes';
 import type { MessageListRow } from './message-rows';
-import { MessageTable } from './message-table';
 import { messagesSearch, sequenceOf, type MessagesSearch } from './messages-search-params';
 import { MessagesToolbar } from './messages-toolbar';
 import { RangePanel } from './range-panel';
+import { SearchView } from './search-view';
 import { maxListedMessages, useMessagePages, type ListQuery, type MessageList } from './use-message-pages';
 import { useTail } from './use-tail';
 
@@ -56,6 +55,8 @@ export function MessagesPage({ stream }: { readonly stream: StreamKey }) {
       </div>
       {!isValidFilter ? (
         <EmptyState title={t('messages:badSubject')}>{t('messages:badSubjectBody')}</EmptyState>
+      ) : search.find === 'on' ? (
+        <SearchView key={[stream, incarnation].join('\n')} {...common} />
       ) : search.live === 'on' ? (
         <Live key={[stream, search.subject, incarnation].join('\n')} {...common} />
       ) : start.kind === 'looking' ? (
@@ -89,14 +90,7 @@ function useStart(stream: StreamKey, { seq, time }: MessagesSearch) {
   return found.value === null ? ({ kind: 'none' } as const) : ({ kind: 'at', seq: found.value } as const);
 }
 
-interface PartProps {
-  readonly stream: StreamKey;
-  readonly search: MessagesSearch;
-  readonly set: (change: Partial<MessagesSearch>) => void;
-  readonly onChanged: () => void;
-}
-
-function Listed({ query, ...common }: PartProps & { readonly query: ListQuery }) {
+function Listed({ query, ...common }: MessagesPartProps & { readonly query: ListQuery }) {
   const { t } = useTranslation();
   const list = useMessagePages(query);
   const { account } = streamPlace(common.stream);
@@ -123,7 +117,7 @@ function Listed({ query, ...common }: PartProps & { readonly query: ListQuery })
   );
 }
 
-function ListStatus({ list, search, set }: Pick<PartProps, 'search' | 'set'> & { readonly list: MessageList }) {
+function ListStatus({ list, search, set }: Pick<MessagesPartProps, 'search' | 'set'> & { readonly list: MessageList }) {
   const { t } = useTranslation();
   const { last, messages, loading } = list;
   if (last === null) return null;
@@ -157,7 +151,7 @@ function describeListEnd(t: Translate, { ended, next }: MessagePage, order: Mess
 }
 
 /** Shows new messages at the top, and holds them back while the user has scrolled down. */
-function Live(common: PartProps) {
+function Live(common: MessagesPartProps) {
   const { t } = useTranslation();
   const tail = useTail(common.stream, common.search.subject, true);
   const [held, hold] = useState<readonly MessageListRow[] | null>(null);
@@ -196,7 +190,7 @@ function newer(rows: readonly MessageListRow[], held: readonly MessageListRow[])
   return at < 0 ? rows.length : at;
 }
 
-interface MessagesBodyProps extends PartProps {
+interface MessagesBodyProps extends MessagesPartProps {
   readonly rows: readonly MessageListRow[];
   readonly last: MessagePage;
   readonly onEnd?: () => void;
@@ -205,16 +199,9 @@ interface MessagesBodyProps extends PartProps {
   readonly problem: React.ReactNode;
 }
 
-/** Shows the list next to the selected message; on a phone, only one of them. */
-function Body({ stream, search, set, onChanged, rows, last, onEnd, onScroll, status, problem }: MessagesBodyProps) {
+function Body({ last, status, problem, ...panes }: MessagesBodyProps) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
-  const place = streamPlace(stream);
-  const selected = sequenceOf(search.message);
-  const href = (message: string) => paths.messages(cluster, place, { ...search, message });
-  const scrolled = (event: UIEvent) => {
-    if (event.target instanceof HTMLElement) onScroll?.(event.target.scrollTop);
-  };
+  const { stream, rows, set } = panes;
   return (
     <>
       {problem}
@@ -224,35 +211,15 @@ function Body({ stream, search, set, onChanged, rows, last, onEnd, onScroll, sta
         at={firstOf(rows)}
         onJump={(seq) => set({ seq: String(seq), time: '', live: '' })}
       />
-      <div className="flex min-h-0 flex-1 gap-4">
-        <div
-          onScrollCapture={scrolled}
-          className={
-            selected === null
-              ? 'flex min-h-60 min-w-0 flex-1 flex-col'
-              : 'hidden min-h-60 min-w-0 flex-[5] flex-col @5xl:flex'
-          }
-        >
-          <MessageTable rows={rows} selected={selected} href={href} onEnd={onEnd} search={search} state={last.state} />
-          <div className="type-small flex min-h-8 flex-wrap items-center gap-x-3 gap-y-1 pt-1 text-text-3">
-            <p role="status" aria-label={t('messages:status')} className="flex flex-wrap items-center gap-x-3 gap-y-1">
-              {status}
-              <span>{t(`messages:from.${last.from}`)}</span>
-            </p>
-            <Age at={last.state.asOf} ago />
-          </div>
+      <MessagePanes {...panes} state={last.state}>
+        <div className="type-small flex min-h-8 flex-wrap items-center gap-x-3 gap-y-1 pt-1 text-text-3">
+          <p role="status" aria-label={t('messages:status')} className="flex flex-wrap items-center gap-x-3 gap-y-1">
+            {status}
+            <span>{t(`messages:from.${last.from}`)}</span>
+          </p>
+          <Age at={last.state.asOf} ago />
         </div>
-        {selected !== null && (
-          <MessageReader
-            stream={stream}
-            seq={selected}
-            rows={rows}
-            onSelect={(seq) => set({ message: seq === null ? '' : String(seq) })}
-            onChanged={onChanged}
-            onEnd={onEnd}
-          />
-        )}
-      </div>
+      </MessagePanes>
     </>
   );
 }

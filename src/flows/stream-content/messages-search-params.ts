@@ -5,7 +5,7 @@ import { searchChoice, searchText } from '../../state/use-page-search';
 /** A subject can be thousands of characters long. */
 const subjectText = v.fallback(v.pipe(v.string(), v.maxLength(2048)), '');
 
-/** `seq` or `time`: where the list starts. `message`: the selected message. */
+/** `seq` or `time`: where the list starts. `message`: the selected message. `find`: search instead of list. */
 export const messagesSearch = v.object({
   order: searchChoice(['newest', 'oldest']),
   subject: subjectText,
@@ -13,6 +13,7 @@ export const messagesSearch = v.object({
   time: searchText(''),
   message: searchText(''),
   live: searchChoice(['', 'on']),
+  find: searchChoice(['', 'on']),
 });
 
 export type MessagesSearch = v.InferOutput<typeof messagesSearch>;

@@ -1,4 +1,4 @@
-import { RefreshCw } from 'lucide-react';
+import { List, RefreshCw, Search } from 'lucide-react';
 import { useState, type SubmitEvent } from 'react';
 import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
@@ -16,10 +16,24 @@ interface MessagesToolbarProps {
 /** Filter, start position and order of the message list. `onAgain` reloads the list. */
 export function MessagesToolbar({ search, set, onAgain }: MessagesToolbarProps & { readonly onAgain: () => void }) {
   const { t } = useTranslation();
-  const isLive = search.live === 'on';
+  const isFinding = search.find === 'on';
   return (
     <div className="flex flex-wrap items-end gap-x-4 gap-y-2">
       <SubjectForm search={search} set={set} />
+      {!isFinding && <ListControls search={search} set={set} onAgain={onAgain} />}
+      <Button className="h-8" onClick={() => set({ find: isFinding ? '' : 'on', message: '' })}>
+        {isFinding ? <List size={14} aria-hidden /> : <Search size={14} aria-hidden />}
+        {t(isFinding ? 'messages:find.close' : 'messages:find.open')}
+      </Button>
+    </div>
+  );
+}
+
+function ListControls({ search, set, onAgain }: MessagesToolbarProps & { readonly onAgain: () => void }) {
+  const { t } = useTranslation();
+  const isLive = search.live === 'on';
+  return (
+    <>
       <PositionForm search={search} set={set} />
       <div className="flex h-8 items-center gap-3">
         <Segmented
@@ -43,7 +57,7 @@ export function MessagesToolbar({ search, set, onAgain }: MessagesToolbarProps &
           </IconButton>
         )}
       </div>
-    </div>
+    </>
   );
 }
 

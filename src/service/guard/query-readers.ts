@@ -3,6 +3,7 @@ import type { BackupArgs, ChosenFile, RestoreArgs } from '../../domain/account/b
 import type { JobRequest, KeyWriteArgs } from '../../domain/account/queries/client-queries';
 import { maxFetchBatch, maxFetchWaitSeconds, type AckResponse } from '../../domain/account/queries/consume';
 import { mayStart } from '../../domain/account/queries/job-rights';
+import { maxMatches, maxSearchTextLength } from '../../domain/account/queries/message-search';
 import type { MessageAt } from '../../domain/account/queries/messages';
 import { maxPublishCount, type Publication, type PublishManyArgs } from '../../domain/account/queries/publish';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
@@ -91,6 +92,14 @@ export const queryRules: { readonly [Name in AccountQueryName]: QueryRule<Args<N
   }),
   messagePage: own<Args<'messagePage'>>({
     ...{ stream, order: v.picklist(['newest', 'oldest']), from: v.nullable(count), filter: text, limit: rows },
+  }),
+  messageSearch: own<Args<'messageSearch'>>({
+    ...{ stream, from: count, to: count, filter: text, matchCase: v.boolean(), wanted: upTo(maxMatches) },
+    text: v.pipe(v.string(), v.maxLength(maxSearchTextLength)),
+  }),
+  messageLines: own<Args<'messageLines'>>({
+    ...{ stream, from: count, to: count, filter: text },
+    only: v.nullable(v.pipe(v.array(count), v.maxLength(maxMatches))),
   }),
   sequenceAt: own<Args<'sequenceAt'>>({ stream, time: serverTime }),
   subjects: own<Args<'subjects'>>({

@@ -12,6 +12,8 @@ export interface StoredMessage {
   readonly time: ServerMs;
   /** With nanosecond precision. */
   readonly timeText: string;
+  /** From a replica, as the client library parsed them: their order and malformed lines are lost. */
+  readonly headers: MessageHeaders;
   /** The raw header block. Empty if the message has no headers. */
   readonly headerBlock: Uint8Array;
   readonly body: Uint8Array;
@@ -20,12 +22,14 @@ export interface StoredMessage {
 /** The reply to `STREAM.MSG.GET`. Servers encode bytes as base64 and omit empty fields. */
 export const storedMessageReply = apiFamily<StoredMessage>('STREAM.MSG.GET', (reply) => {
   const message = field(reply, 'message', fields);
+  const headerBlock = optional(message, 'hdrs', base64, none);
   return {
     seq: field(message, 'seq', counter),
     subject: field(message, 'subject', wholeText),
     time: field(message, 'time', time),
     timeText: field(message, 'time', wholeText),
-    headerBlock: optional(message, 'hdrs', base64, none),
+    headers: readHeaderBlock(headerBlock),
+    headerBlock,
     body: optional(message, 'data', base64, none),
   };
 });
@@ -58,6 +62,7 @@ export function readDirectReply(
   added: ReadonlyMap<string, string> | undefined,
   status: number | undefined,
   payload: Uint8Array,
+  earlier: readonly (readonly [string, string])[] = [],
 ): DirectReply {
   const seq = digits(added?.get('Nats-Sequence'));
   const pending = digits(added?.get('Nats-Num-Pending'));
@@ -66,12 +71,21 @@ export function readDirectReply(
     const timeText = added?.get('Nats-Time-Stamp') ?? '';
     const ms = Date.parse(timeText);
     if (subject === '' || Number.isNaN(ms)) return { kind: 'unreadable' };
-    return { kind: 'message', message: { seq, subject, time: serverMs(ms), timeText, body: payload }, pending };
+    const own = [...earlier, ...[...(added ?? [])].filter(([name]) => !appended.has(name))];
+    const headers = { kind: 'read', fields: own } as const;
+    return {
+      kind: 'message',
+      message: { seq, subject, time: serverMs(ms), timeText, headers, body: payload },
+      pending,
+    };
   }
   if (status === 204) return { kind: 'end', pending };
   return status === 404 ? { kind: 'none' } : { kind: 'unreadable' };
 }
 
+const appended: ReadonlySet<string> = new Set(
+  ['Stream', 'Subject', 'Sequence', 'Time-Stamp', 'Num-Pending', 'Last-Sequence'].map((name) => `Nats-${name}`),
+);
 const none = new Uint8Array();
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 

@@ -152,33 +152,4 @@ export default {
     replaced: 'This sequence now belongs to a newer message',
     replacedBody: 'The stream was deleted and created again after the failure, so the failed message is gone.',
   },
-  again: {
-    start: 'Publish again…',
-    title: 'Publish message {{sequence}} again',
-    confirm: 'Publish again',
-    back: 'Back',
-    consequence:
-      'The stream stores it as a new message. Every consumer whose filter matches gets it again, even one that has processed it, and so does every subscriber to the subject.',
-    consumers: 'Consumers',
-    noConsumers: 'none',
-    dropped: 'Headers left out',
-    droppedWhy:
-      'The server would act on them again: it would drop the message as a duplicate, reject it or remove others.',
-    id: 'New message ID',
-    idWhy: 'With this ID, a second attempt within the duplicate window stores nothing.',
-    displaces:
-      'This stream limits messages per subject. The old message becomes the subject’s latest and may displace a newer one.',
-    transformed: 'This stream transforms subjects, so the message may be stored under another one.',
-    refusal: {
-      subject:
-        'The stream does not listen on this subject. The message came from an upstream or its subject was transformed; publish it where it came from.',
-      headers: 'Its headers are malformed and cannot be sent as they are.',
-      sealed: 'The stream is sealed.',
-      unknown: 'The stream’s configuration is still unknown.',
-    },
-    done: 'It has been published again.',
-    stored: 'Stored as sequence {{sequence}}.',
-    duplicate: 'Not stored again: it was already published again as sequence {{sequence}}.',
-    view: 'View message {{sequence}}',
-  },
 } as const;

@@ -3,6 +3,7 @@ import type { StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
 import type { BodyCompression } from '../bodies/compression';
+import type { Excerpt } from '../bodies/find-text';
 import type { Preview } from '../bodies/preview';
 
 /** Queries about a stream's messages. */
@@ -62,6 +63,8 @@ export interface MessageListItem {
   /** The body size in bytes. */
   readonly size: number;
   readonly preview: Preview;
+  /** What a search found in it. */
+  readonly match?: Excerpt & { readonly isInHeaders?: true };
 }
 
 /** A full message, from the stream's leader. */

@@ -6,6 +6,7 @@ import type { BackupQueries, RestoreLeftoverQueries } from '../backup/backup';
 import type { AccountInfoQueries } from './account';
 import type { ClientQueries } from './client-queries';
 import type { ConsumerQueries } from './consumer';
+import type { MessageSearchQueries } from './message-search';
 import type { MessageQueries } from './messages';
 import type { ChunkQueries } from './orphaned-chunks';
 import type { SubjectQueries } from './subjects';
@@ -22,6 +23,7 @@ export interface AccountQueries
     ConsumerQueries,
     ClientQueries,
     MessageQueries,
+    MessageSearchQueries,
     ChunkQueries,
     RestoreLeftoverQueries,
     SubjectQueries {

@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { streamConfig } from '../../../wire/stream';
 import { serverMs } from '../../base/time';
 import type { StreamMessage } from './messages';
-import { republicationOf } from './republish';
+import {
+  draftFrom,
+  droppedHeaders,
+  republicationOf,
+  republishRefusal,
+  republishWarnings,
+  withEditedId,
+} from './republish';
 
 const config = (fields: object = {}) => streamConfig({ subjects: ['jobs.>'], num_replicas: 1, ...fields });
 const body = new Uint8Array([0x1f, 0x8b, 0]);
@@ -15,31 +22,51 @@ const message = (
   ...rest,
 });
 
+const bytes = (text: string) => new TextEncoder().encode(text);
+const sent = (stored: StreamMessage, change: object = {}) =>
+  republicationOf(stored, { ...draftFrom(stored, 'f'), ...change });
+
 describe('a message that is published again', () => {
   it('keeps its bytes and own headers, but none that the server acts on', () => {
-    const orders = ['Nats-Msg-Id', 'Nats-Expected-Last-Sequence', 'Nats-Rollup', 'nats-batch-id'];
+    const names = ['Nats-Msg-Id', 'Nats-Expected-Last-Sequence', 'Nats-Rollup', 'Nats-TTL', 'nats-batch-id'];
+    const orders = names.map((name) => [name, '1'] as const);
     const own = [['X-Trace', 'a'] as const, ['X-Trace', 'b'] as const];
-    expect(republicationOf(message([...orders.map((name) => [name, '1'] as const), ...own]), config())).toMatchObject({
-      value: {
-        publication: { subject: 'jobs.mail', body, headers: own, id: 'again-7-5' },
-        dropped: orders,
-        warnings: [],
-      },
-    });
+    const stored = message([...orders, ...own]);
+    expect(sent(stored)).toMatchObject({ subject: 'jobs.mail', body, headers: own, id: 'again-7-5', ttl: null });
+    expect(droppedHeaders(stored)).toEqual(orders);
   });
 
-  it('warns if it can displace a newer value or land on another subject', () => {
-    const risky = config({ max_msgs_per_subject: 1, subject_transform: { dest: 'jobs.x.>' } });
-    expect(republicationOf(message(), risky)).toMatchObject({ value: { warnings: ['displaces', 'transformed'] } });
+  it.each(['\ufeffa\r\nb\r\n', 'a\rb\nc\r\n', ''])('is the same bytes if the text %j is not edited', (text) => {
+    expect(sent(message([], { body: bytes(text) })).body).toEqual(bytes(text));
   });
 
   it.each([
-    ['subject', message(), config({ subjects: [], mirror: { name: 'JOBS' } })],
-    ['sealed', message(), config({ sealed: true })],
-    ['unknown', message(), null],
-    ['headers', message([], { headers: { kind: 'unreadable', block: body } }), config()],
-    ['headers', message([['a b', 'c']]), config()],
-  ])('is refused for the reason %s', (error, stored, ofStream) => {
-    expect(republicationOf(stored, ofStream)).toEqual({ ok: false, error });
+    ['a\r\nb', 'x\r\ny'],
+    ['a\r\nb\n', 'x\ny'],
+  ])('keeps CRLF in an edit of %j only if every line had it', (text, edited) => {
+    expect(sent(message([], { body: bytes(text) }), { body: 'x\ny' }).body).toEqual(bytes(edited));
+  });
+
+  it('gets another id with an edit, unless the user has chosen one', () => {
+    const draft = draftFrom(message(), 'f');
+    expect(withEditedId(message(), draft, { body: 'x' }, 'u')).toEqual({ body: 'x', id: 'again-7-5-u' });
+    expect(withEditedId(message(), draft, { ttl: '5' }, 'u')).toEqual({ ttl: '5' });
+    expect(withEditedId(message(), { ...draft, id: 'mine' }, { body: 'x' }, 'u')).toEqual({ body: 'x' });
+  });
+
+  it('warns if it loses its headers, can displace a newer value or can land on another subject', () => {
+    const risky = config({ max_msgs_per_subject: 1, subject_transform: { dest: 'jobs.x.>' } });
+    const malformed = message([], { headers: { kind: 'unreadable', block: body } });
+    expect(republishWarnings(malformed, risky)).toEqual(['malformed', 'displaces', 'transformed']);
+    expect(republishWarnings(message(), config())).toEqual([]);
+  });
+
+  it.each([
+    ['subject', config({ subjects: [], mirror: { name: 'JOBS' } })],
+    ['sealed', config({ sealed: true })],
+    ['unknown', null],
+    [null, config()],
+  ])('is refused for the reason %s', (reason, ofStream) => {
+    expect(republishRefusal(ofStream, 'jobs.mail')).toBe(reason);
   });
 });

@@ -40,6 +40,7 @@ const operator = [
   ...(['planCommand', 'runCommand', 'evacuate', 'triage', 'editExpected'] as const),
   ...(['query:streamConfig', 'query:streamConsumers', 'query:accountStreams', 'query:accountLimits'] as const),
   ...(['query:message', 'query:messagePage', 'query:sequenceAt', 'query:deleted', 'query:subjects'] as const),
+  ...(['query:messageSearch', 'query:messageLines'] as const),
   ...(['query:publish', 'query:fetchNext', 'query:settle', 'query:keyHistory', 'query:keyWrite'] as const),
   ...(['query:objectList', 'query:objectDelete', 'query:orphanedChunks', 'query:removeOwnerless'] as const),
   ...(['query:readBackup', 'query:restoreRemains', 'query:freeRestoredName'] as const),
@@ -125,6 +126,8 @@ const kept: Readonly<Record<Operation, Kept>> = {
 
   'query:message': ofAccount('messages'),
   'query:messagePage': ofAccount('messages'),
+  'query:messageSearch': ofAccount('messages'),
+  'query:messageLines': ofAccount('messages'),
   'query:sequenceAt': ofAccount('messages'),
   'query:deleted': ofAccount('messages'),
   'query:subjects': ofAccount('messages'),

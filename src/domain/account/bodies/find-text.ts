@@ -1,0 +1,63 @@
+/** Literal text to look for. */
+export interface SearchText {
+  readonly text: string;
+  readonly matchCase: boolean;
+}
+
+/** A match with the text around it. An ellipsis marks where that is cut. */
+export interface Excerpt {
+  readonly before: string;
+  readonly found: string;
+  readonly after: string;
+}
+
+/** Short enough for the match to be visible on a phone. */
+const lengthBefore = 12;
+const lengthAfter = 120;
+
+/**
+ * Returns a function that finds the first match in a text. It also finds other spellings of the same characters:
+ * composed or decomposed, and as the `\u` escapes that many JSON encoders write.
+ */
+export function textFinder({ text, matchCase }: SearchText): (within: string) => Excerpt | null {
+  const fold = matchCase ? (same: string) => same : lowerCase;
+  const typed = [text, text.normalize('NFC'), text.normalize('NFD')];
+  const escapable = matchCase ? [text] : [text, text.toLowerCase(), text.toUpperCase()];
+  const needles = [...new Set([...typed, ...escapable.flatMap(escaped)].map(fold))];
+  return (within) => {
+    const folded = fold(within);
+    for (const needle of needles) {
+      const at = folded.indexOf(needle);
+      if (at >= 0) return excerptOf(within, at, at + needle.length);
+    }
+    return null;
+  };
+}
+
+/** Keeps every position: İ alone has a longer lower case, and that of Σ alone depends on its neighbours. */
+function lowerCase(text: string): string {
+  return text.replaceAll('İ', 'i').toLowerCase().replaceAll('ς', 'σ');
+}
+
+function escaped(text: string): readonly string[] {
+  const hex = (unit: string) => unit.charCodeAt(0).toString(16).padStart(4, '0');
+  const beyondAscii = /[\u0080-\uffff]/g;
+  return [
+    text.replace(beyondAscii, (unit) => `\\u${hex(unit)}`),
+    text.replace(beyondAscii, (unit) => `\\u${hex(unit).toUpperCase()}`),
+  ];
+}
+
+function excerptOf(text: string, start: number, end: number): Excerpt {
+  const [from, to] = [Math.max(start - lengthBefore, 0), end + lengthAfter];
+  // Copied by character: a slice would keep the entire body in memory. A cut may leave half of a surrogate pair.
+  const part = (a: number, b: number) =>
+    Array.from(text.slice(a, b))
+      .filter((character) => !/\p{Cs}/u.test(character))
+      .join('');
+  return {
+    before: `${from > 0 ? '…' : ''}${part(from, start)}`,
+    found: part(start, end),
+    after: `${part(end, to)}${to < text.length ? '…' : ''}`,
+  };
+}

@@ -1,0 +1,74 @@
+import { compare, subtract, type Count } from '../../base/count';
+import { isReadable, textOf } from '../bodies/utf8';
+import type { RangeProgress } from './message-search';
+import type { SequenceRange, StreamMessage } from './messages';
+
+export const maxSavedBytes = 1024 * 1024 * 1024;
+
+/** A message as one line of JSON, from which its bytes can be recovered. The format is public: docs/files.md. */
+export function messageLine(message: Omit<StreamMessage, 'opened'>, headerBlock: Uint8Array): string {
+  const { seq, timeText, subject, headers, body } = message;
+  const fields = headers.kind === 'read' ? headers.fields : [];
+  const usualBlock = `NATS/1.0\r\n${fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
+  const isUsual = fields.length === 0 ? headerBlock.length === 0 : textOf(headerBlock) === usualBlock;
+  const text = textOf(body);
+  return lineOf({
+    ...{ seq: String(seq), time: timeText, subject, headers: fields },
+    ...(isUsual ? {} : { headers_base64: base64Of(headerBlock) }),
+    ...(text !== null && isReadable(text) ? { body: text } : { body_base64: base64Of(body) }),
+  });
+}
+
+/** What a file was meant to contain. */
+export interface SavedSelection extends SequenceRange {
+  readonly stream: string;
+  readonly filter: string;
+  /** `null`: every message of the range. */
+  readonly search: SavedSearch | null;
+}
+
+export interface SavedSearch {
+  readonly sequences: readonly Count[];
+  /** The search read all of the range, and all of each message. */
+  readonly isComplete: boolean;
+}
+
+/** At most this many of the wanted messages were gone when their turn came. */
+export function removedBeforeSaving({ search }: SavedSelection, { next, messages, expired }: RangeProgress): number {
+  return search === null ? expired : search.sequences.filter((seq) => compare(seq, next) < 0).length - messages;
+}
+
+export function isCompleteFile(selection: SavedSelection, progress: RangeProgress): boolean {
+  const isRead = compare(progress.next, selection.to) > 0;
+  return isRead && removedBeforeSaving(selection, progress) === 0 && selection.search?.isComplete !== false;
+}
+
+/** The last line of a file. It leaves out the search text, because files are passed on. */
+export function summaryLine(selection: SavedSelection, progress: RangeProgress): string {
+  const { stream, filter, from, to, search } = selection;
+  return lineOf({
+    summary: {
+      ...{
+        complete: isCompleteFile(selection, progress),
+        stream,
+        subject_filter: filter,
+        matches_only: search !== null,
+      },
+      ...{ first_seq: String(from), last_seq: String(to), read_to_seq: String(subtract(progress.next, 1)) },
+      messages: progress.messages,
+      removed: removedBeforeSaving(selection, progress),
+    },
+  });
+}
+
+/** Some readers also split lines at these three characters. */
+function lineOf(value: object): string {
+  const escape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(value).replace(/[\u0085\u2028\u2029]/g, escape)}\n`;
+}
+
+function base64Of(bytes: Uint8Array): string {
+  const parts: string[] = [];
+  for (let at = 0; at < bytes.length; at += 8192) parts.push(String.fromCharCode(...bytes.subarray(at, at + 8192)));
+  return btoa(parts.join(''));
+}

@@ -1,0 +1,25 @@
+import type { MessageListItem } from '../../domain/account/queries/messages';
+import { Chip } from '../../ui/chip';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+
+const oneLine = (text: string) => literal(text.replace(/\s+/g, ' '));
+
+/** What a search found, marked within the text around it. */
+export function MatchText({ match }: { readonly match: NonNullable<MessageListItem['match']> }) {
+  const { t } = useTranslation();
+  return (
+    <>
+      {match.isInHeaders === true && (
+        <span className="mr-2">
+          <Chip>{t('messages:find.header')}</Chip>
+        </span>
+      )}
+      <bdi className="type-mono text-text-2">
+        {oneLine(match.before)}
+        <mark className="bg-accent/20 font-semibold text-text underline">{oneLine(match.found)}</mark>
+        {oneLine(match.after)}
+      </bdi>
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+import type { ReactNode, UIEvent } from 'react';
+import type { StreamFacts } from '../../domain/account/queries/messages';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { paths } from '../../state/paths';
+import { useClusterKey } from '../../state/use-page-search';
+import { MessageReader } from './message-reader';
+import type { MessageListRow } from './message-rows';
+import { MessageTable } from './message-table';
+import { sequenceOf, type MessagesSearch } from './messages-search-params';
+
+export interface MessagesPartProps {
+  readonly stream: StreamKey;
+  readonly search: MessagesSearch;
+  readonly set: (change: Partial<MessagesSearch>) => void;
+  readonly onChanged: () => void;
+}
+
+interface MessagePanesProps extends MessagesPartProps {
+  readonly rows: readonly MessageListRow[];
+  readonly state: StreamFacts;
+  readonly onEnd?: (() => void) | undefined;
+  readonly onScroll?: ((top: number) => void) | undefined;
+  /** Shown below the list. */
+  readonly children?: ReactNode;
+}
+
+/** Shows a list next to the selected message; on a phone, only one of them. */
+export function MessagePanes(props: MessagePanesProps) {
+  const { stream, search, set, onChanged, rows, state, onEnd, onScroll, children } = props;
+  const cluster = useClusterKey();
+  const selected = sequenceOf(search.message);
+  const href = (message: string) => paths.messages(cluster, streamPlace(stream), { ...search, message });
+  const scrolled = (event: UIEvent) => {
+    if (event.target instanceof HTMLElement) onScroll?.(event.target.scrollTop);
+  };
+  return (
+    <div className="flex min-h-0 flex-1 gap-4">
+      <div
+        onScrollCapture={scrolled}
+        className={
+          selected === null
+            ? 'flex min-h-60 min-w-0 flex-1 flex-col'
+            : 'hidden min-h-60 min-w-0 flex-[5] flex-col @5xl:flex'
+        }
+      >
+        <MessageTable rows={rows} selected={selected} href={href} onEnd={onEnd} search={search} state={state} />
+        {children}
+      </div>
+      {selected !== null && (
+        <MessageReader
+          stream={stream}
+          seq={selected}
+          rows={rows}
+          onSelect={(seq) => set({ message: seq === null ? '' : String(seq) })}
+          onChanged={onChanged}
+          onEnd={onEnd}
+        />
+      )}
+    </div>
+  );
+}
