@@ -31,6 +31,8 @@ export default defineConfig({
       { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], ...shared } },
       // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: 3 } },
+      // `npm run check:repairs`: each repair guide, followed on real servers.
+      { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,

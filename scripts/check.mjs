@@ -14,7 +14,7 @@ import { runPackage } from './setup/run.mjs';
  * @typedef {object} Check
  * @property {readonly string[]} files or other filters of the test runner
  * @property {Record<string, string>} [env]
- * @property {'real' | 'unit' | 'findings' | 'browser' | 'modes'} [kind] defaults to `real`
+ * @property {'real' | 'unit' | 'findings' | 'repairs' | 'browser' | 'modes'} [kind] defaults to `real`
  */
 
 const everyVariant = { CONCLAVE_FULL: '1', CONCLAVE_MATRIX: '1' };
@@ -35,6 +35,8 @@ const checks = {
   },
   // Causes and repairs failures on real servers, and times their findings.
   findings: { files: [], kind: 'findings' },
+  // Follows each repair guide on real servers, and counts the messages before and after.
+  repairs: { files: [], kind: 'repairs' },
   // Half an hour of traffic with a rolling restart raises no false finding.
   quiet: {
     files: ['quiet.findings'],

@@ -217,6 +217,17 @@ export class Cluster {
    * @param {string} name in a super-cluster, determines which cluster the server joins: see `superCluster`
    */
   async add(name) {
+    await this.launchNew(name);
+    if (this.#find(name).place.kind !== 'member') return;
+    await this.#recoverFromStartupRace([this.#find(name)]);
+    await waitUntilMember(() => this.#servers, name);
+  }
+
+  /**
+   * Like `add`, but does not wait for the server to join.
+   * @param {string} name
+   */
+  async launchNew(name) {
     if (this.#servers.some((server) => server.name === name)) throw new Error(`server ${name} already exists`);
     this.#refuseRemovedName(name);
     const server = await this.#enlist(name);
@@ -226,9 +237,6 @@ export class Cluster {
       await this.#forget(server);
       throw error;
     }
-    if (server.place.kind !== 'member') return;
-    await this.#recoverFromStartupRace([server]);
-    await waitUntilMember(() => this.#servers, name);
   }
 
   /**

@@ -1,9 +1,11 @@
 import { useLocation } from '@tanstack/react-router';
 import { createContext, lazy, Suspense, useContext, useState, type PropsWithChildren } from 'react';
 import type { Command } from '../domain/actions/commands/command';
+import { isRebuild } from '../domain/actions/commands/rebuild';
 import type { TargetOption } from './target-choice';
 
 const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));
+const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
 
 /** The command whose dialog is open. */
 export interface OpenedCommand {
@@ -30,22 +32,32 @@ export function CommandHost({ children }: PropsWithChildren) {
     setAt(pathname);
     setOpened(null);
   }
+  const close = (wasSent: boolean) => {
+    setOpened(null);
+    opened?.onClose?.();
+    if (wasSent) opened?.onSent?.();
+  };
   return (
     <OpenCommand value={setOpened}>
       {children}
       {opened !== null && (
         <Suspense>
-          <CommandDialog
-            key={JSON.stringify(opened.command)}
-            initial={opened.command}
-            name={opened.name}
-            targets={opened.targets}
-            onClose={(wasSent) => {
-              setOpened(null);
-              opened.onClose?.();
-              if (wasSent) opened.onSent?.();
-            }}
-          />
+          {isRebuild(opened.command) ? (
+            <RepairDialog
+              stream={opened.command.stream}
+              replicas={opened.command.replicas}
+              name={opened.name}
+              onClose={() => close(false)}
+            />
+          ) : (
+            <CommandDialog
+              key={JSON.stringify(opened.command)}
+              initial={opened.command}
+              name={opened.name}
+              targets={opened.targets}
+              onClose={close}
+            />
+          )}
         </Suspense>
       )}
     </OpenCommand>

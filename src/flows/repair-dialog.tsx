@@ -19,7 +19,7 @@ export interface RepairDialogProps {
 }
 
 /**
- * Repairs a stream that has permanently lost replicas and is not recovering by itself: scales down to the leader's
+ * Repairs a stream whose replicas are missing, stuck or different, and do not recover: scales down to the leader's
  * replica, then up again. The second step unlocks once the first is verified. If the dialog is closed in between, the
  * stream is R1 and can be scaled as usual.
  */

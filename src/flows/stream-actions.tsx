@@ -1,5 +1,6 @@
 import { lazy, Suspense, useState, type ReactNode } from 'react';
 import type { Command } from '../domain/actions/commands/command';
+import { rebuildOf } from '../domain/actions/commands/rebuild';
 import { isChanging, isUnderReplicated } from '../domain/actions/preconditions/group';
 import { bucketOf } from '../domain/base/bucket-names';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
@@ -15,7 +16,6 @@ import { useOpenCommand } from './command-host';
 import { useReplicaTargets } from './replica-targets';
 
 const BackupDialog = lazy(async () => ({ default: (await import('./client/backup-dialog')).BackupDialog }));
-const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
 const SealDialog = lazy(async () => ({ default: (await import('./stream-content/seal-dialog')).SealDialog }));
 
 /** Actions for a stream. Those that do not apply to it are hidden; those that are unavailable now show the reason. */
@@ -56,10 +56,7 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
     'cancel-change': plan({ kind: 'streamCancelMove', stream: key }, !changing),
     scale: plan({ kind: 'streamScale', stream: key, replicas: size === 3 ? 5 : 3 }, size === null || changing),
     'remove-peer': peer == null ? null : plan({ kind: 'streamPeerRemove', stream: key, server: peer }, isSingle),
-    repair:
-      isUnderReplicated(stream) && size !== null
-        ? own((close) => <RepairDialog stream={key} name={name} replicas={size} onClose={close} />)
-        : null,
+    repair: isUnderReplicated(stream) && size !== null ? plan(rebuildOf(key, size)) : null,
     backup: { ...own((close) => <BackupDialog stream={key} onClose={close} />), label: backupLabel },
     duplicate: link('duplicate'),
     purge: plan({ kind: 'streamPurge', stream: key, filter: null, upToSequence: null, keep: null }),

@@ -189,6 +189,8 @@ interface TargetSelectProps {
 }
 
 function TargetSelect({ label, value, targets, onChoose }: TargetSelectProps) {
+  // Whoever opened the command has chosen.
+  if (targets.length === 0) return null;
   const options = targets.map((one): Option<string> => ({ value: targetText(one.target), label: one.label }));
   const choose = (text: string) => {
     const chosen = targets.find(({ target }) => targetText(target) === text);

@@ -1,6 +1,8 @@
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { request } from '../../../scripts/cluster/request.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 
 interface Group {
@@ -14,6 +16,9 @@ interface Reply {
   readonly config?: object;
   readonly cluster?: Group;
 }
+
+/** Such a stream has blocks of 32 kB. */
+export const smallBlocks = { max_bytes: 120_000 };
 
 /** Creates and changes the streams of the account `APP`, through `n1`. */
 export class ReplicaLab {
@@ -48,10 +53,11 @@ export class ReplicaLab {
   async lead(name: string, server: string): Promise<void> {
     const isLed = async () => {
       if ((await this.api(`STREAM.INFO.${name}`)).cluster?.leader === server) return true;
-      await this.api(`STREAM.LEADER.STEPDOWN.${name}`, { placement: { preferred: server } });
+      const canChoose = isAtLeast(this.#cluster.version, 2, 11);
+      await this.api(`STREAM.LEADER.STEPDOWN.${name}`, canChoose ? { placement: { preferred: server } } : undefined);
       return false;
     };
-    await waitFor(isLed, { what: `${server} leads ${name}`, intervalMs: 500 });
+    await waitFor(isLed, { what: `${server} leads ${name}`, intervalMs: 500, timeoutMs: 90_000 });
   }
 
   /** The repair that the findings recommend: down to the leader's replica, and up again. */
@@ -77,6 +83,17 @@ export class ReplicaLab {
       return false;
     };
     await waitFor(isPlaced, { what: `${name} on ${servers.join(', ')}`, timeoutMs: 60_000 });
+  }
+
+  /** The running replica can no longer create a block. */
+  blockStore(server: string, stream: string): void {
+    renameSync(this.blocks(server, stream), `${this.blocks(server, stream)}.away`);
+    writeFileSync(this.blocks(server, stream), '');
+  }
+
+  /** The stopped replica loses its second block of messages. */
+  loseBlock(server: string, stream: string): void {
+    for (const file of ['2.blk', 'index.db']) rmSync(join(this.blocks(server, stream), file));
   }
 
   /** The folder with the message blocks of one replica. */

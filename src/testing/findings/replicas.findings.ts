@@ -1,4 +1,4 @@
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NatsConnection } from 'nats.ws';
@@ -11,7 +11,7 @@ import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import { watchFindings, type Failure } from './prove';
-import { ReplicaLab } from './replica-lab';
+import { ReplicaLab, smallBlocks } from './replica-lab';
 
 const names = ['n1', 'n2', 'n3'];
 const tags = { n1: ['n1'], n2: ['pair'], n3: ['pair', 'n3'] };
@@ -26,8 +26,6 @@ const thresholds = {
   'leader-changes-window': 45_000,
   'ha-assets': 13,
 };
-/** Such a stream has blocks of 32 kB. */
-const smallBlocks = { max_bytes: 120_000 };
 const nothing = () => Promise.resolve();
 
 let cluster: Cluster;
@@ -57,10 +55,8 @@ async function publish(stream: string, count: number) {
   for (let sent = 0; sent < count; sent += 1) await client.jetstream().publish(`${stream}.x`, new Uint8Array(1000));
 }
 
-/** The running replica can no longer create a block. */
 async function breakStore(server: string, stream: string) {
-  renameSync(lab.blocks(server, stream), `${lab.blocks(server, stream)}.away`);
-  writeFileSync(lab.blocks(server, stream), '');
+  lab.blockStore(server, stream);
   await publish(stream, 80);
 }
 
@@ -124,7 +120,7 @@ describe('replicas on the newest servers', { timeout: 300_000 }, () => {
     onTestFinished(() => clearInterval(writing));
     await cluster.stop('n3');
     rmSync(lab.blocks('n3', 'SINGLE'), { recursive: true });
-    for (const name of damaged) for (const file of ['2.blk', 'index.db']) rmSync(join(lab.blocks('n3', name), file));
+    for (const name of damaged) lab.loseBlock('n3', name);
     await cluster.start('n3');
     await cluster.waitUntilHealthy();
     const extra = Array.from({ length: 9 }, (_, index) => `EXTRA${index}`);

@@ -98,7 +98,7 @@ export default {
   repair: {
     button: 'Repair…',
     title: 'Repair replicas: {{name}}',
-    lead: 'This stream is configured as R{{replicas}} but has fewer replicas, and the servers are not replacing the missing ones. The repair scales it down to the leader’s replica, then back up to R{{replicas}}. Between the two steps, the stream has only that one replica.',
+    lead: 'The repair scales the stream down to the leader’s replica, then back up to R{{replicas}}, so that the other replicas are built again from the leader’s. Between the two steps, the stream has only that one replica.',
     backup: 'Back up the stream first',
     backupHow: 'Use the nats CLI to save a backup to a directory:',
     first: 'Step 1: scale to R1',

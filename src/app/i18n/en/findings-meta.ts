@@ -13,8 +13,9 @@ export default {
     evidence: '{{have}}/{{of}} peers up, {{need}} needed. Missing: {{servers}}.',
     risk: 'Nothing can be created or changed until {{short}} more of the peers are back.',
     steps:
-      'Find out whether the missing servers are stopped or only cut off.\nStart them with their own names and data.\nIf they are permanently lost, use Rescue on Meta group (2.15 and later).',
-    avoid: 'Do not remove peers or wipe disks. A server with a new name does not restore the quorum.',
+      'Find out whether the missing servers are stopped or only cut off.\nStart them with their own names and data. Only this loses nothing.\nLast resort, if they are permanently lost: make sure that they cannot start again, and copy the store directory of each remaining server. The next steps give up whatever only the lost servers had.\nStart only as many as the quorum needs ({{short}}), with their old names and empty disks. Start the others once there is a meta leader and the new replicas are in sync: empty servers could outvote those with data.\nUpgrade the remaining servers to 2.15. This version has no rescue, and does not count the vote of an empty server.\nIf the one remaining server has been restarted, connect a new server to it, with JetStream switched off. Without any route, it holds no election.\nAfter ten minutes without a leader, rescue the meta group. You then have five minutes to remove the lost servers.',
+    avoid:
+      'Do not wipe a disk, and do not restart the servers that are up unless a step says so. Do not add JetStream servers with new names yet: they have no vote.',
   },
   metaOneShort: {
     title: 'The meta group has no fault tolerance left',
@@ -28,7 +29,7 @@ export default {
     evidence: 'A rescue has lowered its quorum to {{need}} of {{of}} peers. {{have}}/{{of}} peers up.',
     risk: 'If the failed servers return now, there can be two meta leaders. The rescue ends after five minutes.',
     steps:
-      'Make sure that the failed servers cannot start.\nOn Meta group, remove each of them before the rescue ends.',
+      'Make sure that the failed servers cannot start.\nRemove each of them before the rescue ends. The plan first lists the streams that would be lost.\nAdd servers with new names until the cluster has its old size. They take over the missing replicas.',
     avoid: 'Do not start any of them meanwhile.',
   },
   metaSplit: {
@@ -60,7 +61,7 @@ export default {
     evidence: 'It still counts as one of {{of}} peers, of which {{need}} are needed.',
     risk: 'A peer that never returns, such as the old name of a renamed server, lowers the fault tolerance.',
     steps:
-      'Find out whether this server will return.\nIf so, start it with its own name and data.\nIf it is permanently lost, use Remove server on Meta group, which first lists the streams that would be lost.',
+      'No running server knows its name. Compare the peers with the servers that you have renamed, replaced or switched off.\nIf the server still exists, start it with its own name and data. Only this loses nothing.\nIf it is permanently gone, remove it. The plan first lists the streams that would be lost.',
     avoid: 'Do not remove it while its disk holds the only replica of a stream that you need.',
   },
   metaPeerBehind: {
@@ -74,9 +75,9 @@ export default {
   metaNotPeer: {
     title: '{{subject}} runs JetStream outside the meta group',
     evidence: 'Meta leader {{leader}} does not list it as a peer.',
-    risk: 'It has no vote and gets no new replicas. A removed server that is running rejoins after about five minutes.',
+    risk: 'It has no vote and gets no new replicas. A removed server that is running may rejoin after about five minutes.',
     steps:
-      'On Activity, check whether it was removed.\nIf that was intended, stop it.\nOtherwise check its routes and its log, and wait for it to join.',
+      'On Activity, check whether it was removed.\nIf that was intended, stop it, and keep its supervisor from starting it again.\nIf it was removed by mistake, leave it running: it rejoins about five minutes after the removal. If it does not, as on 2.10, stop it and start it with a new name and an empty store directory.\nIf it was never removed, check its log and its routes.',
     avoid: 'Do not remove other servers meanwhile.',
   },
   metaSizeWrong: {
@@ -124,7 +125,7 @@ export default {
     evidence: 'Routes missing in cluster {{cluster}}: {{missing}}.',
     risk: 'No other server forwards between them, so their clients miss each other’s messages. A Raft group with its leader at one end and a peer at the other keeps holding elections.',
     steps:
-      'On Topology, see which end reports what.\nSearch the logs of both servers for route errors.\nCheck the firewall, DNS and TLS between them, and the routes and advertise settings. They reconnect automatically.',
+      'On Topology, see which end reports what.\nSearch the logs of both servers for route errors.\nRepair the firewall, DNS or TLS between them, or their routes and advertise settings. They reconnect by themselves, and their replicas catch up.',
     avoid: 'Do not remove either server: both are running.',
   },
   routeOneWay: {

@@ -6,8 +6,8 @@ export default {
     evidence: 'No replica is on a responding server. Missing: {{servers}}.',
     risk: 'Nothing can be read or written. Messages in file storage are still on the missing servers’ disks.',
     steps:
-      'Start the missing servers with their own names and disks.\nIf a disk is permanently lost, restore the stream from a backup or a mirror.',
-    avoid: 'Do not remove the missing servers or peers: the stream would be created again, empty.',
+      'Start the missing servers with their own names and disks. Only this loses nothing.\nIf only the machine is lost, start a server with the same name on its disk, or on a copy of its store directory.\nLast resort, if the disk is permanently lost: remove the server. Every stream that was only there is created again, empty.\nIf you have a backup, delete the empty stream and restore it. Messages newer than the backup are lost.',
+    avoid: 'Do not remove a server whose disk may still be readable: if it returns afterwards, it deletes its data.',
   },
   streamOffline: {
     title_one: '{{subject}} is offline on its servers',
@@ -23,7 +23,7 @@ export default {
     evidence: '{{first}} has {{have}} of {{of}} replicas and needs {{need}}. Missing: {{servers}}.',
     risk: 'Writes fail and consumers receive nothing. The remaining replicas keep their data.',
     steps:
-      'Bring the missing servers back with their own names and disks. Only this loses nothing.\nIf they are permanently gone, save their disks if you can. Then use Remove peer on the stream’s page for one after the other. Messages that only they had are lost.',
+      'Start the missing servers with their own names and disks. Only this loses nothing.\nIf they are permanently lost, make sure that they cannot start again, and copy the store directory of the remaining replica.\nLast resort: remove the lost servers, one after the other. Spare servers then copy the remaining replica. Messages that it had not received are lost, as are the streams that the plan lists. If the meta group has lost quorum too, repair that first.',
     avoid: 'Do not remove a responding replica, and do not delete or scale the stream.',
   },
   streamLeaderless: {
@@ -32,7 +32,7 @@ export default {
     evidence: '{{have}} of {{of}} replicas of {{first}} respond, enough for an election, but none has won for 15 s.',
     risk: 'Writes fail and consumers receive nothing.',
     steps:
-      'Check on the Topology page that the stream’s servers have routes to each other, and on Servers that they have free storage.\nIf the stream was being moved, use Cancel change on its page.\nRestart one of its servers.',
+      'Check that the stream’s servers have routes to each other. Once a missing route is back, they elect a leader.\nCheck their storage. A server that has reached max_file_store does not stand for election until it has room again.\nIf the stream was being moved, use Cancel change on its page.\nOtherwise restart one of its servers.',
     avoid: 'Do not delete the stream or remove peers.',
   },
   streamReduced: {
@@ -88,7 +88,7 @@ export default {
       '{{first}} differs on {{servers}}. Messages: {{messages}}. Sequences: {{sequences}}. Bytes: {{sizes}}. The fullest replica is on {{fullest}}, and the leader is {{leader}}.',
     risk: 'What clients read depends on which replica is the leader. The servers do not repair this, and the stream’s page may still show every replica as in sync.',
     steps:
-      'Check which replica is right. It is usually the fullest, unless that one keeps messages that were acknowledged or deleted.\nIf it is not the leader, use Step down on the stream’s page and choose it. Before 2.11, repeat that until it is elected.\nBack up the stream.\nScale the stream to one replica, then back. The other replicas are rebuilt from the leader’s.',
+      'Check which replica is right. It is usually the fullest, unless that one keeps messages that were acknowledged or deleted.\nMake {{fullest}} the leader of {{first}}. The rebuild is offered here once it is.\nStep down the leader of {{first}} until {{fullest}} is elected: before 2.11, you cannot choose. The rebuild is offered here once it is.\nBack up {{first}}. The backup is taken from its leader.\nRebuild its other replicas from the leader’s. Messages that only they have are lost.',
     avoid: 'Do not restart, evacuate or remove {{fullest}}, and do not scale while a wrong replica is the leader.',
   },
   replicaConfigDiffers: {
@@ -124,7 +124,7 @@ export default {
     evidence: '{{first}} is configured as R{{configured}} and has {{of}}. No server is building another.',
     risk: 'The stream tolerates fewer failures than its configuration says.',
     steps:
-      'Check on the Placement page that enough servers are eligible, and add one if not.\nIf the replica does not appear, back up the stream and use Repair on its page.',
+      'Check that enough servers are eligible. If not, add one: it takes over the missing replica when it joins.\nIf a server is eligible and the replica still does not appear, back up the stream.\nRebuild its replicas from the leader’s.',
     avoid: 'Do not remove a peer or evacuate a server.',
   },
   replicaBehind: {
@@ -144,7 +144,7 @@ export default {
       'The replica of {{first}} stores nothing, although it is behind. Lag: {{lag}}. Streams among them that allow direct gets: {{direct}}.',
     risk: 'The missing messages have one replica less. Direct gets, which KV buckets use, may return old values from it.',
     steps:
-      'Check the disk and the log of {{server}}.\nUse Step down on the stream’s page and choose a replica that is in sync.\nRestart {{server}}.\nIf it is still stuck, back up the stream and scale it to one replica, then back.',
+      'Check the log and the disk of {{server}}.\nStep down the stream’s leader, so that another replica sends the missing messages.\nRepair what the log shows, such as the disk or the permissions of its routes, and restart {{server}}.\nIf it is still stuck, back up the stream and rebuild its replicas from the leader’s.',
     avoid: 'Do not make {{server}} the leader, and do not stop another server.',
   },
   reconfigurationStuck: {

@@ -88,9 +88,9 @@ export default {
     title_one: '{{subject}} is running out of storage',
     title_other: '{{subject}} are running out of storage',
     evidence: '{{server}} uses {{used}} of {{limit}} ({{share}}).',
-    risk: 'At this limit, a server rejects messages for all its file streams. The disk itself may fill sooner: NATS does not report its size.',
+    risk: 'At this limit, a server rejects messages for all its file streams, and the replicated ones lose their leader there. The disk itself may fill sooner: NATS does not report its size.',
     steps:
-      'Sort the Streams page by size to see what takes the space.\nIf the disk has room, raise max_file_store and restart the servers one at a time.\nOtherwise move replicas to other servers, set limits on the largest streams, or purge them.',
+      'See which streams take the space, and whether the disk has room.\nIf it has, raise max_file_store and restart the servers one at a time. Wait for each to rejoin the meta group, not for its health check: that can fail until most of a stream’s servers have room.\nOtherwise move replicas to servers that have room.\nLast resort: purge old messages, or delete a stream that you can spare. A stream whose servers are all full has no leader, and cannot be purged or moved, only deleted.',
     avoid: 'Do not add streams or replicas there, and do not delete files in the data directory.',
   },
   memoryStoreFull: {

@@ -79,7 +79,7 @@ export default {
     evidence: '{{name}} has had no working link to {{upstream}} since at least {{since}}. Last error: {{error}}',
     risk: 'Its readers get no new messages from there. What the upstream removes in the meantime never arrives.',
     steps:
-      'Check that {{upstream}} exists and has a leader.\nIf it is in another account or domain, check the leaf node connection, and the exports of its API, delivery and flow control subjects.\nAllow two minutes for the next retry. If nothing arrives, step down the leader of {{name}}, which sets up the link again.',
+      'Check that {{upstream}} exists and has a leader.\nIf it is in another account or domain, check the leaf node connection, and the exports and imports of its API, delivery and flow control subjects. Reload the servers after a change.\nThe next retry can take two minutes. To set up the link again at once, step down the leader of {{name}}. It continues where it stopped.',
     avoid: 'Do not purge either stream. Do not create the upstream again empty: its sequences would no longer match.',
   },
   upstreamMissing: {
@@ -126,7 +126,7 @@ export default {
       '{{name}} has had no ack for at least {{still}}. Outstanding acks: {{outstanding}} of {{max}}. Redelivered: {{redelivered}}. Unprocessed: {{unprocessed}}.',
     risk: 'Unless a long job or a planned retry is under way, its messages are not being processed. Redeliveries can make it look busy.',
     steps:
-      'Check that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor: clients may be failing on that one.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page.\nIf long jobs are normal, have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.',
+      'Check that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor. If the clients fail on that one, fix them, or have them terminate it.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page, or have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.\nLast resort, if no client can process that message: save it and delete it from the stream. It is then lost to every consumer.',
     avoid: 'Do not purge the stream or re-create the consumer. Raising max_ack_pending only postpones the stall.',
   },
   consumerUnbound: {

@@ -96,7 +96,7 @@ export default {
   repair: {
     button: '修复…',
     title: '修复副本：{{name}}',
-    lead: '此流配置为 R{{replicas}}，但实际副本不足，且服务器没有自动补齐。修复会先缩容到只剩领导者的副本，再扩容回 R{{replicas}}。两步之间，流只有这一个副本。',
+    lead: '修复会先将流缩容到只剩领导者的副本，再扩容回 R{{replicas}}，从而根据领导者的副本重建其他副本。两步之间，流只有这一个副本。',
     backup: '请先备份此流',
     backupHow: '使用 nats CLI 将备份保存到目录：',
     first: '第 1 步：缩容到 R1',

@@ -9,6 +9,9 @@ export const preferredSince: Version = { major: 2, minor: 11, patch: 0, pre: '' 
 /** The first version with RELOAD, KICK and LDM for one server; older ones do not respond. */
 export const serverCallsSince: Version = { major: 2, minor: 10, patch: 0, pre: '' };
 
+/** From this version on, the vote of a peer with an empty log does not elect a leader. */
+export const emptyVoteIgnoredSince: Version = { major: 2, minor: 12, patch: 0, pre: '' };
+
 /** The first version with META.RESCUE. */
 export const rescueSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 

@@ -14,6 +14,7 @@ import type { GuideScreen, StepAid } from '../../../widgets/findings/guides/guid
 import { hostCommand, hostKinds, type HostKind } from '../../../widgets/findings/guides/host-commands';
 import { literal } from '../../../widgets/literal';
 import { Name } from '../../../widgets/name';
+import { RebuildButton } from './rebuild-button';
 import { Section } from './section';
 import { link } from './subject-links';
 
@@ -69,7 +70,7 @@ function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host
       aid.kind === 'host' ? (hostCommand(host, aid.task, aid.server) ?? []) : aid.kind === 'shell' ? aid.text : [],
     ),
   );
-  const isNamed = aids.filter(({ kind }) => kind === 'repair').length > 1;
+  const isNamed = aids.filter(({ kind }) => kind === 'repair' || kind === 'rebuild').length > 1;
   return (
     <div className="mt-1.5 flex flex-wrap items-center gap-x-3 gap-y-1.5 empty:hidden">
       {[...commands].map((text) => (
@@ -101,6 +102,7 @@ function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: bo
         <Name text={aid.name} />
       </a>
     );
+  if (aid.kind === 'rebuild') return CommandButton && <RebuildButton stream={aid.stream} isNamed={isNamed} />;
   if (aid.kind !== 'repair' || CommandButton === undefined) return null;
   const { command } = aid;
   const name = subjectOf(command).names.at(-1) ?? '';

@@ -1,5 +1,5 @@
 import type { Command } from '../../../domain/actions/commands/command';
-import type { ServerName } from '../../../domain/base/ids';
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { ClusterPart } from '../../../domain/cluster/model/cluster-part';
@@ -14,6 +14,8 @@ export type StepAid =
   | { readonly kind: 'shell'; readonly text: string }
   /** A button that opens the action's plan, for those who may run it. */
   | { readonly kind: 'repair'; readonly command: Command; readonly label?: MessageKey }
+  /** A button that opens the two steps which rebuild a stream's replicas from its leader's. */
+  | { readonly kind: 'rebuild'; readonly stream: StreamKey }
   | { readonly kind: 'screen'; readonly screen: GuideScreen }
   /** A link to the page of a server, stream or consumer. */
   | { readonly kind: 'page'; readonly part: ClusterPart; readonly name: string };

@@ -2,6 +2,7 @@ import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import { accountGuides } from './accounts';
 import type { Guides } from './guide';
 import { metaGuides } from './meta';
+import { repairGuides } from './repairs';
 import { replicaGuides } from './replicas';
 import { serverGuides } from './servers';
 import { workGuides } from './work';
@@ -12,4 +13,5 @@ export const guides: Guides<FindingCode> = {
   ...replicaGuides,
   ...workGuides,
   ...accountGuides,
+  ...repairGuides,
 };

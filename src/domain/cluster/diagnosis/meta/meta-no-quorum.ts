@@ -1,10 +1,11 @@
 import { isNotResponding } from '../../model/presence';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
+import { oldestVersion } from '../oldest-version';
 import { metaSubject, serverDownId } from '../subjects';
 
 /** Too few meta peers respond to elect a leader, so nothing can be created or changed. */
-export const metaNoQuorum: FindingRule = ({ model: { metas } }) =>
-  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers }) => {
+export const metaNoQuorum: FindingRule = ({ model }) =>
+  [...model.metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, peers }) => {
     const id = `metaNoQuorum:${domain}`;
     const { have, need, of } = quorum;
     if (have === null) return unknown(id);
@@ -18,7 +19,7 @@ export const metaNoQuorum: FindingRule = ({ model: { metas } }) =>
       severity: 'P1',
       subjects: [metaSubject(domain)],
       causedBy: missing.map(serverDownId),
-      values: { have, need, of, short: need - have, servers: missing },
+      values: { have, need, of, short: need - have, servers: missing, version: oldestVersion(model) },
       since: leadership.since,
     });
   });

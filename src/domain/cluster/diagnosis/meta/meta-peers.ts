@@ -7,6 +7,7 @@ import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule
 import { metaSubject, routeBrokenId, serverDownId, serverSubject } from '../subjects';
 import { metaSizeId, metaSplitId } from './meta-causes';
 import { metaReportOf } from './meta-report';
+import { peerValues } from './peer-values';
 
 /** A new server becomes a peer within seconds (ms). */
 const timeToJoin = 30_000;
@@ -29,7 +30,7 @@ export const metaPeerGone: FindingRule = ({ model: { metas, servers, now }, thre
         severity: 'P2',
         subjects: [metaSubject(meta.domain)],
         causedBy: server === null ? [] : [serverDownId(server)],
-        values: { peer: name, need: meta.quorum.need, of: meta.quorum.of },
+        values: { peer: name, need: meta.quorum.need, of: meta.quorum.of, ...peerValues([peer]) },
         ...(since === null ? { holdFor: limit } : { since }),
       });
     }),

@@ -1,9 +1,11 @@
+import { isNotResponding } from '../../model/presence';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { metaSubject } from '../subjects';
+import { peerValues } from './peer-values';
 
 /** The meta group's quorum is below a majority for five minutes, which risks a split brain. */
 export const metaRescue: FindingRule = ({ model: { metas } }) =>
-  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, rescue }) => {
+  [...metas.values()].flatMap<RuleResult>(({ domain, leadership, quorum, rescue, peers }) => {
     const id = `metaRescue:${domain}`;
     if (leadership.kind === 'unknown') return unknown(id);
     if (!rescue) return [];
@@ -13,7 +15,7 @@ export const metaRescue: FindingRule = ({ model: { metas } }) =>
       code: 'metaRescue',
       severity: 'P1',
       subjects: [metaSubject(domain)],
-      values: { have: have ?? 0, need, of },
+      values: { have: have ?? 0, need, of, ...peerValues(peers.filter(({ presence }) => isNotResponding(presence))) },
       raiseAfter: 1,
     });
   });

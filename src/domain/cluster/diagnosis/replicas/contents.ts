@@ -5,6 +5,7 @@ import type { StreamState } from '../../../replies/jsz';
 import { thresholdFor } from '../../../session/installation/thresholds';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
+import { oldestVersion } from '../oldest-version';
 import { countingReports, restartedServers } from '../restart-grace';
 import { serverDownId } from '../subjects';
 import { about, worstFirst } from './assets';
@@ -184,6 +185,7 @@ function describe(
     causedBy: odd.filter((server) => restarted.has(server)).map(serverDownId),
     ...about(model, members, {
       servers: odd,
+      version: oldestVersion(model),
       fullest: bySize[0]?.server ?? '',
       leader: replicas.find(({ role }) => role === 'leader')?.server ?? '',
       messages: sideBySide(bySize, ({ messages }) => String(messages)),

@@ -1,0 +1,115 @@
+import { expect } from 'vitest';
+import { createCommands } from '../../commands/create-commands';
+import { rescueChecks, type Command, type CommandKind } from '../../domain/actions/commands/command';
+import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
+import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
+import type { Finding } from '../../domain/cluster/diagnosis/finding';
+import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import type { EngineDeps } from '../../engine/deps';
+import { guides } from '../../widgets/findings/guides/guides';
+import { operate } from '../engine/operate';
+import { watchFindings } from '../findings/prove';
+import { leaderlessLonger } from '../leaderless';
+import type { Stage } from './stage';
+
+const thresholds = {
+  'restart-grace': 0,
+  'meta-peer-gone-for': 10_000,
+  'catch-up-stuck-for': 15_000,
+  'replicas-differ-for': 10_000,
+  'seen-critical': 15_000,
+  'stalled-after': 10_000,
+};
+
+/** A rescue does not wait its ten minutes. */
+const commands: NonNullable<EngineDeps['commands']> = () =>
+  Promise.resolve((deps) => createCommands({ ...deps, model: () => leaderlessLonger(deps.model(), rescueAfter) }));
+
+const openFindings = (rows: readonly Incident[]) =>
+  rows.flatMap(({ findings }) => findings).filter(({ phase }) => phase === 'open');
+
+/** A person in front of Conclave, who does what its guides say. */
+export async function openConclave({ line, cluster }: Stage) {
+  const urls = [cluster.server('n1').wsUrl];
+  const { page, incidents } = await watchFindings(cluster, { urls, thresholds }, { commands });
+  const streams = page.watch('streams');
+  const isOurs = ({ name, config }: StreamModel) => name === 'S' && config !== null;
+  const stream = (await streams.until((rows) => rows.some(isOurs), 'the stream', 60_000)).find(isOurs)!.key;
+  const { run, permitted } = operate(line, () => cluster, commands);
+  const seen = new Set<string>();
+  let firstSeen: number | undefined;
+
+  async function until(isSo: (rows: readonly Incident[]) => boolean, what: string, ms: number) {
+    return incidents.until(isSo, what, ms).catch(() => {
+      const open = openFindings(incidents.rows()).map(({ code, values }) => [code, values]);
+      throw new Error(`not seen within ${ms} ms: ${what}; open: ${JSON.stringify(open)}`);
+    });
+  }
+
+  async function sees(code: FindingCode, isWanted: (finding: Finding) => boolean = () => true): Promise<Finding> {
+    const find = (rows: readonly Incident[]) => openFindings(rows).find((one) => one.code === code && isWanted(one));
+    const finding = find(await until((rows) => find(rows) !== undefined, code, 150_000))!;
+    seen.add(finding.id);
+    firstSeen ??= Date.now();
+    return finding;
+  }
+
+  /** What the action panel asks for: the checks of a rescue, and the loss that the plan of a removal names. */
+  async function confirmed(command: Command): Promise<Command> {
+    if (command.kind === 'metaRescue') return { ...command, checks: rescueChecks };
+    if (command.kind !== 'serverRemove') return command;
+    const plan = await page.call('planCommand', command);
+    if (!plan.ok || plan.value.effect.kind !== 'serverGoes') throw new Error('no plan');
+    const { lost, unknownAccounts } = plan.value.effect;
+    return { ...command, givenUp: { streams: lost.length, accounts: unknownAccounts } };
+  }
+
+  /** Plans, confirms and verifies. On its own, for an action on a page to which a step sends the reader. */
+  async function performs(command: Command): Promise<void> {
+    const outcome = await run(page, await confirmed(command));
+    expect(outcome.kind, JSON.stringify(outcome)).toBe('verified');
+  }
+
+  const aidsOf = (finding: Finding) => (guides[finding.code]?.(finding) ?? []).flatMap((aids) => aids ?? []);
+
+  /** Presses each button for this action in the guide of a finding. */
+  async function presses(finding: Finding, kind: CommandKind): Promise<void> {
+    const offered = aidsOf(finding).flatMap((aid) =>
+      aid.kind === 'repair' && aid.command.kind === kind ? aid.command : [],
+    );
+    expect(offered, `the guide of ${finding.code} offers ${kind}`).not.toEqual([]);
+    for (const command of offered) await performs(command);
+  }
+
+  /** Presses the guide's Repair button, and takes both steps of its dialog. */
+  async function rebuilds(finding: Finding): Promise<void> {
+    expect(aidsOf(finding)).toContainEqual({ kind: 'rebuild', stream });
+    const configured = streams.rows().find(isOurs)!.configuredReplicas!;
+    for (const replicas of [1, configured]) await performs({ kind: 'streamScale', stream, replicas });
+  }
+
+  /** Runs the guide's host commands for this task, on the servers that it names and one after the other. */
+  async function runs(finding: Finding, task: 'start' | 'stop' | 'restart'): Promise<void> {
+    const servers = aidsOf(finding).flatMap((aid) => (aid.kind === 'host' && aid.task === task ? aid.server : []));
+    expect(servers, `the guide of ${finding.code} says which servers to ${task}`).not.toEqual([]);
+    for (const server of servers) {
+      await cluster[task](server);
+      if (task === 'restart') await cluster.waitForMetaLeader(60_000);
+    }
+  }
+
+  /** Waits until the incidents that were seen are resolved and no problem is left. Returns the ms since the first. */
+  async function seesRecovery(ms = 150_000): Promise<number> {
+    const isLeft = (incident: Incident) =>
+      (isProblem(incident) && incident.severity !== 'P3') ||
+      (incident.phase !== 'resolved' && incident.findings.some(({ id }) => seen.has(id)));
+    await until((rows) => !rows.some(isLeft), 'the recovery', ms);
+    expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
+    return Date.now() - (firstSeen ?? NaN);
+  }
+
+  return { sees, presses, rebuilds, runs, performs, seesRecovery, permitted, page, stream };
+}
+
+export type Operator = Awaited<ReturnType<typeof openConclave>>;

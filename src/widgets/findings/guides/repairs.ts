@@ -1,0 +1,155 @@
+import { backupCommands } from '../../../domain/account/backup/commands';
+import type { PeerTarget } from '../../../domain/actions/commands/command';
+import { emptyVoteIgnoredSince, preferredSince, rescueSince } from '../../../domain/actions/preconditions/min-versions';
+import { peerId, streamPlace, type DomainName, type StreamKey } from '../../../domain/base/ids';
+import { isAtLeast, type Version } from '../../../domain/base/version';
+import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
+import type { Finding } from '../../../domain/cluster/diagnosis/finding';
+import {
+  consumerCli,
+  host,
+  namedServers,
+  pages,
+  repair,
+  screens,
+  shell,
+  streamCli,
+  subjectConsumers,
+  subjectServers,
+  subjectStreams,
+} from './aids';
+import type { Guides, StepAid } from './guide';
+
+/** The guides that `npm run check:repairs` follows on real servers: see docs/repairs.md. */
+export const repairGuides: Guides<FindingCode> = {
+  metaNoQuorum(finding) {
+    const missing = namedServers(finding, 'servers');
+    // A server of unknown version is not sent down the path that could elect an empty leader.
+    const countsEmptyVotes = finding.values['version'] !== '' && !runs(finding, emptyVoteIgnoredSince);
+    const canRescue = runs(finding, rescueSince);
+    const rescue = repair({ kind: 'metaRescue', domain: domainOf(finding), checks: [] });
+    return [
+      [...host('status', missing), ...screens('topology')],
+      host('start', missing),
+      [],
+      countsEmptyVotes ? screens('meta', 'lag') : null,
+      countsEmptyVotes || canRescue ? null : [],
+      countsEmptyVotes || finding.values['have'] !== 1 ? null : [],
+      countsEmptyVotes ? null : [...(canRescue ? rescue : []), ...screens('meta')],
+    ];
+  },
+  metaRescue: (finding) => [[], removeMissing(finding), screens('placement')],
+  metaPeerGone(finding) {
+    const named = namedServers(finding, 'servers');
+    return [named.length === 0 ? screens('meta') : null, host('start', named), removeMissing(finding)];
+  },
+  metaNotPeer: (finding) => [
+    screens('activity'),
+    host('stop', subjectServers(finding)),
+    screens('meta'),
+    [...host('log', subjectServers(finding)), ...screens('topology')],
+  ],
+  routeMissing: (finding) => [screens('topology'), host('log', subjectServers(finding))],
+
+  streamUnreachable: (finding) => [
+    host('start', namedServers(finding, 'servers')),
+    [],
+    removeMissing(finding),
+    [...firstStream(finding).flatMap((one) => shell(backupCommands(streamPlace(one)).restore)), ...pages(finding)],
+  ],
+  // Not a removal of the stream's peers, which needs a leader to be verified and does not count what is lost.
+  streamNoQuorum: (finding) => [host('start', namedServers(finding, 'servers')), [], removeMissing(finding)],
+  streamLeaderless: (finding) => [screens('topology'), screens('servers'), pages(finding), screens('placement')],
+  replicasDiffer(finding) {
+    // The evidence is that of the first stream. The next takes its place once it is repaired.
+    const streams = firstStream(finding);
+    const [fullest = null] = namedServers(finding, 'fullest');
+    const isLeader = fullest === finding.values['leader'];
+    const canChoose = runs(finding, preferredSince);
+    const elect = streams.flatMap((stream) =>
+      repair({ kind: 'streamStepDown', stream, preferred: canChoose ? fullest : null }),
+    );
+    return [
+      pages(finding),
+      isLeader || !canChoose ? null : elect,
+      isLeader || canChoose ? null : elect,
+      isLeader ? streams.flatMap(backUp) : [],
+      isLeader ? streams.map(rebuild) : [],
+    ];
+  },
+  replicaCountShort: (finding) => [
+    screens('placement'),
+    subjectStreams(finding).flatMap(backUp),
+    subjectStreams(finding).map(rebuild),
+  ],
+  catchUpStuck(finding) {
+    const stuck = namedServers(finding, 'server');
+    const streams = subjectStreams(finding);
+    return [
+      [...host('log', stuck), ...host('disk', stuck)],
+      streams.flatMap(stepDown),
+      host('restart', stuck),
+      [...streams.flatMap(backUp), ...streams.map(rebuild)],
+    ];
+  },
+
+  streamStalled: (finding) => [
+    firstStream(finding).flatMap((stream) => streamCli('stream info', stream)),
+    screens('topology'),
+    subjectStreams(finding).flatMap(stepDown),
+  ],
+  consumerStalled(finding) {
+    const consumers = subjectConsumers(finding);
+    return [
+      screens('clients'),
+      consumers.slice(0, 1).flatMap((consumer) => consumerCli('consumer info', consumer)),
+      pages(finding),
+      consumers.flatMap((consumer) => repair({ kind: 'consumerStepDown', consumer, preferred: null })),
+    ];
+  },
+  storageFull: (finding) => [
+    [...host('disk', subjectServers(finding)), ...screens('streams')],
+    host('restart', subjectServers(finding)),
+    screens('placement'),
+    screens('streams'),
+  ],
+};
+
+function runs({ values: { version } }: Finding, since: Version): boolean {
+  return typeof version === 'string' && isAtLeast(version, since);
+}
+
+function firstStream(finding: Finding): readonly StreamKey[] {
+  return subjectStreams(finding).slice(0, 1);
+}
+
+function domainOf({ subjects: [subject] }: Finding): DomainName {
+  if (subject.kind === 'meta') return subject.domain;
+  if (subject.kind === 'stream') return streamPlace(subject.stream).domain;
+  throw new Error(`a ${subject.kind} has no domain`);
+}
+
+/** Nothing is given up here: the plan counts the loss, and the operator must confirm it. */
+function removeMissing(finding: Finding): readonly StepAid[] {
+  const { peerIds } = finding.values;
+  const ids = typeof peerIds === 'object' && 'length' in peerIds ? peerIds : [];
+  const targets: readonly PeerTarget[] = [
+    ...namedServers(finding, 'servers').map((name) => ({ kind: 'server', name }) as const),
+    ...ids.map((id) => ({ kind: 'peer', id: peerId(id) }) as const),
+  ];
+  return targets.flatMap((target) =>
+    repair({ kind: 'serverRemove', domain: domainOf(finding), target, givenUp: { streams: 0, accounts: [] } }),
+  );
+}
+
+function stepDown(stream: StreamKey): readonly StepAid[] {
+  return repair({ kind: 'streamStepDown', stream, preferred: null });
+}
+
+function backUp(stream: StreamKey): readonly StepAid[] {
+  return shell(backupCommands(streamPlace(stream)).backup);
+}
+
+function rebuild(stream: StreamKey): StepAid {
+  return { kind: 'rebuild', stream };
+}
