@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { createStream } from './support/account';
 import { expectClean } from './support/axe';
 import { goTo, openHealthy, pressEnter } from './support/console';
+import { proceedTo, step, verdict } from './support/maintenance';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -19,7 +20,6 @@ test.describe('checklists', { tag: '@full' }, () => {
   });
   test.afterEach(() => world.dispose());
 
-  const step = (page: Page, id: string) => page.locator(`[data-testid="check-step"][data-step="${id}"]`);
   /** Waits until a step is open or done, and returns which. */
   async function settled(page: Page, id: string) {
     await expect(step(page, id)).toHaveAttribute('data-state', /done|open/, { timeout: 30_000 });
@@ -31,21 +31,19 @@ test.describe('checklists', { tag: '@full' }, () => {
     test.setTimeout(240_000);
     const server = 'n3';
     await openHealthy(page, world, `servers/${server}`);
-    await page.getByRole('link', { name: 'Decommission…' }).press('Enter');
-    await expect(page.getByRole('heading', { level: 1, name: `Decommission ${server}` })).toBeVisible();
+    await page.getByRole('link', { name: 'Maintenance…' }).press('Enter');
+    await expect(page.getByRole('heading', { level: 1, name: `Maintenance of ${server}` })).toBeVisible();
+    await page.getByRole('radio', { name: 'Remove permanently' }).press('Space');
     await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
     await expectClean(page);
 
     // The server may or may not have leaders. If it does, they move first.
     if ((await settled(page, 'leaders')) === 'open') {
-      await pressEnter(step(page, 'leaders').getByRole('button', { name: 'Move leaders…' }));
-      await pressEnter(page.getByRole('button', { name: /^Move (\d+ )?leaders?$/ }));
-      await expect(page.getByTestId('leader-plan')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-      await page.keyboard.press('Escape');
+      await pressEnter(page.getByRole('button', { name: /^Move \d+ leaders?$/ }));
       await expect(step(page, 'leaders')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
     }
     if ((await settled(page, 'copies')) === 'open') {
-      await pressEnter(step(page, 'copies').getByRole('button', { name: 'Evacuate…' }));
+      await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
       await expect(page).toHaveURL(/open=evacuation/);
       // The plan and the running evacuation both have their own URL.
       await page.reload();
@@ -56,24 +54,17 @@ test.describe('checklists', { tag: '@full' }, () => {
       await expect(dialog).toHaveCount(0);
     }
     await expect(step(page, 'copies')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
-    if ((await settled(page, 'meta')) === 'open') {
-      await pressEnter(step(page, 'meta').getByRole('button', { name: 'Step down…' }));
-      await pressEnter(page.getByRole('button', { name: `Step down ${server}` }));
-      await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
-      await page.keyboard.press('Escape');
-    }
-    await expect(step(page, 'stop')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
-    await expect(step(page, 'stop')).toContainText('nats-server --signal ldm');
+    await proceedTo(page, 'safe');
+    await expect(verdict(page)).toContainText('nats-server --signal ldm');
     expect(((await world.cluster.monitor(server, '/jsz')) as Jsz).streams).toBe(0);
 
     await world.cluster.kill(server);
     await expect(step(page, 'stop')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
-    await expect(step(page, 'stop')).toContainText('and is considered stopped');
     await page.reload();
     await expect(step(page, 'remove')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
     await expectClean(page);
 
-    await pressEnter(step(page, 'remove').getByRole('button', { name: 'Remove server…' }));
+    await pressEnter(page.getByRole('button', { name: 'Remove server…' }));
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Confirmation').fill(server);
     await pressEnter(dialog.getByRole('button', { name: `Remove ${server}` }));
@@ -92,31 +83,21 @@ test.describe('checklists', { tag: '@full' }, () => {
     test.setTimeout(180_000);
     await openHealthy(page, world, 'servers');
     await page.getByRole('link', { name: 'Rolling restart…' }).press('Enter');
-    await expect(step(page, 'whole')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
-    await expectClean(page);
-    await pressEnter(page.getByRole('button', { name: 'Begin' }));
+    await proceedTo(page, 'safe');
     await expect(page).toHaveURL(/since=/);
+    await expectClean(page);
     const current = page.locator('[data-testid="restart-row"][data-state="current"]');
-    await expect(current).toHaveCount(1);
     const server = (await current.getAttribute('data-server')) ?? '';
-    if ((await settled(page, 'leaders')) === 'open') {
-      await pressEnter(page.getByRole('button', { name: 'Move leaders…' }));
-      await pressEnter(page.getByRole('button', { name: /^Move (\d+ )?leaders?$/ }));
-      await expect(page.getByTestId('leader-plan')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-      await page.keyboard.press('Escape');
-    }
-    await expect(step(page, 'stop')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
+    await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
     await world.cluster.stop(server);
-    await expect(step(page, 'start')).toHaveAttribute('data-state', 'open', { timeout: 30_000 });
-    // The server that the page is connected to may close the connection before its shutdown advisory arrives.
-    const told = server === 'n1' ? /announced its shutdown|has not responded/ : 'announced its shutdown';
-    await expect(step(page, 'stop')).toContainText(told);
+    await expect(verdict(page)).toHaveAttribute('data-state', 'down', { timeout: 30_000 });
     await page.reload();
     const row = page.locator(`[data-testid="restart-row"][data-server="${server}"]`);
     await expect(row).toHaveAttribute('data-state', 'down', { timeout: 30_000 });
+    await expect(page.getByTestId('maintenance-mute')).toHaveAttribute('data-state', 'on');
     await world.cluster.start(server);
     await expect(row).toHaveAttribute('data-state', 'restarted', { timeout: 30_000 });
-    await expect(step(page, 'whole')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+    await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
     await expect(current).not.toHaveAttribute('data-server', server);
   });
 });

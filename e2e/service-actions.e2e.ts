@@ -79,8 +79,7 @@ test.describe('actions of a shared service', { tag: '@full' }, () => {
     for (let index = 0; index < 30; index += 1) await createStream(cluster, { name: `S${index}`, num_replicas: 3 });
     const streamsLeft = async () => ((await cluster.monitor('n3', '/jsz', 10_000)) as { streams: number }).streams;
     const sent = await overhear('APP.$JS.API.STREAM.PEER.>');
-    await open(page, 'servers/n3');
-    await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
+    await open(page, 'servers/n3?open=evacuation');
     await pressEnter(page.getByRole('dialog').getByRole('button', { name: 'Start' }));
     await waitFor(() => sent.length > 0 && service.savedHistory('evacuation').includes('running'), { what: 'a move' });
     await service.stop('SIGKILL');

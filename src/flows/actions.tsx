@@ -4,7 +4,7 @@ import { isStuck } from '../domain/cluster/raft/leadership';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { literal } from '../widgets/literal';
-import { DecommissionLink } from './checklists/screens';
+import { MaintenanceLink } from './checklists/screens';
 import { ConsumerLinks } from './client/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';
@@ -55,14 +55,12 @@ export function ConsumerActions({ consumer }: { readonly consumer: ConsumerModel
 
 /** Actions for a server. */
 export function ServerActions({ server }: { readonly server: ServerModel }) {
-  const leads = (server.leads ?? 0) > 0 || server.metaRole === 'leader';
   const isResponding = server.presence.kind === 'answering';
   return (
     <>
-      {/* Both stay mounted, and keep their dialogs open, when the server stops responding or no longer leads any group. */}
-      <LeadersButton away={server.name} offered={isResponding && leads} />
-      <ServerEvacuation server={server} />
-      {server.jetstream !== false && <DecommissionLink server={server.name} />}
+      {/* Only shows an evacuation that is running, or that the URL opens. */}
+      <ServerEvacuation server={server} offered={false} />
+      {server.jetstream !== false && <MaintenanceLink server={server.name} />}
       {isResponding && <CommandButton command={{ kind: 'serverReload', server: server.name }} name={server.name} />}
     </>
   );

@@ -1,18 +1,5 @@
-import { useEffect, useRef, useState } from 'react';
 import type { LeaderLoad, LeaderPlan } from '../domain/actions/balance/leaders';
-import {
-  runSteps,
-  type SequenceStep,
-  type SequenceStepState,
-  type StopReason,
-} from '../domain/actions/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
-import type { DurationMs } from '../domain/base/time';
-import { isConfirmedDown } from '../domain/cluster/model/presence';
-import type { ClusterRow } from '../engine/protocol';
-import { useCommand } from '../state/use-command';
-import { useCluster, useServers } from '../state/use-rows';
-import { beginWork } from '../state/work-in-progress';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { joinFacts } from '../ui/locale';
@@ -25,19 +12,12 @@ import { Name } from '../widgets/name';
 import { GuardedButton } from './guard/guarded-button';
 import { LeaderStepRow } from './leader-step-row';
 import { useLeaderPlan } from './use-leader-plan';
+import { useLeaderRun, type ConfirmedRun } from './use-leader-run';
 
 export interface LeadersDialogProps {
   /** The server to move all leaders off; `null` to balance. */
   readonly away: ServerName | null;
   readonly onClose: () => void;
-}
-
-/** The confirmed plan and its progress. */
-interface ConfirmedRun {
-  readonly plan: LeaderPlan;
-  readonly steps: readonly SequenceStep[];
-  readonly states: readonly SequenceStepState[];
-  readonly ended: boolean;
 }
 
 /**
@@ -47,7 +27,7 @@ interface ConfirmedRun {
 export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const { t } = useTranslation();
   const { loaded, plan, steps, metaLeads, unread, steers } = useLeaderPlan(away);
-  const { agreed, start, stop } = useSequence();
+  const { agreed, start, stop } = useLeaderRun();
   const close = () => {
     stop();
     onClose();
@@ -77,7 +57,7 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
               look="primary"
               refused={refused ?? undefined}
               question={() => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) })}
-              onConfirm={() => start(plan, steps)}
+              onConfirm={() => void start(plan, steps)}
             >
               {t('leaders:start', { count: steps.length })}
             </GuardedButton>
@@ -179,52 +159,4 @@ function Loads({ plan }: { readonly plan: LeaderPlan }) {
       </tbody>
     </table>
   );
-}
-
-/** Delay before rechecking a state that one slow poll may have caused, in ms. */
-const recheckDelay: DurationMs = 500;
-const pause = () => new Promise<void>((resolve) => setTimeout(resolve, recheckDelay));
-
-/** Runs the confirmed steps while monitoring the cluster. */
-function useSequence() {
-  const { plan: ask, run } = useCommand();
-  const cluster = useCluster();
-  const { rows: servers } = useServers();
-  const [agreed, setAgreed] = useState<ConfirmedRun | null>(null);
-  const stopRequested = useRef(false);
-  const seen = useRef<{ readonly cluster: ClusterRow | null; readonly unresponsive: ReadonlySet<ServerName> }>({
-    cluster,
-    unresponsive: new Set(),
-  });
-  useEffect(() => {
-    const notResponding = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
-    seen.current = { cluster, unresponsive: new Set(notResponding) };
-  }, [cluster, servers]);
-  // Leaving the page also stops the run.
-  useEffect(() => () => void (stopRequested.current = true), []);
-
-  function start(plan: LeaderPlan, steps: readonly SequenceStep[]): void {
-    const before = seen.current.unresponsive;
-    const alarm = (): StopReason | null => {
-      if (stopRequested.current) return { kind: 'called' };
-      const link = seen.current.cluster?.link;
-      if (link !== 'live' && link !== 'stale') return { kind: 'refused', reason: 'linkNotLive' };
-      const server = [...seen.current.unresponsive].find((name) => !before.has(name));
-      return server === undefined ? null : { kind: 'silent', server };
-    };
-    stopRequested.current = false;
-    setAgreed({ plan, steps, states: [], ended: false });
-    const onStep = (index: number, state: SequenceStepState) =>
-      setAgreed((now) => now && { ...now, states: steps.map((_, at) => (at === index ? state : stateAt(now, at))) });
-    const over = beginWork({ kind: 'leaders', name: '', account: null });
-    void runSteps(steps, { plan: ask, run, alarm, pause }, onStep).then(() => {
-      over();
-      setAgreed((now) => now && { ...now, ended: true });
-    });
-  }
-  return { agreed, start, stop: () => void (stopRequested.current = true) };
-}
-
-function stateAt({ states }: ConfirmedRun, index: number): SequenceStepState {
-  return states[index] ?? { kind: 'waiting' };
 }

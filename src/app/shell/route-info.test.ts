@@ -17,7 +17,7 @@ describe('breadcrumbs', () => {
 
   it('lead to a nested page', () => {
     const servers = ['C1 #/c/C1/overview', 'servers #/c/C1/servers'];
-    expect(crumbs('/c/C1/servers/n1/take-out')).toEqual([...servers, 'n1 #/c/C1/servers/n1', 'take-out']);
+    expect(crumbs('/c/C1/servers/n1/take-out')).toEqual([...servers, 'n1 #/c/C1/servers/n1', 'maintenance']);
     expect(crumbs('/c/C1/rolling-restart')).toEqual([...servers, 'rolling-restart']);
     // A server can have the same name as a page.
     expect(crumbs('/c/C1/servers/rolling-restart')).toEqual([...servers, 'rolling-restart']);

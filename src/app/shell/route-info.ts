@@ -28,7 +28,7 @@ const streamParts = [
 const consumerParts = ['fetch', 'edit'] as const;
 
 type SubScreen =
-  | 'take-out'
+  | 'maintenance'
   | 'rolling-restart'
   | 'restore'
   | 'expected'
@@ -56,8 +56,8 @@ export function parseRoute(pathname: string): RouteInfo {
     case 'rolling-restart':
       return { cluster, screen: 'servers', rest: [], part: screen };
     case 'servers':
-      if (first === undefined || second !== 'take-out') break;
-      return { cluster, screen, rest: [first], part: second };
+      if (first === undefined || (second !== 'maintenance' && second !== 'take-out')) break;
+      return { cluster, screen, rest: [first], part: 'maintenance' };
     case 'streams': {
       if (first === undefined || sub === undefined) break;
       if (sub === 'consumers' && name !== undefined)

@@ -33,30 +33,33 @@ export interface StepContext {
   readonly now: number;
 }
 
-/** Describes a step's state, one sentence per entry. Returns nothing for a locked step. */
+/** Describes an unfinished step, one sentence per entry. */
 export function describeChecklistStep(
   t: Translate,
   step: ChecklistStep,
   { server, now }: StepContext,
 ): readonly string[] {
-  if (step.state === 'locked') return [];
   const name = { server: literal(server ?? '') };
   if (step.id === 'copies' && step.hidden) return [t('checks:replicas.unknown', name)];
   if (step.state === 'unknown') return [t('checks:unknown')];
   switch (step.id) {
     case 'ready':
-      return describeHealthStep(t, step, name);
     case 'whole':
       return [
-        ...describeHealthStep(t, step, name),
+        ...step.blockers.map((one) => describeBlocker(t, one)),
+        ...(step.state === 'busy' ? [t('checks:waiting')] : []),
         ...(step.selfReported ? describeReportedHealth(t, step.selfReported, now) : []),
       ];
+    case 'impact':
+      return [];
+    case 'balance':
+      return [t('checks:whole.done'), t('checks:balance.open')];
     case 'leaders':
       return describeLeadersStep(t, step);
     case 'copies':
       return describeReplicasStep(t, step, name);
     case 'meta':
-      return [t(step.state === 'done' ? 'checks:meta.done' : 'checks:meta.open', name)];
+      return [t('checks:meta.open', name)];
     case 'stop':
       return describeStopStep(t, step, name, now);
     case 'start':
@@ -66,7 +69,6 @@ export function describeChecklistStep(
       ];
     case 'remove': {
       const { have, need, of } = step.quorum ?? { have: null, need: 0, of: 0 };
-      if (step.state === 'done') return [t('checks:remove.done', { count: of })];
       return [
         ...(step.state === 'blocked' ? [t('checks:hindrance.noMetaLeader')] : []),
         t('checks:remove.open', { ...name, have: have ?? '?', need, of }),
@@ -76,15 +78,6 @@ export function describeChecklistStep(
 }
 
 type StepOf<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
-
-function describeHealthStep(
-  t: Translate,
-  { id, state, blockers }: StepOf<'ready' | 'whole'>,
-  name: { readonly server: string },
-): readonly string[] {
-  if (state === 'done') return [t(`checks:${id}.done`, name)];
-  return [...blockers.map((one) => describeBlocker(t, one)), ...(state === 'busy' ? [t('checks:waiting')] : [])];
-}
 
 /** Describes the health that the servers report for themselves, and names those that have not reported. */
 function describeReportedHealth(
@@ -102,12 +95,8 @@ function describeReportedHealth(
   ];
 }
 
-function describeLeadersStep(
-  t: Translate,
-  { state, streams, staying, leadsMeta }: StepOf<'leaders'>,
-): readonly string[] {
+function describeLeadersStep(t: Translate, { streams, staying, leadsMeta }: StepOf<'leaders'>): readonly string[] {
   return [
-    ...(state === 'done' ? [t('checks:leaders.done')] : []),
     ...(streams > 0 ? [t('checks:leaders.streams', { count: streams })] : []),
     ...(leadsMeta ? [t('checks:leaders.meta')] : []),
     ...(staying > 0 ? [t('checks:leaders.staying', { count: staying })] : []),
@@ -116,10 +105,9 @@ function describeLeadersStep(
 
 function describeReplicasStep(
   t: Translate,
-  { state, verdict, moving, staying }: StepOf<'copies'>,
+  { verdict, moving, staying }: StepOf<'copies'>,
   name: { readonly server: string },
 ): readonly string[] {
-  if (state === 'done') return [t('checks:replicas.done')];
   if (verdict.kind === 'notKnown') return [t('checks:replicas.stoppedEarly', name)];
   const left = describeRemaining(t, verdict);
   return [
@@ -131,18 +119,13 @@ function describeReplicasStep(
 
 function describeStopStep(
   t: Translate,
-  { state, presence, unreachable, stopping }: StepOf<'stop'>,
+  { state, presence }: StepOf<'stop'>,
   name: { readonly server: string },
   now: number,
 ): readonly string[] {
   if (presence.kind === 'silent') return [describeNotResponding(t, presence, name, state === 'done', now)];
   if (presence.kind === 'answering' && presence.leaving) return [describeLameDuck(t, presence.leaving, name, now)];
-  if (state === 'done') return [t('checks:stop.notResponding', name)];
-  return [
-    ...describeImpact(t, 'unavailable', unreachable),
-    ...describeImpact(t, 'noWrites', stopping),
-    t('checks:stop.open', name),
-  ];
+  return [];
 }
 
 function describeLameDuck(t: Translate, { since }: LameDuck, name: { readonly server: string }, now: number): string {
@@ -160,16 +143,6 @@ function describeNotResponding(
   const texts = { ...name, age: formatAge(Math.max(0, now - since)) };
   if (announced !== null) return t(`checks:stop.${announced}`, texts);
   return t(isSure ? 'checks:stop.stopped' : 'checks:stop.missedPoll', texts);
-}
-
-function describeImpact(
-  t: Translate,
-  kind: 'unavailable' | 'noWrites',
-  streams: readonly StreamModel[],
-): readonly string[] {
-  return streams.length === 0
-    ? []
-    : [t(`checks:stop.${kind}`, { count: streams.length, streams: streamNames(t, streams) })];
 }
 
 /** Describes an unmet precondition. */

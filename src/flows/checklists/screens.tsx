@@ -5,17 +5,21 @@ import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
-/** Screens for checklists that span several actions. */
-export const DecommissionScreen = lazy(async () => ({
-  default: (await import('./decommission-page')).DecommissionPage,
-}));
-export const RestartScreen = lazy(async () => ({ default: (await import('./restart-page')).RestartPage }));
+const MaintenanceScreen = lazy(async () => ({ default: (await import('./maintenance-page')).MaintenancePage }));
 
-/** Links to a server's decommission checklist. */
-export function DecommissionLink({ server }: { readonly server: ServerName }) {
+/** The address of a server's page stands for a removal unless it names another mode. */
+export function DecommissionScreen({ server }: { readonly server: ServerName }) {
+  return <MaintenanceScreen server={server} defaultMode="remove" />;
+}
+
+export function RestartScreen() {
+  return <MaintenanceScreen server={null} defaultMode="restart" />;
+}
+
+export function MaintenanceLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();
   const key = useClusterKey();
-  return <ButtonLink href={paths.takeOut(key, server)}>{t('checks:decommission.link')}</ButtonLink>;
+  return <ButtonLink href={paths.takeOut(key, server, { mode: 'restart' })}>{t('checks:link')}</ButtonLink>;
 }
 
 /** Actions that apply to all servers, one at a time. */

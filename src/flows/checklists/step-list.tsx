@@ -1,101 +1,75 @@
 import { clsx } from 'clsx';
-import type { ReactNode } from 'react';
-import type { ChecklistStep } from '../../domain/actions/checklists/checklist';
+import { Bell, BellOff, Check } from 'lucide-react';
 import type { ServerName } from '../../domain/base/ids';
-import { CodeBlock } from '../../ui/code-block';
-import { Mark } from '../../ui/mark';
-import { toneText } from '../../ui/tone';
+import { isSetAside } from '../../domain/cluster/diagnosis/incident';
+import { incidentOfServer } from '../../domain/cluster/diagnosis/planned-stop';
+import { useIncidents } from '../../state/use-incidents';
+import { formatMoment } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { useNow } from '../../ui/use-now';
 import { literal } from '../../widgets/literal';
-import { describeChecklistStep, stepTone } from './checklist-step-text';
+import type { MaintenanceState } from './use-maintenance';
 
-export interface StepListProps {
-  /** The server that the steps apply to; `null` for all servers. */
-  readonly server: ServerName | null;
-  readonly steps: readonly ChecklistStep[];
-  /**
-   * Renders a step's controls. They stay mounted in every state so that an open dialog can show its outcome; `offered`
-   * says whether they are available now.
-   */
-  readonly controls?: (step: ChecklistStep, offered: boolean) => ReactNode;
+interface StepListProps {
+  readonly state: MaintenanceState;
+  readonly name: ServerName | null;
 }
 
-/** Lists the steps in order: done, current and waiting. */
-export function StepList({ server, steps, controls }: StepListProps) {
-  return (
-    <ol className="flex flex-col">
-      {steps.map((step, index) => (
-        <Step key={step.id} server={server} step={step} number={index + 1}>
-          {controls?.(step, step.state === 'open' || step.state === 'busy' || step.state === 'blocked')}
-        </Step>
-      ))}
-    </ol>
-  );
-}
-
-interface StepProps {
-  readonly server: ServerName | null;
-  readonly step: ChecklistStep;
-  readonly number: number;
-  readonly children?: ReactNode;
-}
-
-function Step({ server, step, number, children }: StepProps) {
+/** The steps in order, and whether the server's incidents are muted. */
+export function StepList({ state: { steps, current, mute }, name }: StepListProps) {
   const { t } = useTranslation();
-  const now = useNow();
-  const { id, state } = step;
-  const tone = stepTone[state];
-  const isNow = state === 'open' || state === 'busy' || state === 'blocked';
-  const sentences = describeChecklistStep(t, step, { server, now });
+  const server = literal(name ?? '');
   return (
-    <li
-      data-testid="check-step"
-      data-step={id}
-      data-state={state}
-      {...(isNow ? { 'aria-current': 'step' as const } : {})}
-      className={clsx(
-        'grid grid-cols-[1.5rem_minmax(0,1fr)] gap-x-3 border-t border-line px-3 py-3 first:border-t-0',
-        isNow && 'bg-raised',
-      )}
+    <section
+      aria-label={t('checks:steps')}
+      className="flex min-w-0 flex-col rounded-panel border border-line bg-panel @3xl:col-start-1 @3xl:row-start-1"
     >
-      <span className="flex h-5 items-center justify-center">
-        {state === 'open' || state === 'locked' ? (
-          <span aria-hidden className={clsx('type-mono', state === 'open' ? 'type-strong text-text' : 'text-text-3')}>
-            {number}
-          </span>
-        ) : (
-          <Mark tone={tone} />
-        )}
-      </span>
-      <div className="flex min-w-0 flex-col gap-2">
-        <div className="flex flex-wrap items-baseline justify-between gap-x-3">
-          <h3 className={clsx('type-strong', state === 'locked' && 'text-text-3')}>{t(`checks:step.${id}`)}</h3>
-          <span className={clsx('type-small', state === 'locked' ? 'text-text-3' : toneText[tone])}>
-            {t(`checks:state.${state}`)}
-          </span>
-        </div>
-        {sentences.map((sentence) => (
-          <p key={sentence} className="max-w-prose text-text-2">
-            {sentence}
-          </p>
+      <ol className="flex-1 p-5">
+        {steps.map(({ id, state }, index) => (
+          <li
+            key={id}
+            data-testid="check-step"
+            data-step={id}
+            data-state={state}
+            aria-current={id === current?.id ? 'step' : undefined}
+            className="group flex gap-3"
+          >
+            <span aria-hidden className="flex flex-col items-center">
+              <span
+                className={clsx(
+                  'type-mono flex size-6 items-center justify-center rounded-full border',
+                  state === 'done' && 'border-ok bg-ok-tint text-ok-ink',
+                  id === current?.id && 'border-accent bg-accent text-on-accent forced-colors:border-4',
+                  state !== 'done' && id !== current?.id && 'border-line-strong text-text-2',
+                )}
+              >
+                {state === 'done' ? <Check size={14} /> : index + 1}
+              </span>
+              <span className="my-1 flex-1 border-l border-line-strong group-last:hidden" />
+            </span>
+            <div className="min-w-0 pb-3 wrap-anywhere group-last:pb-0 @3xl:pb-7">
+              <p className={state === 'locked' ? 'text-text-2' : 'type-strong'}>{t(`checks:step.${id}`, { server })}</p>
+              <p className={state === 'locked' ? 'sr-only' : 'text-text-2'}>{t(`checks:state.${state}`)}</p>
+            </div>
+          </li>
         ))}
-        {id === 'stop' && state === 'open' && <LameDuckCommand server={server} />}
-        <div className="flex flex-wrap gap-2 empty:hidden">{children}</div>
-      </div>
-    </li>
+      </ol>
+      {mute !== null && name !== null && <MuteNote name={name} {...mute} />}
+    </section>
   );
 }
 
-/** The command to run outside the console. */
-function LameDuckCommand({ server }: { readonly server: ServerName | null }) {
+function MuteNote({ name, until, isStored }: { readonly name: ServerName } & NonNullable<MaintenanceState['mute']>) {
   const { t } = useTranslation();
+  const incident = incidentOfServer(name, useIncidents().rows);
+  const isLifted = incident?.phase === 'open' && !isSetAside(incident);
+  const kind = isStored ? (isLifted ? 'lifted' : 'on') : 'failed';
+  const Icon = kind === 'on' ? BellOff : Bell;
   return (
-    <CodeBlock
-      text="nats-server --signal ldm"
-      label={t('checks:stop.command', { server: literal(server ?? '') })}
-      copy={t('ui:copy')}
-      copied={t('ui:copied')}
-    />
+    <p data-testid="maintenance-mute" data-state={kind} className="flex gap-2.5 border-t border-line px-5 py-3">
+      <Icon size={14} aria-hidden className="mt-0.5 shrink-0 text-text-2" />
+      <span className={clsx('min-w-0 wrap-anywhere', kind === 'on' ? 'text-text-2' : 'text-warn-ink')}>
+        {t(`checks:mute.${kind}`, { server: literal(name), time: formatMoment(until) })}
+      </span>
+    </p>
   );
 }

@@ -14,11 +14,12 @@ const search = v.object({ open: searchChoice(['', 'evacuation']) });
 export interface ServerEvacuationProps {
   readonly server: ServerModel;
   /** `false` hides the button unless an evacuation is running. An open dialog stays open. */
-  readonly offered?: boolean;
+  readonly offered: boolean;
+  readonly onOpen?: () => void;
 }
 
 /** Opens a server's evacuation plan or progress. The dialog has a URL so that the user can return to it. */
-export function ServerEvacuation({ server, offered = true }: ServerEvacuationProps) {
+export function ServerEvacuation({ server, offered, onOpen }: ServerEvacuationProps) {
   const { t } = useTranslation();
   const [{ open }, set] = usePageSearch(search);
   const run = useEvacuationRun();
@@ -28,7 +29,14 @@ export function ServerEvacuation({ server, offered = true }: ServerEvacuationPro
   return (
     <>
       {(isPossible || runs) && (
-        <Button onClick={() => set({ open: 'evacuation' })}>{t(runs ? 'evacuate:running' : 'evacuate:open')}</Button>
+        <Button
+          onClick={() => {
+            onOpen?.();
+            set({ open: 'evacuation' });
+          }}
+        >
+          {t(runs ? 'evacuate:running' : 'evacuate:open')}
+        </Button>
       )}
       {open === 'evacuation' && (
         <Suspense>

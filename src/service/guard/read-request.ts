@@ -2,7 +2,11 @@ import * as v from 'valibot';
 import type { EvacuationRequest } from '../../domain/actions/evacuation/evacuation';
 import type { ListEdit } from '../../domain/actions/expected/edit';
 import { consumerName } from '../../domain/base/ids';
-import type { TriageDecision, TriageRequest } from '../../domain/cluster/diagnosis/incident';
+import type {
+  IncidentTriageRequest,
+  PlannedStopRequest,
+  TriageDecision,
+} from '../../domain/cluster/diagnosis/incident';
 import type { ClientQuery } from '../../domain/cluster/model/client-list';
 import type { Credentials } from '../../domain/session/access/credentials';
 import type { AccountSignIn } from '../../domain/session/access/identity';
@@ -36,10 +40,16 @@ const argsOf: { readonly [Name in PlainOp]: Reader<Name extends SignInOp ? never
     pause: {},
     cancel: { server, domain },
   }),
-  triage: shape<TriageRequest>({
-    incident: text,
-    decision: v.nullable(byKind<TriageDecision>({ acknowledged: {}, muted: setAside, accepted: setAside })),
-  }),
+  triage: v.union([
+    shape<IncidentTriageRequest>({
+      incident: text,
+      decision: v.nullable(byKind<TriageDecision>({ acknowledged: {}, muted: setAside, accepted: setAside })),
+    }),
+    shape<PlannedStopRequest>({
+      server,
+      mute: v.nullable(shape<NonNullable<PlannedStopRequest['mute']>>({ ...setAside, assets: v.array(text) })),
+    }),
+  ]),
   editExpected: byKind<ListEdit>({ save: {}, keep: entry, drop: entry }),
   connectAccount: shape<AccountSignIn>({
     ...{ account: v.nullable(account), urls: v.array(text), inboxPrefix: v.nullable(text) },

@@ -1,4 +1,4 @@
-/** Guided checklists: decommissioning a server, and a rolling restart. */
+/** The maintenance of a server, and a rolling restart. */
 export default {
   steps: 'Steps',
   unknown: 'Currently unknown: the cluster connection or the server is not responding.',
@@ -11,18 +11,103 @@ export default {
     locked: 'later',
     unknown: 'unknown',
   },
-  step: {
-    ready: 'No other problems',
-    leaders: 'Move its leaders',
-    copies: 'Move its replicas',
-    meta: 'Step down as meta leader',
-    stop: 'Stop the server',
-    start: 'Start the server',
-    remove: 'Remove it from the meta group',
-    whole: 'All replicas in sync',
+  removed:
+    'Do not restart it with the same name and data directory: with JetStream enabled, it rejoins the meta group about five minutes after the removal, and its replicas are erased. To reuse the machine, give it a new server name and an empty data directory.',
+  notListed:
+    'No server with this name is responding or listed in the meta group: it has been removed or never existed. Do not restart it with the same name and data directory. To reuse the machine, give it a new server name and an empty data directory.',
+  link: 'Maintenance…',
+  title: 'Maintenance of {{server}}',
+  again: 'Start over',
+  absent: 'No server named {{server}} is responding or listed in the meta group.',
+  staysEmpty: 'Replicas do not move back automatically. {{server}} takes new ones from now on.',
+  mode: {
+    label: 'Kind of maintenance',
+    restart: 'Restart',
+    offline: 'Offline for hours',
+    remove: 'Remove permanently',
   },
-  ready: {
-    done: 'Apart from {{server}}, no peer is missing, no stream is unavailable and no replica change is in progress.',
+  modeHelp: {
+    restart: 'Back within minutes',
+    offline: 'Replicas move to other servers',
+    remove: '{{server}} leaves the cluster',
+  },
+  step: {
+    ready: 'Cluster is healthy',
+    impact: 'Streams that stop',
+    leaders: 'Leaders moved',
+    copies: 'Replicas moved',
+    meta: 'Meta leader moved',
+    stop: 'Stop {{server}}',
+    start: 'Start {{server}} again',
+    remove: 'Remove it from the meta group',
+    whole: 'Replicas in sync',
+    balance: 'Leaders balanced',
+  },
+  verdict: {
+    unknown: 'State unknown: do not stop a server',
+    wait: 'Do not stop {{server}} yet',
+    prepare: 'Prepare {{server}} before you stop it',
+    safe: 'Safe to stop {{server}}',
+    stopping: '{{server}} is stopping',
+    down: '{{server}} is down',
+    syncing: 'Waiting for replicas to be in sync',
+    balance: 'Back in service',
+    ended: 'Maintenance complete',
+    removed: '{{server}} is decommissioned',
+    absent: 'Server not found',
+  },
+  impact: {
+    title: 'Streams and consumers that stop with {{server}}',
+    none: 'Every stream and durable consumer stays available.',
+    only: 'Only {{names}} will be unavailable until {{server}} is back.',
+    meta: 'The meta group loses quorum without {{server}}, so no stream or consumer can be created or changed.',
+    prepare:
+      'Conclave moves the leaders off {{server}}, one at a time, and mutes the findings that its stop causes for up to {{period}}.',
+    start_zero: 'Continue',
+    start_one: 'Prepare: move {{count}} leader',
+    start_other: 'Prepare: move {{count}} leaders',
+    accept_zero: 'Accept and continue',
+    accept_one: 'Accept and move {{count}} leader',
+    accept_other: 'Accept and move {{count}} leaders',
+    unavailable: 'unavailable while {{server}} is down',
+    moved: 'moved to {{servers}}',
+    move: 'Move first…',
+    messages: 'messages: {{messages}}',
+    consumer: 'R{{replicas}} consumer',
+    all: 'Show all {{count}}',
+  },
+  second: {
+    title: 'If another server fails meanwhile',
+    worst: 'worst {{shown}}',
+    streams_one: '{{count}} stream unavailable',
+    streams_other: '{{count}} streams unavailable',
+    meta: 'Meta group loses quorum',
+  },
+  mute: {
+    reason: 'Maintenance',
+    retry: 'Try muting again',
+    on: 'Incidents for {{server}} are muted until it is back, or until {{time}}',
+    lifted: 'The incident for {{server}} is not muted: more is affected than you accepted, or the mute was withdrawn',
+    failed: 'Incidents for {{server}} could not be muted',
+  },
+  balance: {
+    open: 'Leaders do not move back automatically.',
+    start_one: 'Balance: move {{count}} leader',
+    start_other: 'Balance: move {{count}} leaders',
+    skip: 'Skip',
+  },
+  comparison: {
+    title: 'Before and after',
+    before: 'Before',
+    now: 'Now',
+  },
+  figure: {
+    servers: 'Servers in service',
+    streams: 'Streams',
+    healthy: 'Healthy streams',
+    consumers: 'Consumers',
+    replicas: 'Stream replicas on {{server}}',
+    leaders: 'Stream leaders on {{server}}',
   },
   whole: {
     done: 'All meta group peers are responding, and every stream has all its replicas in sync.',
@@ -35,9 +120,10 @@ export default {
     none: 'No server has reported its health. Health checks require 2.11.6 or later on all servers, and a user that is permitted to request them.',
   },
   leaders: {
-    done: 'This server has no leaders that another peer could take over.',
-    streams_one: 'This server is the leader of {{count}} stream that another peer could take over.',
-    streams_other: 'This server is the leader of {{count}} streams that other peers could take over.',
+    streams_one: 'This server has {{count}} leader that another peer could take over.',
+    streams_other: 'This server has {{count}} leaders that other peers could take over.',
+    retry: 'Retry: {{count}} left',
+    progress: 'Leaders moved: {{done}} of {{of}}',
     meta: 'This server is the meta leader.',
     staying_one:
       '{{count}} leader stays until the server stops, because its stream is unhealthy or its account is not accessible. In lame duck mode, the server hands it over automatically.',
@@ -45,7 +131,6 @@ export default {
       '{{count}} leaders stay until the server stops, because their streams are unhealthy or their accounts are not accessible. In lame duck mode, the server hands them over automatically.',
   },
   replicas: {
-    done: 'This server holds no stream or consumer replicas.',
     remaining: 'Remaining',
     moving_one: '{{count}} stream is moving.',
     moving_other: '{{count}} streams are moving.',
@@ -58,10 +143,15 @@ export default {
   },
   meta: {
     open: '{{server}} is the meta leader. When it steps down, the peers elect a new one.',
-    done: 'Another server is the meta leader.',
   },
   stop: {
-    open: 'Run this command on the host of {{server}}. In lame duck mode, the server hands over its leaders, drains its clients and exits, by default within two minutes. If a supervisor would restart it immediately, disable that first.',
+    run: 'Run on {{server}}:',
+    drains: 'Clients reconnect to other servers before {{server}} exits, by default within two minutes.',
+    staysDown:
+      'Clients reconnect to other servers before {{server}} exits. If a supervisor would start it again, disable that first.',
+    waiting: 'Waiting for {{server}} to stop',
+    clients_one: '{{count}} client connected to {{server}}',
+    clients_other: '{{count}} clients connected to {{server}}',
     command: 'Command to run on the host of {{server}}',
     missedPoll: '{{server}} has not responded for {{age}}. It is considered stopped if it misses one more poll.',
     stopped: '{{server}} has not responded for {{age}} and is considered stopped.',
@@ -72,13 +162,6 @@ export default {
       '{{server}} entered lame duck mode {{age}} ago. It keeps responding and exits once its clients have disconnected, by default within two minutes. Do not stop another server until it is back.',
     offline:
       '{{server}} is still responding, but its peers report it as offline, which indicates lame duck mode. It exits once its clients have disconnected, by default within two minutes. Do not stop another server until it is back.',
-    notResponding: '{{server}} is not responding.',
-    unavailable_one:
-      '{{count}} stream has its only replica on this server and will be unavailable while the server is down: {{streams}}.',
-    unavailable_other:
-      '{{count}} streams have their only replica on this server and will be unavailable while the server is down: {{streams}}.',
-    noWrites_one: '{{count}} stream cannot accept writes without this server: {{streams}}.',
-    noWrites_other: '{{count}} streams cannot accept writes without this server: {{streams}}.',
   },
   start: {
     open: 'Start {{server}} with the same server name, configuration and data directory. This step completes when the new process responds.',
@@ -86,8 +169,6 @@ export default {
   },
   remove: {
     open: '{{server}} is still a peer of the meta group. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
-    done_one: 'The meta group has {{count}} peer.',
-    done_other: 'The meta group has {{count}} peers.',
   },
   hindrance: {
     noMetaLeader: 'The meta group has no leader.',
@@ -111,30 +192,10 @@ export default {
     unread_one: 'The state of {{count}} stream is unknown: {{streams}}.',
     unread_other: 'The state of {{count}} streams is unknown: {{streams}}.',
   },
-  decommission: {
-    link: 'Decommission…',
-    title: 'Decommission {{server}}',
-    lead: 'Each step unlocks when the cluster shows that the previous one is done. Progress is read from the cluster, so anyone who opens this URL sees the same state.',
-    back: 'Open server {{server}}',
-    unknownBody:
-      'No server with this name is responding or listed in the meta group: it has been removed or never existed. Do not restart it with the same name and data directory. To reuse the machine, give it a new server name and an empty data directory.',
-    ended: '{{server}} is decommissioned',
-    endedBody:
-      'Do not restart it with the same name and data directory: with JetStream enabled, it rejoins the meta group about five minutes after the removal, and its replicas are erased. To reuse the machine, give it a new server name and an empty data directory.',
-  },
   restart: {
     link: 'Rolling restart…',
     title: 'Rolling restart',
     lead: 'Restart one server at a time, and continue only when all replicas are back in sync.',
-    since:
-      'Servers that started after {{time}} (by their own clocks) count as restarted. This time is stored in the URL, so anyone who opens it can continue.',
-    begin: 'Begin',
-    beginBody:
-      'You stop and start the servers on their hosts; Conclave tracks the progress and sends no restart requests. Once you begin, a server counts as restarted when it has a new start time.',
-    notReady: 'Resolve the problems above first.',
-    again: 'Start over',
-    overall: 'Check before and after the restart',
-    current: 'Current server: {{server}}',
     servers: 'Restart order',
     state: {
       restarted: 'restarted',
@@ -142,7 +203,5 @@ export default {
       down: 'not responding',
       waiting: 'queued',
     },
-    ended: 'All servers have been restarted',
-    endedBody: 'Leaders do not move back automatically. Balance them if one server has more than its share.',
   },
 } as const;

@@ -13,7 +13,7 @@ export default {
     evidence: 'It is a peer of the meta group or was seen earlier, and has not responded since Conclave connected.',
     risk: 'Its replicas are out of service. Streams that exist only there may be missing from the lists.',
     steps:
-      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, remove it on the Decommission page. For a server without JetStream, accept this incident instead.',
+      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, remove it on its Maintenance page. For a server without JetStream, accept this incident instead.',
     avoid: 'Do not remove it while its disk may still hold the only replica of a stream.',
   },
   serverStopped: {

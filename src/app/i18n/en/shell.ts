@@ -44,7 +44,7 @@ export default {
     account: 'Account',
     access: 'Account access',
     'what-if': 'Failure impact',
-    'take-out': 'Decommission',
+    maintenance: 'Maintenance',
     'rolling-restart': 'Rolling restart',
     messages: 'Messages',
     subjects: 'Subjects',

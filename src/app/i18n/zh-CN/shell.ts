@@ -42,7 +42,7 @@ export default {
     account: '账户',
     access: '账户访问',
     'what-if': '故障影响',
-    'take-out': '退役',
+    maintenance: '维护',
     'rolling-restart': '滚动重启',
     messages: '消息',
     subjects: '主题',

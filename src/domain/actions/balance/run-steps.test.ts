@@ -89,6 +89,13 @@ describe('a sequence of commands', () => {
     });
   });
 
+  it('passes over a group whose replicas stay out of sync', async () => {
+    let looks = 0;
+    const behind = planOf(n1, { kind: 'refused', reason: 'othersIncomplete' });
+    const { states, runs } = await statesOf({ plan: () => Promise.resolve(ok(++looks <= 20 ? behind : planOf(n1))) });
+    expect([states.map(({ kind }) => kind), runs]).toEqual([['stopped', 'verified', 'verified'], 2]);
+  });
+
   it('stops before the next step when an alarm is raised', async () => {
     let asked = 0;
     const unresponsive: StopReason = { kind: 'silent', server: serverName('n4') };

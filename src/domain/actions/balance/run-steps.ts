@@ -41,25 +41,36 @@ export interface SequencePort {
 }
 
 /** How often to plan a step whose refusal may be due to one slow poll. */
-const maxPlanAttempts = 10;
+const maxPlanAttempts = 20;
 
-/** Runs the steps in order, planning each just before it runs, and stops at the first unexpected outcome. */
+/** These are about one group's replicas, and say nothing about the next step. */
+const ownReasons: readonly string[] = ['othersIncomplete', 'preferredUnfit'] satisfies RefusalReason[];
+
+/**
+ * Runs the steps in order, planning each just before it runs. Passes over a group that is not in sync, and stops at any
+ * other unexpected outcome. Resolves with whether none is left.
+ */
 export async function runSteps(
   steps: readonly AnyStep[],
   port: SequencePort,
   onStep: (index: number, state: SequenceStepState) => void,
-): Promise<void> {
+): Promise<boolean> {
+  let isComplete = true;
   for (const [index, step] of steps.entries()) {
     const alarm = port.alarm();
     if (alarm !== null) {
       onStep(index, { kind: 'stopped', why: alarm });
-      return;
+      return false;
     }
     onStep(index, { kind: 'running' });
     const state = await runStep(step, port);
     onStep(index, state);
-    if (state.kind === 'stopped') return;
+    if (state.kind !== 'stopped') continue;
+    const isPassedOver = 'from' in step && state.why.kind === 'refused' && ownReasons.includes(state.why.reason);
+    if (!isPassedOver) return false;
+    isComplete = false;
   }
+  return isComplete;
 }
 
 async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepState> {

@@ -46,11 +46,19 @@ export type Blocker =
 /** A step, with the values for its text. */
 export type ChecklistStep =
   /** No existing problem would be made worse by losing one more server. */
-  | { readonly id: 'ready'; readonly state: ChecklistStepState; readonly blockers: readonly Blocker[] }
+  | {
+      readonly id: 'ready';
+      readonly state: ChecklistStepState;
+      readonly blockers: readonly Blocker[];
+      readonly selfReported?: SelfReportedHealth;
+    }
+  /** The operator has accepted what stops with the server. */
+  | { readonly id: 'impact'; readonly state: ChecklistStepState }
+  | { readonly id: 'balance'; readonly state: ChecklistStepState }
   | {
       readonly id: 'leaders';
       readonly state: ChecklistStepState;
-      /** Replicated streams that the server leads and another peer could take over. */
+      /** Replicated streams and consumers that the server leads and another peer could take over. */
       readonly streams: number;
       /** Streams that no peer can take over now. */
       readonly staying: number;

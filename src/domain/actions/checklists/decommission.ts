@@ -35,14 +35,26 @@ export function decommissionChecklist(
   };
 }
 
+/** The step that moves all replicas off a server. */
+export function evacuationStep(
+  cluster: EvacuationCluster,
+  server: ServerModel,
+  run: EvacuationRun | null,
+): ChecklistStep {
+  return replicasStep({ cluster, server, ...evacuationOf(cluster, server, run) });
+}
+
+function evacuationOf(cluster: EvacuationCluster, { name, domain }: ServerModel, run: EvacuationRun | null) {
+  return evacuation(cluster, name, domain, run?.server === name && run.domain === domain ? run : null);
+}
+
 function stepsOf(
   { cluster, server, meta }: Pick<DecommissionFacts, 'cluster' | 'server' | 'meta'>,
   run: EvacuationRun | null,
   isReached: IsAccountReachable,
 ): readonly ChecklistStep[] {
-  const { name, domain } = server;
-  const own = run?.server === name && run.domain === domain ? run : null;
-  const facts = { cluster, server, meta, ...evacuation(cluster, name, domain, own) };
+  const { name } = server;
+  const facts = { cluster, server, meta, ...evacuationOf(cluster, server, run) };
   const steps: readonly ChecklistStep[] = [
     readyStep(facts),
     leadersStep(cluster, server, isReached),
@@ -93,7 +105,7 @@ function readyStep({ cluster, server, meta, rows }: DecommissionFacts): Checklis
 }
 
 /** Uses the server's own report while it responds; otherwise its last report and those of the leaders. */
-function replicasStep({ cluster, server, rows, verdict }: DecommissionFacts): ChecklistStep {
+function replicasStep({ cluster, server, rows, verdict }: Omit<DecommissionFacts, 'meta'>): ChecklistStep {
   const moving = rows.filter(isMoving).length;
   const staying = rows.filter(({ phase }) => phase.kind === 'stays' || phase.kind === 'failed').length;
   const isOff = server.presence.kind !== 'answering';

@@ -29,7 +29,7 @@ export function rollingRestart(
 ): RollingRestart {
   const servers = restartedServers(cluster, domain);
   const current = since === null ? null : currentOf(servers, since);
-  const steps = lockLaterSteps(stepsOf(cluster, domain, current, servers, isReached));
+  const steps = lockLaterSteps(restartSteps(cluster, domain, current, isReached));
   const allDone = steps.every(({ state }) => state === 'done');
   return {
     servers: servers.map((server): RestartRow => ({
@@ -67,11 +67,11 @@ function currentOf(servers: readonly ServerModel[], since: ServerMs): ServerMode
 }
 
 /** Not responding, never seen by this page, or in lame duck mode. Its turn ends when it has restarted. */
-function isDown({ presence }: ServerModel): boolean {
+export function isDown({ presence }: ServerModel): boolean {
   return isConfirmedDown(presence) || hasAnnouncedShutdown(presence);
 }
 
-function hasRestarted({ started }: ServerModel, since: ServerMs): boolean {
+export function hasRestarted({ started }: ServerModel, since: ServerMs): boolean {
   return started !== null && started > since;
 }
 
@@ -81,11 +81,11 @@ function stateOf(server: ServerModel, current: ServerModel | null, since: Server
   return since !== null && hasRestarted(server, since) ? 'restarted' : 'waiting';
 }
 
-function stepsOf(
+/** The steps until `current` is back, none of them locked yet. Without a server, only the health check. */
+export function restartSteps(
   cluster: EvacuationCluster,
   domain: DomainName,
   current: ServerModel | null,
-  servers: readonly ServerModel[],
   isReached: IsAccountReachable,
 ): readonly ChecklistStep[] {
   if (current === null) return [healthyStep(cluster, domain, null)];
@@ -93,7 +93,7 @@ function stepsOf(
     healthyStep(cluster, domain, current),
     leadersStep(cluster, current, isReached),
     stopStep(cluster, current),
-    startStep(current, servers),
+    startStep(current, restartedServers(cluster, domain)),
   ];
 }
 

@@ -1,4 +1,4 @@
-import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isConfirmedDown, isInLameDuck } from '../../cluster/model/presence';
 import { planLeadersOff } from '../balance/leaders';
 import type { EvacuationCluster } from '../evacuation/evacuation';
@@ -18,8 +18,9 @@ export function leadersStep(
   { servers, streams }: EvacuationCluster,
   server: ServerModel,
   isReached: IsAccountReachable,
+  consumers: readonly ConsumerModel[] = [],
 ): StepWithId<'leaders'> {
-  const plan = planLeadersOff({ servers, streams, consumers: [], rateOf: () => null, isReached }, server.name);
+  const plan = planLeadersOff({ servers, streams, consumers, rateOf: () => null, isReached }, server.name);
   const leadsMeta = server.metaRole === 'leader';
   const staying = plan.staying.filter(
     (stream) => leaderOf(stream) === server.name && stream.replicas.length > 1,

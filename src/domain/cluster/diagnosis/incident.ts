@@ -43,9 +43,32 @@ export interface IncidentExtent {
 }
 
 /** What a person has decided about an incident, and how bad it was then. */
-export type Triage = TriageDecision & IncidentExtent & { readonly by: string | null; readonly at: LocalMs };
+export type Triage = TriageDecision &
+  IncidentExtent & {
+    readonly by: string | null;
+    readonly at: LocalMs;
+    /** Only of a mute that was decided before its incident. It then says what is covered. */
+    readonly planned?: PlannedStop;
+  };
 
-export interface TriageRequest {
+/** A stop of a server for maintenance. */
+export interface PlannedStop {
+  readonly server: ServerName;
+  /** The id of the process that will stop. */
+  readonly process: string;
+  /** The keys of the streams and consumers that may stop with it. */
+  readonly assets: readonly string[];
+}
+
+export type TriageRequest = IncidentTriageRequest | PlannedStopRequest;
+
+export interface PlannedStopRequest {
+  readonly server: ServerName;
+  /** `null` withdraws it. */
+  readonly mute: { readonly reason: string; readonly until: LocalMs; readonly assets: readonly string[] } | null;
+}
+
+export interface IncidentTriageRequest {
   readonly incident: string;
   /** `null` withdraws the decision. */
   readonly decision: TriageDecision | null;

@@ -1,9 +1,11 @@
 import * as v from 'valibot';
 import { keepMapIdentity } from '../../base/equality';
+import { serverName } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { compareSeverity, severities } from './finding';
 import { maxReasonLength, type Incident, type IncidentExtent, type Triage } from './incident';
 import type { Incidents } from './incident-board';
+import { isForeseen } from './planned-stop';
 
 /** Decisions by the id of an incident's cause. A mute outlasts its incident, so that one that comes and goes stays muted. */
 export type TriageList = ReadonlyMap<string, Triage>;
@@ -42,7 +44,9 @@ function covers(then: IncidentExtent, incident: Incident): boolean {
 export function withTriage(incidents: Incidents, list: TriageList): Incidents {
   const decided = [...incidents].map(([id, incident]) => {
     const saved = list.get(incident.findings[0].id);
-    const triage = saved && covers(saved, incident) ? saved : null;
+    const isCovered =
+      saved && (saved.planned ? isForeseen(saved.planned, incident, incidents.values()) : covers(saved, incident));
+    const triage = isCovered ? saved : null;
     return [id, triage === incident.triage ? incident : { ...incident, triage }] as const;
   });
   return keepMapIdentity(incidents, new Map(decided));
@@ -64,6 +68,13 @@ const entry = v.tuple([
       kind: v.picklist(['muted', 'accepted']),
       reason: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(maxReasonLength)),
       until: time,
+      planned: v.exactOptional(
+        v.object({
+          server: v.pipe(v.string(), v.transform(serverName)),
+          process: v.string(),
+          assets: v.array(v.string()),
+        }),
+      ),
       ...common,
     }),
   ]),

@@ -1,0 +1,28 @@
+import { expect, test } from '@playwright/test';
+import { openHealthy } from '../support/console';
+import { proceedTo, verdict } from '../support/maintenance';
+import { startWorld } from '../support/world';
+import { saveInBothThemes } from './save';
+
+const documented = /^maintenance-safe-light$/;
+
+test('the maintenance of a server', async ({ page }) => {
+  const world = await startWorld({ traffic: true });
+  try {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await openHealthy(page, world, 'servers/n3/take-out?mode=restart');
+    await expect(verdict(page)).toHaveAttribute('data-state', 'prepare', { timeout: 60_000 });
+    await saveInBothThemes(page, 'maintenance-prepare', documented);
+    await proceedTo(page, 'safe');
+    await saveInBothThemes(page, 'maintenance-safe', documented);
+    await page.setViewportSize({ width: 390, height: 1400 });
+    await saveInBothThemes(page, 'maintenance-phone', documented);
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await world.cluster.stop('n3');
+    await world.cluster.start('n3');
+    await proceedTo(page, 'ended');
+    await saveInBothThemes(page, 'maintenance-ended', documented);
+  } finally {
+    await world.dispose();
+  }
+});

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { aCluster, type TestCluster } from '../../../testing/builders';
+import { modelOf, Replay } from '../../../testing/replay';
+import { domainName, serverName } from '../../base/ids';
+import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incident-board';
+import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
+import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
+import { readFigures } from './comparison';
+import { maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { assetsOf, secondFailures, tagOf } from './stop-impact';
+
+const n1 = serverName('n1');
+const config = { config: true };
+const five = aCluster()
+  .withServers('n5', 'n1', 'n2', 'n3', 'n4')
+  .withStream('THREE', ['n2', 'n1', 'n3'], config)
+  .withStream('ONE', ['n1'], config);
+const seen = (cluster: TestCluster) => evacuationClusterOf(modelOf(cluster.poll(0), 200));
+const of = (cluster: EvacuationCluster, choices: Partial<MaintenanceChoices> = {}) =>
+  maintenanceOf(
+    { cluster, consumers: [], run: null, isReached: () => true },
+    { server: n1, domain: domainName(''), mode: 'restart', since: null, prepared: null, isBalanced: false, ...choices },
+  );
+const next = (...args: Parameters<typeof of>) => `${of(...args).current?.id} ${of(...args).current?.state}`;
+const first = of(seen(five));
+const assets = assetsOf(first.impact!);
+const prepared = { server: n1, accepted: new Set(assets.map(tagOf)) };
+
+describe('the maintenance of a server', () => {
+  it('names R1 streams, and R2 streams that lose quorum', () => {
+    const { impact } = of(seen(five.withStream('TWO', ['n2', 'n1'], config)));
+    expect(impact?.streams.map(({ name }) => name).sort()).toEqual(['ONE', 'TWO']);
+  });
+
+  it('offers the stop only while all that stops is accepted and the data is live', () => {
+    expect(next(seen(five))).toBe('impact open');
+    expect(next(seen(five), { prepared })).toBe('stop open');
+    expect(next(seen(five.withStream('NEW', ['n1'], config)), { prepared })).toBe('impact open');
+    expect(next(seen(five.withStream('LED', ['n1', 'n2', 'n3'], config)), { prepared })).toBe('leaders open');
+    expect(next(seen(five.kill('n3')), { prepared })).toBe('ready blocked');
+    expect(next({ ...seen(five), link: 'stale' }, { prepared })).toBe('ready unknown');
+  });
+
+  it('moves the replicas first for a longer absence', () => {
+    expect(next(seen(five), { mode: 'offline' })).toBe('copies open');
+  });
+
+  it('balances the leaders once a new process responds', () => {
+    const back = evacuationClusterOf(modelOf(five.restart('n1', 5000).poll(60_000), 60_200));
+    const since = first.server!.started;
+    expect(next(back, { since })).toBe('balance open');
+    expect(of(back, { since, isBalanced: true }).current).toBeNull();
+  });
+
+  it('counts what a second failure would stop', () => {
+    const counts = secondFailures(seen(five), first.server!).map(({ server, streams }) => `${server} ${streams}`);
+    expect(counts).toEqual(['n2 2', 'n3 2', 'n4 1', 'n5 1']);
+  });
+
+  it('ignores figures in a URL that it did not write', () => {
+    expect(['5.3.3.0', '5.3', 'a.b.c.d', ''].map(readFigures)).toEqual([[5, 3, 3, 0], [], [], []]);
+  });
+});
+
+describe('the mute of a planned stop', () => {
+  const stop = { server: n1, process: first.server!.id!, assets };
+  /** Polls each state of the cluster four times. */
+  function after(...states: readonly TestCluster[]) {
+    const replay = new Replay();
+    let incidents: Incidents = new Map();
+    for (const [index, cluster] of states.flatMap((one) => [one, one, one, one]).entries()) {
+      replay.then(index * 2000 + 100, cluster.poll(index * 2000));
+      incidents = advanceIncidents(incidents, replay.findings, replay.model);
+    }
+    const all = [...incidents.values()];
+    const own = all.find(({ findings: [{ subjects }] }) => subjects[0].name === 'n1')!;
+    return {
+      covers: (planned = stop) => isForeseen(planned, own, all),
+      isOver: isOver(stop, replay.model.servers, all),
+    };
+  }
+
+  it('covers the streams that were named, and no others', () => {
+    const down = after(five, five.kill('n1'));
+    expect([down.covers(), down.covers({ ...stop, assets: [] }), down.isOver]).toEqual([true, false, false]);
+  });
+
+  it('does not cover what a second failure adds', () => {
+    expect(after(five, five.kill('n1'), five.kill('n1', 'n3')).covers()).toBe(false);
+  });
+
+  it('ends when the server is back', () => {
+    const back = five.restart('n1', 16_000);
+    expect(after(five, five.kill('n1'), back, back).isOver).toBe(true);
+  });
+});

@@ -1,0 +1,70 @@
+import type { ServerName } from '../../base/ids';
+import { failureImpactOf, type FailureImpactCluster } from '../../cluster/failure-impact/failure-impact';
+import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
+import type { EvacuationCluster } from '../evacuation/evacuation';
+
+/** What is unavailable while one server is down. */
+export interface StopImpact {
+  readonly streams: readonly StreamModel[];
+  /** Durable consumers that stop although their stream does not. */
+  readonly consumers: readonly ConsumerModel[];
+  readonly stopsMeta: boolean;
+  /** `false`: there may be more. */
+  readonly isComplete: boolean;
+}
+
+/** Before the stop this is a forecast, and after it the state. */
+export function stopImpactOf(
+  cluster: EvacuationCluster,
+  consumers: readonly ConsumerModel[],
+  { name, domain }: ServerModel,
+): StopImpact {
+  const isHere = ({ replicas }: StreamModel | ConsumerModel) => replicas.some(({ server }) => server === name);
+  const streams = cluster.streams.filter(isHere);
+  const durable = consumers.filter((one) => one.config?.durable !== false && isHere(one));
+  const impact = failureImpactOf({ ...cluster, streams, consumers: durable }, [name]);
+  const stopping = [...impact.streams.stops, ...impact.streams.without];
+  const stopped = new Set(stopping.map(({ key }) => key));
+  const { stops = [], without = [], notKnown = [] } = impact.consumers ?? {};
+  const read = new Set(consumers.map(({ stream }) => stream));
+  return {
+    streams: stopping,
+    consumers: [...stops, ...without].filter(({ stream }) => !stopped.has(stream)),
+    stopsMeta: impact.metas.some((meta) => meta.domain === domain && meta.fate === 'stops'),
+    isComplete:
+      impact.streams.notKnown.length + notKnown.length === 0 &&
+      cluster.accounts.every((account) => account.streams === 'complete') &&
+      streams.every((stream) => (stream.consumers?.count ?? 0) === 0 || read.has(stream.key)),
+  };
+}
+
+export function assetsOf({ streams, consumers }: StopImpact): readonly string[] {
+  return [...streams, ...consumers].map(({ key }) => key);
+}
+
+/** Stands for a stream or consumer in a URL, where a thousand keys would not fit. */
+export function tagOf(key: string): string {
+  let hash = 0;
+  for (let at = 0; at < key.length; at += 1) hash = (hash * 131 + key.charCodeAt(at)) % 2_821_109_907_379;
+  return hash.toString(36);
+}
+
+export interface SecondFailure {
+  readonly server: ServerName;
+  /** All that would be unavailable with both servers down. */
+  readonly streams: number;
+  readonly stopsMeta: boolean;
+}
+
+/** What each other server of the domain would take with it, worst first. */
+export function secondFailures(cluster: FailureImpactCluster, { name, domain }: ServerModel): readonly SecondFailure[] {
+  return cluster.servers
+    .filter((one) => one.name !== name && one.domain === domain && one.jetstream !== false && isInService(one.presence))
+    .map(({ name: server }) => {
+      const { streams, metas } = failureImpactOf(cluster, [name, server]);
+      const stopsMeta = metas.some((meta) => meta.domain === domain && meta.fate === 'stops');
+      return { server, streams: streams.stops.length + streams.without.length, stopsMeta };
+    })
+    .sort((a, b) => b.streams - a.streams || (a.server < b.server ? -1 : 1));
+}

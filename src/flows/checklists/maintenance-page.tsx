@@ -1,0 +1,97 @@
+import { clsx } from 'clsx';
+import { useId } from 'react';
+import { maintenanceModes, type MaintenanceMode } from '../../domain/actions/checklists/maintenance';
+import type { ServerName } from '../../domain/base/ids';
+import { Button } from '../../ui/button';
+import { Page } from '../../ui/page';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import { Comparison } from './comparison';
+import { CurrentStep } from './current-step';
+import { SecondFailures, StoppingAssets } from './impact-panels';
+import { RestartOrder } from './restart-order';
+import { StepList } from './step-list';
+import { useMaintenance, type MaintenanceState } from './use-maintenance';
+
+export interface MaintenancePageProps {
+  /** `null`: a rolling restart of all. */
+  readonly server: ServerName | null;
+  readonly defaultMode: MaintenanceMode;
+}
+
+/** Takes a server out of service and back, with steps that the cluster's state unlocks. */
+export function MaintenancePage({ server: name, defaultMode }: MaintenancePageProps) {
+  const { t } = useTranslation();
+  const state = useMaintenance(name, defaultMode);
+  const hasBegun = state?.choices.since != null;
+  const isSettled = state !== null && (state.current === null || state.current.id === 'balance');
+  return (
+    <Page
+      title={name === null ? t('checks:restart.title') : t('checks:title', { server: literal(name) })}
+      lead={name === null ? t('checks:restart.lead') : undefined}
+      actions={
+        hasBegun && (
+          <Button onClick={() => void state.cancel()}>{t(isSettled ? 'checks:again' : 'actions:cancel')}</Button>
+        )
+      }
+    >
+      {state === null ? (
+        <Skeleton label={t('model:loading')} lines={8} />
+      ) : (
+        <>
+          {name === null ? <RestartOrder order={state.order} /> : <ModeChoice name={name} state={state} />}
+          <div
+            className="grid gap-4 @3xl:grid-cols-[18rem_minmax(0,1fr)]"
+            data-testid="check-list"
+            data-state={state.current === null ? 'ended' : hasBegun ? 'open' : 'plan'}
+          >
+            <div className="flex min-w-0 flex-col gap-4 @3xl:col-start-2">
+              <CurrentStep state={state} name={name ?? state.server?.name ?? null} />
+              {isSettled && <Comparison state={state} />}
+              {!isSettled && state.server !== null && state.impact !== null && (
+                <>
+                  <StoppingAssets key={state.server.name} state={state} server={state.server} impact={state.impact} />
+                  <SecondFailures cluster={state.cluster} server={state.server} />
+                </>
+              )}
+            </div>
+            <StepList state={state} name={name ?? state.server?.name ?? null} />
+          </div>
+        </>
+      )}
+    </Page>
+  );
+}
+
+function ModeChoice({ name, state }: { readonly name: ServerName; readonly state: MaintenanceState }) {
+  const { t } = useTranslation();
+  const group = useId();
+  return (
+    // The mute depends on the mode, so it cannot change once the server is prepared.
+    <fieldset className="grid min-w-0 gap-2 @xl:grid-cols-3 @xl:gap-4" disabled={state.mute !== null}>
+      <legend className="sr-only">{t('checks:mode.label')}</legend>
+      {maintenanceModes.map((mode) => (
+        <label
+          key={mode}
+          className={clsx(
+            'flex items-start gap-2.5 rounded-panel border px-3.5 py-2.5',
+            mode === state.choices.mode ? 'border-accent bg-accent-tint' : 'border-line-strong bg-panel',
+          )}
+        >
+          <input
+            type="radio"
+            name={group}
+            className="mt-1 accent-accent"
+            checked={mode === state.choices.mode}
+            onChange={() => state.chooseMode(mode)}
+          />
+          <span className="min-w-0 wrap-anywhere">
+            <span className="type-strong block">{t(`checks:mode.${mode}`)}</span>
+            <span className="text-text-2">{t(`checks:modeHelp.${mode}`, { server: literal(name) })}</span>
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,81 @@
+import type { StopImpact } from '../../domain/actions/checklists/stop-impact';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+import { formatDuration } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+import { nameList } from '../name-list';
+import { describeChecklistStep, stepTone, type StepContext } from './checklist-step-text';
+import type { MaintenanceState } from './use-maintenance';
+
+type VerdictKind =
+  | ('unknown' | 'wait' | 'prepare' | 'safe' | 'stopping' | 'down')
+  | ('syncing' | 'balance' | 'ended' | 'removed' | 'absent');
+
+interface MaintenanceVerdict {
+  readonly kind: VerdictKind;
+  readonly tone: Tone;
+  readonly sentences: readonly string[];
+}
+
+const maxNamesShown = 4;
+
+/** `safe` only while the cluster shows that every step before the stop is done. */
+export function verdictOf(t: Translate, state: MaintenanceState, context: StepContext): MaintenanceVerdict {
+  const { current: step, choices, server, impact, cluster } = state;
+  const name = { server: literal(context.server ?? '') };
+  if (step === null && choices.mode === 'remove') {
+    const isKnown = server !== null || choices.since !== null;
+    return { kind: 'removed', tone: 'ok', sentences: [t(isKnown ? 'checks:removed' : 'checks:notListed')] };
+  }
+  if (step === null)
+    return { kind: 'ended', tone: 'ok', sentences: [t('checks:whole.done'), ...remarks(t, state, name)] };
+  if (server === null && choices.server !== null && choices.mode !== 'remove' && cluster.link === 'live')
+    return { kind: 'absent', tone: 'unknown', sentences: [t('checks:absent', name)] };
+  const sentences = describeChecklistStep(t, step, context);
+  const plain = (kind: VerdictKind) => ({ kind, tone: stepTone[step.state], sentences });
+  if (step.state === 'unknown') return plain('unknown');
+  const stops = impact === null ? [] : describeStopImpact(t, impact, name);
+  switch (step.id) {
+    case 'ready':
+      return plain('wait');
+    case 'impact':
+      return {
+        ...plain('prepare'),
+        sentences: [...stops, t('checks:impact.prepare', { ...name, period: formatDuration(state.mutePeriod) })],
+      };
+    case 'leaders':
+    case 'copies':
+    case 'meta':
+      return plain('prepare');
+    case 'stop':
+      return step.state === 'open' ? { kind: 'safe', tone: 'ok', sentences: stops } : plain('stopping');
+    case 'start':
+    case 'remove':
+      return plain('down');
+    case 'whole':
+      return plain('syncing');
+    case 'balance':
+      return plain('balance');
+  }
+}
+
+function remarks(t: Translate, { balance, choices }: MaintenanceState, name: { readonly server: string }) {
+  return [
+    ...(balance.steers ? [] : [t('leaders:tooOld')]),
+    ...(choices.mode === 'offline' ? [t('checks:staysEmpty', name)] : []),
+  ];
+}
+
+function describeStopImpact(
+  t: Translate,
+  { streams, consumers, stopsMeta }: StopImpact,
+  name: { readonly server: string },
+): readonly string[] {
+  const names = [...streams, ...consumers].map((one) => one.name);
+  return [
+    names.length === 0
+      ? t('checks:impact.none')
+      : t('checks:impact.only', { ...name, names: nameList(t, names, maxNamesShown) }),
+    ...(stopsMeta ? [t('checks:impact.meta', name)] : []),
+  ];
+}
