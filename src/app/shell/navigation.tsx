@@ -37,7 +37,7 @@ export function Sidebar({ cluster }: { readonly cluster: string }) {
 
 const tabClass = (isCurrent: boolean) =>
   clsx(
-    'type-small relative flex min-w-0 flex-1 flex-col items-center justify-center gap-0.5 focus-visible:focus-ring-inset',
+    'type-small relative flex min-w-0 flex-1 flex-col items-center justify-center gap-0.5 focus-visible:focus-ring-inset low:[&>svg]:hidden',
     isCurrent ? 'text-text shadow-[inset_0_2px_var(--accent)] [&>svg]:text-accent' : 'text-text-2',
   );
 
@@ -48,7 +48,10 @@ export function BottomBar({ cluster, onMenu }: { readonly cluster: string; reado
   const { phoneTabs } = useScreens();
   const isUnderMore = here !== null && phoneTabs.every(({ screen }) => screen !== here);
   return (
-    <nav aria-label={t('shell:navigation')} className="flex h-14 shrink-0 border-t border-line bg-panel md:hidden">
+    <nav
+      aria-label={t('shell:navigation')}
+      className="flex h-14 shrink-0 border-t border-line bg-panel md:hidden low:h-8"
+    >
       {phoneTabs.map(({ screen, icon: Icon, href }) => (
         <a
           key={screen}
@@ -58,7 +61,7 @@ export function BottomBar({ cluster, onMenu }: { readonly cluster: string; reado
         >
           <Icon size={18} strokeWidth={1.75} aria-hidden />
           <span className="max-w-full truncate">{t(`shell:tab.${screen}`)}</span>
-          {screen === 'overview' && <ProblemBadge className="absolute top-1.5 left-[calc(50%+0.75rem)]" />}
+          {screen === 'overview' && <ProblemBadge className="absolute top-1.5 left-[calc(50%+0.75rem)] low:-top-1.5" />}
         </a>
       ))}
       <button
