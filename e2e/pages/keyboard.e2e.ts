@@ -1,26 +1,69 @@
+import type { Page } from '@playwright/test';
 import { nodeOf } from '../../src/testing/scripted-server/cluster';
+import { expectClean } from '../support/axe';
 import { goTo, openHealthy, serverRow } from '../support/console';
 import { expect, test } from './test';
 
-test('pages and streams can be opened with the keyboard alone', async ({ page, start }) => {
+const palette = (page: Page) => page.getByRole('dialog').getByRole('option');
+
+/** Types into the palette, and opens its first result once that is the expected one. */
+async function jump(page: Page, query: string, first: RegExp) {
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type(query);
+  await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue(query);
+  await expect(palette(page).first()).toHaveText(first);
+  await page.keyboard.press('Enter');
+}
+
+test('a list is entered, filtered, sorted and saved as a view with the keyboard alone', async ({ page, start }) => {
   await openHealthy(page, await start());
-  await page.keyboard.press('g');
-  await page.keyboard.press('t');
-  await expect(page).toHaveURL(/#\/c\/C1\/streams/);
-  await expect(page.locator('[data-testid="stream-row"]').first()).toBeVisible();
-  await page.keyboard.press('/');
-  await page.keyboard.type('ORDERS_3');
-  await expect(page.locator('[data-testid="stream-row"]')).toHaveCount(1);
-  await page.keyboard.press('Tab');
-  await page.locator('[data-testid="stream-row"]').focus();
+  const rows = page.getByTestId('stream-row');
+  await page.keyboard.type('gt');
+  await expect(rows.first()).toBeVisible();
+  await page.keyboard.press('j');
+  await expect(rows.first()).toBeFocused();
+  await page.keyboard.press('j');
+  await expect(rows.nth(1)).toBeFocused();
+
+  const sorters = page.getByRole('columnheader').getByRole('button');
+  await expect(sorters.and(page.locator('[tabindex="0"]'))).toHaveCount(1);
+  await page.keyboard.press('Shift+Tab');
+  await expect(sorters.first()).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(sorters.nth(1)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/sort=/);
+
+  await page.keyboard.type('/ORDERS_3');
+  await page.keyboard.press('Enter');
+  await expect(rows).toHaveCount(1);
+  await expect(rows).toBeFocused();
+  const view = page.url();
+  await page.getByRole('button', { name: 'Views' }).press('Enter');
+  await expect(page.getByLabel('Name for this page')).toBeFocused();
+  await page.keyboard.type('Third <b>\n');
+  await expect(page.getByRole('dialog').getByRole('link')).toContainText('Third <b>');
+  await expectClean(page);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('k');
+  await expect(rows).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/streams\/ORDERS\/ORDERS_3/);
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('n4');
-  await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('n4');
-  await expect(page.getByRole('option', { name: /n4/ }).first()).toBeVisible();
-  await page.keyboard.press('Enter');
+
+  await jump(page, 'third', /^Third <b>saved view/);
+  await expect(page).toHaveURL(view);
+});
+
+test('the palette finds servers, consumers, accounts and actions', async ({ page, start }) => {
+  await openHealthy(page, await start());
+  await jump(page, 'n4', /^n4server/);
   await expect(page).toHaveURL(/servers\/n4/);
+  await jump(page, 'billing', /^billingconsumer/);
+  await expect(page).toHaveURL(/consumers\/billing/);
+  await jump(page, 'app', /^APPaccount/);
+  await expect(page).toHaveURL(/accounts\/APP/);
+  await jump(page, 'purge orders', /^Purge… ORDERSstream/);
+  await expect(page.getByRole('dialog', { name: /Purge/ })).toContainText('ORDERS');
 });
 
 test('a text-only page can be focused and scrolled with the keyboard', async ({ page, start }) => {

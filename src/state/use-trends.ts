@@ -35,9 +35,9 @@ export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number
   return useCallback((stream) => trends.get(stream)?.rate ?? null, [trends]);
 }
 
-/** The consumers of all streams, or of one, with their trends. */
-export function useConsumerList(stream?: StreamKey): TopicListing<ConsumerRow> {
-  const listing = useSelected('consumerList', stream === undefined ? {} : { stream }, whole);
+/** The consumers of all streams, or of one, with their trends. With `null`, nothing is watched. */
+export function useConsumerList(stream?: StreamKey | null): TopicListing<ConsumerRow> {
+  const listing = useSelected('consumerList', stream === undefined ? {} : stream && { stream }, whole);
   return useStaleIfEngineLost(listing, toStaleConsumerRows);
 }
 

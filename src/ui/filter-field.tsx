@@ -9,7 +9,7 @@ export interface FilterFieldProps {
   readonly onValue: (value: string) => void;
 }
 
-/** Filters a list. `/` focuses it from anywhere on the page; Escape clears it and removes the focus. */
+/** Filters a list. `/` focuses it from anywhere on the page; Escape clears it and leaves it. */
 export function FilterField({ label, value, onValue }: FilterFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -42,6 +42,8 @@ export function FilterField({ label, value, onValue }: FilterFieldProps) {
           event.stopPropagation();
           onValue('');
           input.current?.blur();
+          // So that Tab and the arrow keys go on from the page.
+          input.current?.closest('main')?.focus({ preventScroll: true });
         }}
         className="h-7 w-full rounded-control border border-line-strong bg-panel pr-8 pl-7 placeholder:text-text-3 pointer-coarse:h-10 [&::-webkit-search-cancel-button]:hidden"
       />

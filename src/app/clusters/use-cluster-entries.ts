@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { labelledName } from '../../domain/session/installation/served-clusters';
 import { useServedCluster } from '../../state/served-cluster';
 import { useClusterList } from '../../state/use-cluster-list';
+import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import type { PaletteEntry } from '../shell/palette-entries';
@@ -23,7 +24,8 @@ export function useClusterEntries(): readonly PaletteEntry[] {
           id: `cluster ${cluster.id}`,
           text: literal(labelledName(cluster.label, cluster.name) ?? ''),
           href: switchTarget(cluster, { screen, part }),
-          what: { kind: 'cluster', state: stateWord(t, cluster, isStale) },
+          detail: joinFacts([t('clusters:inPalette'), stateWord(t, cluster, isStale)]),
+          leaves: true,
         })),
     [clusters, isStale, own, screen, part, t],
   );

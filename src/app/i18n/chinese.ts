@@ -37,6 +37,7 @@ import meta from './zh-CN/meta';
 import model from './zh-CN/model';
 import moves from './zh-CN/moves';
 import overview from './zh-CN/overview';
+import palette from './zh-CN/palette';
 import placement from './zh-CN/placement';
 import problems from './zh-CN/problems';
 import restore from './zh-CN/restore';
@@ -98,6 +99,7 @@ export const chinese = {
   model,
   moves,
   overview,
+  palette,
   placement,
   problems,
   restore,

@@ -29,6 +29,7 @@ import messages from './en/messages';
 import meta from './en/meta';
 import moves from './en/moves';
 import overview from './en/overview';
+import palette from './en/palette';
 import placement from './en/placement';
 import servers from './en/servers';
 import streams from './en/streams';
@@ -72,6 +73,7 @@ export const pageMessages = {
   meta,
   moves,
   overview,
+  palette,
   placement,
   servers,
   streams,

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useCallback, useRef, useState } from 'react';
 import { useCluster } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
+import { loadPageMessages } from '../i18n/start';
 import { Banners } from './banners';
 import { Content } from './content';
 import { ErrorBoundary } from './error-boundary';
@@ -11,11 +12,18 @@ import { useRouteAnnouncer, useTabStatus } from './tab-status';
 import { TopBar } from './top-bar';
 import { useScreens } from './use-screens';
 
-const Palette = lazy(async () => ({ default: (await import('./palette')).Palette }));
+const Palette = lazy(async () => {
+  const [{ Palette: component }] = await Promise.all([import('./palette'), loadPageMessages()]);
+  return { default: component };
+});
+const SavedViews = lazy(async () => {
+  const [{ SavedViews: component }] = await Promise.all([import('./saved-views-dialog'), loadPageMessages()]);
+  return { default: component };
+});
 const PhoneMenu = lazy(async () => ({ default: (await import('./phone-menu')).PhoneMenu }));
 const ShortcutList = lazy(async () => ({ default: (await import('./shortcut-list')).ShortcutList }));
 
-type Overlay = 'palette' | 'help' | 'menu' | null;
+type Overlay = 'palette' | 'help' | 'menu' | 'views' | null;
 
 /** The console's layout. */
 export function ConsoleShell() {
@@ -35,6 +43,7 @@ export function ConsoleShell() {
   const onHelp = useCallback(() => {
     setOverlay('help');
   }, []);
+  const onViews = () => setOverlay('views');
   useShortcuts({ cluster, destinations: useScreens().destinations, onPalette, onHelp, typed });
   useTabStatus();
   useRouteAnnouncer();
@@ -49,7 +58,7 @@ export function ConsoleShell() {
       </a>
       <Sidebar cluster={cluster} />
       <div className="flex min-w-0 flex-1 flex-col">
-        <TopBar onJump={onPalette} />
+        <TopBar onJump={onPalette} onViews={onViews} />
         <Banners controls />
         <main
           id="content"
@@ -64,7 +73,8 @@ export function ConsoleShell() {
       <ErrorBoundary place={overlay ?? ''} onClose={close}>
         <Suspense>
           {overlay === 'palette' && <Palette cluster={cluster} typed={typed} onClose={close} />}
-          {overlay === 'menu' && <PhoneMenu cluster={cluster} onClose={close} onJump={onPalette} />}
+          {overlay === 'menu' && <PhoneMenu cluster={cluster} onClose={close} onJump={onPalette} onViews={onViews} />}
+          {overlay === 'views' && <SavedViews cluster={cluster} onClose={close} />}
           {overlay === 'help' && <ShortcutList onClose={close} />}
         </Suspense>
       </ErrorBoundary>

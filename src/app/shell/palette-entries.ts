@@ -1,63 +1,102 @@
-import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { bucketOf, type BucketKind } from '../../domain/base/bucket-names';
+import { streamPlace } from '../../domain/base/ids';
+import type { AccountModel, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
 import { paths } from '../../state/paths';
+import { joinFacts } from '../../ui/locale';
+import type { Translate } from '../../ui/translator';
 import { literal } from '../../widgets/literal';
 import type { OfferedScreens } from './use-screens';
 
 export interface PaletteEntry {
   readonly id: string;
   readonly text: string;
+  /** What kind of thing it is, and where. */
+  readonly detail: string;
+  /** Names around it that a query may also contain, such as its account. */
+  readonly within?: string;
   readonly href: string;
-  readonly what:
-    | { readonly kind: 'screen' }
-    | { readonly kind: 'server' }
-    | { readonly kind: 'cluster'; readonly state: string }
-    | { readonly kind: 'stream'; readonly account: string };
+  /** The shortcut that opens it. */
+  readonly keys?: readonly string[];
+  /** It belongs to another cluster, and so to another document. */
+  readonly leaves?: true;
 }
 
-/** Lists every navigable page under its literal name. */
-export function paletteEntries(
+/** An action on entries of one kind. Choosing it opens its plan or its form, and sends nothing. */
+export interface PaletteAction {
+  readonly label: string;
+  readonly targets: readonly PaletteEntry[];
+  /** Its address for the target at that index. */
+  readonly href: (index: number) => string;
+}
+
+export function screenEntries(t: Translate, cluster: string, screens: OfferedScreens): readonly PaletteEntry[] {
+  return screens.destinations.map(({ screen, key, href }) => ({
+    id: `screen ${screen}`,
+    text: screens.nameOf(screen),
+    detail: t('palette:kind.screen'),
+    href: href(cluster),
+    keys: ['g', key],
+  }));
+}
+
+export function serverEntry(t: Translate, cluster: string, { name }: ServerModel): PaletteEntry {
+  return {
+    id: `server ${name}`,
+    text: literal(name),
+    detail: t('palette:kind.server'),
+    href: paths.server(cluster, name),
+  };
+}
+
+export function accountEntry(t: Translate, cluster: string, { id, name }: AccountModel): PaletteEntry {
+  return {
+    id: `account ${id}`,
+    text: literal(name),
+    detail: t('palette:kind.account'),
+    href: paths.account(cluster, id),
+  };
+}
+
+export function streamEntry(t: Translate, cluster: string, stream: StreamModel): PaletteEntry {
+  const within = literal(stream.accountName);
+  return {
+    id: `stream ${stream.key}`,
+    text: literal(stream.name),
+    detail: joinFacts([t('palette:kind.stream'), within]),
+    within,
+    href: paths.stream(cluster, stream),
+  };
+}
+
+/** The bucket that a stream holds, if any. A page that may not read a bucket shows its stream. */
+export function bucketEntries(
+  t: Translate,
   cluster: string,
-  { destinations, nameOf }: OfferedScreens,
-  servers: readonly ServerModel[],
-  streams: readonly StreamModel[],
+  stream: StreamModel,
+  mayOpen: Readonly<Record<BucketKind, boolean>>,
 ): readonly PaletteEntry[] {
+  const bucket = bucketOf(stream.name);
+  if (bucket === null) return [];
+  const within = literal(stream.accountName);
   return [
-    ...destinations.map(({ screen, href }) => ({
-      id: `screen ${screen}`,
-      text: nameOf(screen),
-      href: href(cluster),
-      what: { kind: 'screen' } as const,
-    })),
-    ...servers.map(({ name }) => ({
-      id: `server ${name}`,
-      text: literal(name),
-      href: paths.server(cluster, name),
-      what: { kind: 'server' } as const,
-    })),
-    ...streams.map((stream) => ({
-      id: `stream ${stream.key}`,
-      text: literal(stream.name),
-      href: paths.stream(cluster, stream),
-      what: { kind: 'stream', account: literal(stream.accountName) } as const,
-    })),
+    {
+      id: `bucket ${stream.key}`,
+      text: bucket.name,
+      detail: joinFacts([t(`palette:kind.${bucket.kind}`), within]),
+      within,
+      href: mayOpen[bucket.kind] ? paths.bucket(cluster, bucket.kind, stream) : paths.stream(cluster, stream),
+    },
   ];
 }
 
-/** Returns up to `maxResults` entries: names that start with the query first, then those that contain all its words. */
-export function matchEntries(
-  entries: readonly PaletteEntry[],
-  query: string,
-  maxResults: number,
-): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
-  const text = query.trim().toLowerCase();
-  const words = text.split(/\s+/u);
-  const found = entries.filter((entry) => {
-    const hay = `${entry.text} ${entry.what.kind === 'stream' ? entry.what.account : ''}`.toLowerCase();
-    return words.every((word) => hay.includes(word));
-  });
-  const rank = (entry: PaletteEntry) => (entry.text.toLowerCase().startsWith(text) ? 0 : 1);
+export function consumerEntry(t: Translate, cluster: string, consumer: ConsumerRow): PaletteEntry {
+  const within = `${literal(consumer.accountName)} / ${literal(consumer.streamName)}`;
   return {
-    shown: found.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxResults),
-    more: Math.max(found.length - maxResults, 0),
+    id: `consumer ${consumer.key}`,
+    text: literal(consumer.name),
+    detail: joinFacts([t('palette:kind.consumer'), within]),
+    within,
+    href: paths.consumer(cluster, streamPlace(consumer.stream), consumer.name),
   };
 }

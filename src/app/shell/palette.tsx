@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import { useId, useMemo, useState, type KeyboardEvent } from 'react';
-import { useServers, useStreams } from '../../state/use-rows';
 import { leaveFor } from '../../state/work-in-progress';
 import { Dialog } from '../../ui/dialog';
-import { joinFacts } from '../../ui/locale';
+import { Kbd } from '../../ui/kbd';
+import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { useClusterEntries } from '../clusters/use-cluster-entries';
-import { matchEntries, paletteEntries, type PaletteEntry } from './palette-entries';
-import { useScreens } from './use-screens';
+import type { PaletteEntry } from './palette-entries';
+import { searchPalette } from './palette-search';
+import { usePaletteIndex } from './use-palette-index';
 
 const maxResults = 12;
 
@@ -18,35 +18,32 @@ interface PaletteProps {
   readonly onClose: () => void;
 }
 
-/** The Ctrl/Cmd-K palette for jumping to a page by name. A combobox whose list stays open. */
+/** The Ctrl/Cmd-K palette for jumping to a page or an action by name. A combobox whose list stays open. */
 export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const { t } = useTranslation();
   const list = useId();
   const [entered, setQuery] = useState<string | null>(null);
   const query = entered ?? '';
   const [at, setAt] = useState(0);
-  const servers = useServers().rows;
-  const streams = useStreams().rows;
-  const screens = useScreens();
-  const entries = useMemo(
-    () => paletteEntries(cluster, screens, servers, streams),
-    [cluster, screens, servers, streams],
-  );
-  const clusters = useClusterEntries();
-  // After the pages, so that Enter in an empty palette never changes the cluster.
-  const { shown, more } = useMemo(
-    () => matchEntries(entries.toSpliced(screens.destinations.length, 0, ...clusters), query, maxResults),
-    [entries, screens, clusters, query],
-  );
+  const [wantsConsumers, setWantsConsumers] = useState(false);
+  if (!wantsConsumers && query.trim().length >= 2) setWantsConsumers(true);
+  const index = usePaletteIndex(cluster, wantsConsumers);
+  const { shown, more } = useMemo(() => searchPalette(index, query, location.hash, maxResults), [index, query]);
+  const status = joinSentences([
+    ...(more > 0 ? [t('palette:more', { count: more })] : []),
+    ...(index.isReading ? [t('palette:reading')] : shown.length === 0 ? [t('palette:none')] : []),
+  ]);
   const active = Math.min(at, shown.length - 1);
 
   const go = (entry: PaletteEntry | undefined) => {
     if (entry === undefined) return;
     onClose();
-    if (entry.what.kind === 'cluster') void leaveFor(entry.href);
+    if (entry.leaves) void leaveFor(entry.href);
     else location.assign(entry.href);
   };
   const onKeys = (event: KeyboardEvent) => {
+    // Enter also ends the composition of a Chinese word.
+    if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter') go(shown[active]);
     else if (event.key === 'ArrowDown') setAt(active + 1 >= shown.length ? 0 : active + 1);
     else if (event.key === 'ArrowUp') setAt(active <= 0 ? shown.length - 1 : active - 1);
@@ -55,16 +52,16 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   };
 
   return (
-    <Dialog title={t('shell:palette.title')} closeLabel={t('ui:close')} onClose={onClose} place="top" bare>
+    <Dialog title={t('palette:title')} closeLabel={t('ui:close')} onClose={onClose} place="top" bare>
       <input
         autoFocus
         role="combobox"
-        aria-label={t('shell:palette.title')}
+        aria-label={t('palette:title')}
         aria-expanded
         aria-controls={list}
         aria-autocomplete="list"
         aria-activedescendant={shown[active] === undefined ? undefined : `${list}-${String(active)}`}
-        placeholder={t('shell:palette.placeholder')}
+        placeholder={t('palette:placeholder')}
         value={query}
         spellCheck={false}
         onKeyDown={onKeys}
@@ -74,44 +71,40 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
           setQuery(event.target.value);
           setAt(0);
         }}
-        className="type-lead h-11 w-full border-b border-line bg-panel px-4 outline-none placeholder:text-text-3"
+        className="type-lead sticky top-0 h-11 w-full border-b border-line bg-panel px-4 outline-none placeholder:text-text-3"
       />
-      <ul id={list} role="listbox" aria-label={t('shell:palette.title')} className="py-1">
-        {shown.map((entry, index) => (
+      <ul id={list} role="listbox" aria-label={t('palette:title')} className="py-1">
+        {shown.map((entry, row) => (
           <li
             key={entry.id}
-            id={`${list}-${String(index)}`}
+            id={`${list}-${String(row)}`}
+            ref={row === active ? scrollTo : undefined}
             role="option"
-            aria-selected={index === active}
+            aria-selected={row === active}
             onPointerMove={() => {
-              setAt(index);
+              setAt(row);
             }}
             onClick={() => {
               go(entry);
             }}
-            className={clsx('flex h-8 cursor-pointer items-center gap-3 px-4', index === active && 'bg-accent-tint')}
+            className={clsx(
+              'flex h-8 scroll-mt-12 cursor-pointer items-center gap-3 px-4',
+              row === active && 'bg-accent-tint',
+            )}
           >
             <span className="truncate">{entry.text}</span>
-            <span className="type-small ml-auto shrink-0 text-text-3">{kind(entry)}</span>
+            <span className="type-small ml-auto max-w-1/2 shrink-0 truncate text-text-3">{entry.detail}</span>
+            {entry.keys && <Kbd className="shrink-0 pointer-coarse:hidden">{entry.keys.join(' ')}</Kbd>}
           </li>
         ))}
       </ul>
       <p role="status" className="type-small px-4 pb-2 text-text-3 empty:hidden">
-        {shown.length === 0 ? t('shell:palette.none') : more > 0 ? t('shell:palette.more', { count: more }) : ''}
+        {status}
       </p>
     </Dialog>
   );
+}
 
-  function kind({ what }: PaletteEntry): string {
-    switch (what.kind) {
-      case 'screen':
-        return t('shell:palette.screen');
-      case 'server':
-        return t('shell:palette.server');
-      case 'cluster':
-        return joinFacts([t('clusters:inPalette'), what.state]);
-      case 'stream':
-        return t('shell:palette.stream', { account: what.account });
-    }
-  }
+function scrollTo(option: HTMLElement | null): void {
+  option?.scrollIntoView({ block: 'nearest' });
 }

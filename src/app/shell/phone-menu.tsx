@@ -9,10 +9,11 @@ export interface PhoneMenuProps {
   readonly cluster: string;
   readonly onClose: () => void;
   readonly onJump: () => void;
+  readonly onViews: () => void;
 }
 
 /** Phone drawer with the screens that have no tab, and the controls of the sidebar and the top bar. */
-export function PhoneMenu({ cluster, onClose, onJump }: PhoneMenuProps) {
+export function PhoneMenu({ cluster, onClose, onJump, onViews }: PhoneMenuProps) {
   const { t } = useTranslation();
   const { groups: offered, phoneTabs } = useScreens();
   const groups = offered
@@ -24,7 +25,8 @@ export function PhoneMenu({ cluster, onClose, onJump }: PhoneMenuProps) {
         <NavList label={t('shell:moreScreens')} cluster={cluster} groups={groups} rowClass="h-11" onFollow={onClose} />
       </div>
       <div className="flex flex-col gap-4">
-        <Button onClick={onJump}>{t('shell:palette.title')}</Button>
+        <Button onClick={onJump}>{t('shell:jump')}</Button>
+        <Button onClick={onViews}>{t('shell:views')}</Button>
         <SessionPanel />
       </div>
     </Dialog>

@@ -6,8 +6,11 @@ import { Crumbs } from './crumbs';
 import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
 
-/** Breadcrumbs, the number of responding servers and the palette button. Without a sidebar, also the cluster switch. */
-export function TopBar({ onJump }: { readonly onJump: () => void }) {
+const buttonClass =
+  'type-small hidden h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised sm:flex';
+
+/** Breadcrumbs, the responding servers, the saved views and the palette. Without a sidebar, also the cluster switch. */
+export function TopBar({ onJump, onViews }: { readonly onJump: () => void; readonly onViews: () => void }) {
   const { t } = useTranslation();
   const hasOthers = useContextLabel() !== null;
   const apple = navigator.userAgent.includes('Mac');
@@ -18,19 +21,17 @@ export function TopBar({ onJump }: { readonly onJump: () => void }) {
           <LazyClusterSwitch isCompact />
         </div>
       )}
-      <header className="flex h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5">
+      <header className="flex h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5 low:h-8">
         <Crumbs />
         <div className="ml-auto flex shrink-0 items-center gap-2">
           <div className="md:hidden">
             <Freshness />
           </div>
           <RespondingServers />
-          <button
-            type="button"
-            onClick={onJump}
-            aria-keyshortcuts="Control+K Meta+K"
-            className="type-small hidden h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised sm:flex"
-          >
+          <button type="button" onClick={onViews} aria-haspopup="dialog" className={buttonClass}>
+            {t('shell:views')}
+          </button>
+          <button type="button" onClick={onJump} aria-keyshortcuts="Control+K Meta+K" className={buttonClass}>
             {t('shell:jump')}
             <Kbd className="border-0">{apple ? '⌘ K' : 'Ctrl K'}</Kbd>
           </button>

@@ -12,6 +12,7 @@ import { TableOriginContext } from './table-context';
 import { TableTools } from './table-tools';
 import { TotalsRow } from './totals-row';
 import { useGradualRows } from './use-gradual-rows';
+import { useListEntry } from './use-list-entry';
 import { useRowChoice, type RowChoice } from './use-row-choice';
 import { useShownRows } from './use-shown-rows';
 import { useTableKeys } from './use-table-keys';
@@ -135,6 +136,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }, [atEnd, shown.length, onEnd]);
   const ticks = useRowChoice(props.choice, shown, rowKey);
   const onKeys = useTableKeys(scroller, virtual, shown, rowKey, active, setActiveKey);
+  const isDrawn = visible[0] === undefined ? isMeasured && shown.length === 0 : admitted.has(visible[0].key);
+  useListEntry(scroller, current?.filter === filter && isDrawn);
 
   return (
     <>
@@ -150,6 +153,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       <div
         ref={scroller}
         role="grid"
+        data-list=""
         aria-label={label}
         aria-busy={current === null}
         aria-rowcount={shown.length + (hasTotals ? 2 : 1)}

@@ -5,6 +5,7 @@ export default {
   navigation: 'Main navigation',
   breadcrumbs: 'Breadcrumb',
   jump: 'Jump to',
+  views: 'Views',
   more: 'More',
   moreScreens: 'More pages',
   tab: {
@@ -129,23 +130,13 @@ export default {
   shortcuts: {
     title: 'Keyboard shortcuts',
     go: 'Go to',
-    palette: 'Jump to a page, server or stream',
+    palette: 'Jump to a page, a name or an action',
     filter: 'Filter the list',
-    rows: 'Move between rows',
+    rows: 'Enter the list, and move between rows',
     open: 'Open the row',
     ends: 'First or last row',
     help: 'Show this list',
     close: 'Close',
-  },
-  palette: {
-    title: 'Jump to a page, server or stream',
-    placeholder: 'Page, server or stream',
-    none: 'No results',
-    more_one: '{{count}} more result. Keep typing to narrow the list.',
-    more_other: '{{count}} more results. Keep typing to narrow the list.',
-    screen: 'page',
-    server: 'server',
-    stream: 'stream · {{account}}',
   },
   error: {
     fault: {

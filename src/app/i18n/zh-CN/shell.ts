@@ -4,6 +4,7 @@ export default {
   navigation: '主导航',
   breadcrumbs: '面包屑导航',
   jump: '跳转',
+  views: '视图',
   more: '更多',
   moreScreens: '更多页面',
   tab: {
@@ -122,22 +123,13 @@ export default {
   shortcuts: {
     title: '键盘快捷键',
     go: '前往',
-    palette: '跳转到页面、服务器或流',
+    palette: '跳转到页面、名称或操作',
     filter: '筛选列表',
-    rows: '在行间移动',
+    rows: '进入列表并在行间移动',
     open: '打开当前行',
     ends: '首行或末行',
     help: '显示此列表',
     close: '关闭',
-  },
-  palette: {
-    title: '跳转到页面、服务器或流',
-    placeholder: '页面、服务器或流',
-    none: '无结果',
-    more_other: '还有 {{count}} 个结果，继续输入可缩小范围。',
-    screen: '页面',
-    server: '服务器',
-    stream: '流 · {{account}}',
   },
   error: {
     fault: {

@@ -1,0 +1,28 @@
+export default {
+  title: '跳转到任意位置',
+  placeholder: '名称或操作，例如“删除 orders”',
+  none: '无结果',
+  reading: '仍在读取流和消费者，可能还有更多结果。',
+  more_other: '还有 {{count}} 个结果，继续输入可缩小范围。',
+  kind: {
+    screen: '页面',
+    view: '已保存的视图',
+    action: '操作',
+    server: '服务器',
+    account: '账户',
+    stream: '流',
+    consumer: '消费者',
+    keyValue: '键值存储桶',
+    objects: '对象存储',
+  },
+  views: {
+    title: '已保存的视图',
+    name: '此页面的名称',
+    hint: '视图会在此浏览器中保存当前页面及其筛选和排序。可在“跳转”中按名称查找。',
+    save: '保存视图',
+    replace: '替换视图',
+    delete: '删除视图 {{name}}',
+    needsName: '请输入名称。',
+    full: '最多可保存 {{limit}} 个视图，请先删除一个。',
+  },
+} as const;

@@ -1,0 +1,138 @@
+import { useMemo } from 'react';
+import { streamPlace } from '../../domain/base/ids';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { invariant } from '../../lib/invariant';
+import { consumerActionHref, consumerActions, streamActionHref, streamActions } from '../../state/asset-actions';
+import { useFlows, type Flows } from '../../state/flows';
+import { paths } from '../../state/paths';
+import { useSavedViews, viewHref } from '../../state/saved-views';
+import { useRights } from '../../state/use-person';
+import { useCluster, useServers, useStreams } from '../../state/use-rows';
+import { useConsumerList } from '../../state/use-trends';
+import { useTranslation } from '../../ui/translate';
+import type { Translate } from '../../ui/translator';
+import { literal } from '../../widgets/literal';
+import { useClusterEntries } from '../clusters/use-cluster-entries';
+import {
+  accountEntry,
+  bucketEntries,
+  consumerEntry,
+  screenEntries,
+  serverEntry,
+  streamEntry,
+  type PaletteAction,
+  type PaletteEntry,
+} from './palette-entries';
+import type { PaletteIndex } from './palette-search';
+import { useScreens } from './use-screens';
+
+/** Offered only in the states that call for them, which the stream's own menu knows. */
+const ofSomeStates: readonly string[] = ['repair', 'cancel-change'];
+
+/** All that the palette can find. Consumers cost the cluster a poll, so they are read only once they are wanted. */
+export function usePaletteIndex(cluster: string, wantsConsumers: boolean): PaletteIndex & { isReading: boolean } {
+  const { t } = useTranslation();
+  const screens = useScreens();
+  const flows = useFlows();
+  const rights = useRights();
+  const row = useCluster();
+  const accounts = row?.accounts;
+  const servers = useServers().rows;
+  const streams = useStreams();
+  const consumers = useConsumerList(wantsConsumers ? undefined : null);
+  const clusters = useClusterEntries();
+  const { views } = useSavedViews();
+
+  const ofServers = useMemo(() => {
+    const entryOf = (server: ServerModel) => serverEntry(t, cluster, server);
+    const rows = flows.DecommissionScreen ? servers.filter(({ jetstream }) => jetstream !== false) : [];
+    const href = ({ name }: ServerModel) => paths.takeOut(cluster, name, { mode: 'restart' });
+    return { entries: servers.map(entryOf), actions: [action(t('checks:link'), rows, rows.map(entryOf), href)] };
+  }, [t, cluster, servers, flows]);
+
+  const ofStreams = useMemo(() => {
+    const { rows } = streams;
+    const targets = rows.map((stream) => streamEntry(t, cluster, stream));
+    const mayOpen = { keyValue: flows.KeyValueBucket !== undefined, objects: flows.ObjectStore !== undefined };
+    const offered = streamActions.filter(
+      ({ id, need }) => flows.StreamActions && rights !== null && need(rights) && !ofSomeStates.includes(id),
+    );
+    const actions = offered.map(({ id, label }) =>
+      action(t(label), rows, targets, (stream) => streamActionHref(cluster, stream, id)),
+    );
+    if (flows.CreateConsumer)
+      actions.push(action(t('streams:createConsumer'), rows, targets, (one) => paths.createConsumer(cluster, one)));
+    return { entries: [...targets, ...rows.flatMap((stream) => bucketEntries(t, cluster, stream, mayOpen))], actions };
+  }, [t, cluster, streams, flows, rights]);
+
+  const ofConsumers = useMemo(() => {
+    const { rows } = consumers;
+    const entries = rows.map((consumer) => consumerEntry(t, cluster, consumer));
+    const actions = consumerActions
+      .filter(({ need }) => flows.ConsumerControls && rights !== null && need(rights))
+      .map(({ id, label }) =>
+        action(t(label), rows, entries, ({ stream, name }) =>
+          consumerActionHref(cluster, streamPlace(stream), name, id),
+        ),
+      );
+    return { entries, actions };
+  }, [t, cluster, consumers, flows, rights]);
+
+  const index = useMemo(
+    () => ({
+      entries: [
+        ...screenEntries(t, cluster, screens),
+        ...views.map((view) => ({
+          id: `view ${view.name}`,
+          text: literal(view.name),
+          detail: t('palette:kind.view'),
+          href: viewHref(cluster, view),
+        })),
+        // After the pages, so that Enter in an empty palette never changes the cluster.
+        ...clusters,
+        ...ofServers.entries,
+        ...ofStreams.entries,
+        ...ofConsumers.entries,
+        ...(accounts ?? []).map((account) => accountEntry(t, cluster, account)),
+        ...creations(t, cluster, flows),
+      ],
+      actions: [...ofServers.actions, ...ofStreams.actions, ...ofConsumers.actions],
+    }),
+    [t, cluster, screens, views, clusters, ofServers, ofStreams, ofConsumers, accounts, flows],
+  );
+  const areConsumersMissing = wantsConsumers && (!consumers.loaded || row?.summary.readingConsumers !== null);
+  const isReading = !streams.loaded || row?.summary.reading !== null || areConsumersMissing;
+  return useMemo(() => ({ ...index, isReading }), [index, isReading]);
+}
+
+/** `targets` has an entry for each row. */
+function action<Row>(
+  label: string,
+  rows: readonly Row[],
+  targets: readonly PaletteEntry[],
+  href: (row: Row) => string,
+): PaletteAction {
+  return {
+    label,
+    targets,
+    href: (index) => {
+      const row = rows[index];
+      invariant(row !== undefined, 'each target has a row');
+      return href(row);
+    },
+  };
+}
+
+/** The actions that have no target yet. */
+function creations(t: Translate, cluster: string, flows: Flows): readonly PaletteEntry[] {
+  const all = [
+    [flows.CreateStream, t('streams:create'), paths.createStream(cluster)],
+    [flows.CreateBucket, t('bucket-list:keyValue.create'), paths.createBucket(cluster, 'keyValue')],
+    [flows.CreateBucket, t('bucket-list:objects.create'), paths.createBucket(cluster, 'objects')],
+    [flows.RestoreStream, t('streams:restore'), paths.restore(cluster)],
+    [flows.RestartScreen, t('checks:restart.link'), paths.rollingRestart(cluster)],
+  ] as const;
+  return all
+    .filter(([flow]) => flow !== undefined)
+    .map(([, text, href]) => ({ id: href, text, detail: t('palette:kind.action'), href }));
+}
