@@ -87,8 +87,8 @@ function FirstAccount({
 function mostFrequent(places: readonly Place[]): Place | undefined {
   const counts = new Map<string, number>();
   for (const place of places) counts.set(keyOf(place), (counts.get(keyOf(place)) ?? 0) + 1);
-  const most = Math.max(...counts.values());
-  return places.find((place) => counts.get(keyOf(place)) === most);
+  const highestCount = Math.max(...counts.values());
+  return places.find((place) => counts.get(keyOf(place)) === highestCount);
 }
 
 interface WithReplicasProps extends Place {
