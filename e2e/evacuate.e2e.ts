@@ -46,7 +46,7 @@ test(
     for (let index = 0; index < 24; index += 1) await create(`S${String(index)}`, 3);
     await create('WIDE', 5);
     await create('PINNED', 1, ['az:c']);
-    await openHealthy(page, world, `servers/${server}/take-out?mode=offline`);
+    await openHealthy(page, world, `servers/${server}/maintenance?mode=offline`);
     await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
     const dialog = page.getByRole('dialog');
     await expect(page).toHaveURL(/open=evacuation/);

@@ -17,7 +17,7 @@ test('leaders move off a server one at a time, and the servers confirm it', asyn
   const replicated = [...before].filter(([, { copies }]) => copies.size > 1);
   const server = replicated[0]![1].leader;
   const led = replicated.filter(([, { leader }]) => leader === server).map(([name]) => name);
-  await goTo(page, `servers/${server}/take-out?mode=restart`);
+  await goTo(page, `servers/${server}/maintenance`);
   await page.getByRole('button', { name: 'Move leaders…' }).click({ timeout: 30_000 });
   const plan = page.getByTestId('leader-plan');
   await expect(plan).toHaveAttribute('data-state', 'plan');

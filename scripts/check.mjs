@@ -47,6 +47,8 @@ const checks = {
   calm: { files: ['calm.check'], kind: 'browser' },
   // Checks what pages show in some twenty failure scenarios.
   truth: { files: ['truth.check'], kind: 'browser' },
+  // The maintenance of one server and of all, through the pages and under traffic.
+  maintenance: { files: ['maintenance.check'], kind: 'browser' },
   // Compares the numbers on the pages with those of the nats CLI.
   parity: { files: ['parity.check'], kind: 'browser' },
   // The service's first view, its requests for 1, 10 and 50 pages, a shortage of CPU, and its memory.

@@ -32,7 +32,7 @@ for (const scope of ['one server', 'all five'] as const) {
       await page.goto((await startService({ ...world.serviceOptions('admin'), args })).address);
       await waitForHealthy(page);
       const traffic = await startPublishers(cluster);
-      await goTo(page, scope === 'one server' ? 'servers/n3/take-out?mode=restart' : 'rolling-restart');
+      await goTo(page, scope === 'one server' ? 'servers/n3/maintenance' : 'rolling-restart');
       const restarted = new Set<string>();
       while (restarted.size < (scope === 'one server' ? 1 : 5))
         restarted.add(await restartNext(page, cluster, traffic.excused, scope === 'one server'));

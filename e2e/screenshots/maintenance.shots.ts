@@ -10,7 +10,7 @@ test('the maintenance of a server', async ({ page }) => {
   const world = await startWorld({ traffic: true });
   try {
     await page.setViewportSize({ width: 1440, height: 900 });
-    await openHealthy(page, world, 'servers/n3/take-out?mode=restart');
+    await openHealthy(page, world, 'servers/n3/maintenance');
     await expect(verdict(page)).toHaveAttribute('data-state', 'prepare', { timeout: 60_000 });
     await saveInBothThemes(page, 'maintenance-prepare', documented);
     await proceedTo(page, 'safe');

@@ -4,6 +4,7 @@ export const mainPages = {
   meta: ['meta', '[data-testid="meta-drawing"]'],
   servers: ['servers', '[data-testid="server-row"]'],
   server: ['servers/n1', '[data-testid="server-title"]'],
+  maintenance: ['servers/n1/maintenance', '[data-testid="check-step"]'],
   placement: ['placement', '[data-testid="placement-matrix"]'],
   streams: ['streams', '[data-testid="stream-row"]'],
   stream: ['streams/ORDERS/ORDERS', '[data-testid="consumer-row"]'],

@@ -77,8 +77,18 @@ export function makeRouter(root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/meta', aboutCluster(MetaPage)),
     at('/c/$cluster/servers', () => <ServersPage />),
     at('/c/$cluster/servers/$server', Server),
-    at('/c/$cluster/servers/$server/take-out', aboutCluster(Decommission)),
-    at('/c/$cluster/rolling-restart', aboutCluster(RollingRestart)),
+    at(
+      '/c/$cluster/servers/$server/maintenance',
+      aboutCluster(() => <Maintenance />),
+    ),
+    at(
+      '/c/$cluster/servers/$server/take-out',
+      aboutCluster(() => <Maintenance mode="remove" />),
+    ),
+    at(
+      '/c/$cluster/rolling-restart',
+      aboutCluster(() => <Maintenance />),
+    ),
     at('/c/$cluster/placement', () => <PlacementPage />),
     at('/c/$cluster/clients', () => <ClientsPage />),
     at('/c/$cluster/accounts', Accounts),
@@ -152,25 +162,14 @@ function Server() {
 }
 
 /** Not available in read-only documents. */
-function Decommission() {
-  const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const { DecommissionScreen: TakeOutScreen } = useFlows();
-  return TakeOutScreen === undefined ? (
-    <NoFlow name="DecommissionScreen" />
+function Maintenance({ mode = 'restart' }: { readonly mode?: 'restart' | 'remove' }) {
+  const { server }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
+  const { MaintenanceScreen } = useFlows();
+  return MaintenanceScreen === undefined ? (
+    <NoFlow name="MaintenanceScreen" />
   ) : (
     <WithTranslations>
-      <TakeOutScreen key={params['server']} server={serverName(params['server'] ?? '')} />
-    </WithTranslations>
-  );
-}
-
-function RollingRestart() {
-  const { RestartScreen } = useFlows();
-  return RestartScreen === undefined ? (
-    <NoFlow name="RestartScreen" />
-  ) : (
-    <WithTranslations>
-      <RestartScreen />
+      <MaintenanceScreen key={server} server={server === undefined ? null : serverName(server)} defaultMode={mode} />
     </WithTranslations>
   );
 }

@@ -66,8 +66,10 @@ export interface Flows {
   /** Actions applied to one server after another. */
   readonly FleetActions?: ComponentType;
   /** Full screens. A read-only document contains none of their code. */
-  readonly DecommissionScreen?: ComponentType<{ readonly server: ServerName }>;
-  readonly RestartScreen?: ComponentType;
+  readonly MaintenanceScreen?: ComponentType<{
+    readonly server: ServerName | null;
+    readonly defaultMode: 'restart' | 'remove';
+  }>;
   readonly RestoreStream?: ComponentType;
   /** Interrupted restores that left data behind, for one stream or for all. */
   readonly UnfinishedRestores?: ComponentType<{ readonly stream?: StreamKey }>;
@@ -110,8 +112,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   // The plan rests on the load of the servers.
   BalanceActions: (rights) => rights.account === undefined && mayRun(rights, 'streamStepDown'),
   FleetActions: asks('evacuate'),
-  DecommissionScreen: asks('evacuate'),
-  RestartScreen: asks('evacuate'),
+  MaintenanceScreen: asks('evacuate'),
   AccountActions: asks('connectAccount'),
   TriageActions: asks('triage'),
   SaveExpected: asks('editExpected'),

@@ -48,8 +48,8 @@ export const paths = {
   topology: (cluster: string, search?: Search) => place(cluster, ['topology'], search),
   servers: (cluster: string, search?: Search) => place(cluster, ['servers'], search),
   server: (cluster: string, server: ServerName, search?: Search) => place(cluster, ['servers', server], search),
-  takeOut: (cluster: string, server: ServerName, search?: Search) =>
-    place(cluster, ['servers', server, 'take-out'], search),
+  maintenance: (cluster: string, server: ServerName, search?: Search) =>
+    place(cluster, ['servers', server, 'maintenance'], search),
   rollingRestart: (cluster: string, search?: Search) => place(cluster, ['rolling-restart'], search),
   lag: (cluster: string, search?: Search) => place(cluster, ['lag'], search),
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),

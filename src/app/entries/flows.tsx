@@ -1,6 +1,6 @@
 import { lazy, type ReactNode } from 'react';
 import engineUrl from '../../engine/full.ts?worker&url';
-import { DecommissionScreen, FleetActions, RestartScreen } from '../../flows/checklists/screens';
+import { FleetActions, MaintenanceScreen } from '../../flows/checklists/screens';
 import {
   ConsumerFetch,
   ConsumerFetchScreen,
@@ -82,12 +82,11 @@ export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
     KeyValueBucket,
     ObjectStore,
     MetaActions,
-    RestartScreen,
     RestoreStream,
     ServerActions,
     ClientActions,
     StreamActions,
-    DecommissionScreen,
+    MaintenanceScreen,
     StreamPublish,
     StreamMessages,
     StreamSubjects,

@@ -45,8 +45,8 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
 
   const ofServers = useMemo(() => {
     const entryOf = (server: ServerModel) => serverEntry(t, cluster, server);
-    const rows = flows.DecommissionScreen ? servers.filter(({ jetstream }) => jetstream !== false) : [];
-    const href = ({ name }: ServerModel) => paths.takeOut(cluster, name, { mode: 'restart' });
+    const rows = flows.MaintenanceScreen ? servers.filter(({ jetstream }) => jetstream !== false) : [];
+    const href = ({ name }: ServerModel) => paths.maintenance(cluster, name);
     return { entries: servers.map(entryOf), actions: [action(t('checks:link'), rows, rows.map(entryOf), href)] };
   }, [t, cluster, servers, flows]);
 
@@ -130,7 +130,7 @@ function creations(t: Translate, cluster: string, flows: Flows): readonly Palett
     [flows.CreateBucket, t('bucket-list:keyValue.create'), paths.createBucket(cluster, 'keyValue')],
     [flows.CreateBucket, t('bucket-list:objects.create'), paths.createBucket(cluster, 'objects')],
     [flows.RestoreStream, t('streams:restore'), paths.restore(cluster)],
-    [flows.RestartScreen, t('checks:restart.link'), paths.rollingRestart(cluster)],
+    [flows.MaintenanceScreen, t('checks:restart.link'), paths.rollingRestart(cluster)],
   ] as const;
   return all
     .filter(([flow]) => flow !== undefined)
