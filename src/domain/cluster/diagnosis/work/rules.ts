@@ -10,11 +10,10 @@ import { upstreamRecreated } from './upstream-recreated';
 import { upstreamLag, upstreamStalled } from './upstreams';
 
 export function workRules(): readonly ScheduledRule[] {
-  return [
+  const slow = [
     streamLimits(),
     streamWithoutConsumer(),
     consumerCount(),
-    upstreamStalled(),
     upstreamLag(),
     upstreamRecreated(),
     streamThresholds(),
@@ -24,4 +23,6 @@ export function workRules(): readonly ScheduledRule[] {
     consumerThresholds(),
     configurationAdvice,
   ].map(slowly);
+  // Every third poll. At the pace of the others, it would keep meeting a link's ten-second retries in the same phase.
+  return [...slow, { rule: upstreamStalled(), period: 5000 }];
 }

@@ -167,6 +167,21 @@ const cases: readonly RuleCase[] = [
     unknown,
   },
   {
+    code: 'streamStalled',
+    severity: 'P2',
+    when: 'only the requests for a new consumer arrive',
+    says: /has had no working link to UP .* error: —$/,
+    good: stream(mirror()),
+    bad: work((_, elapsed) => ({ S: mirror({ active: elapsed % 10_000 }) })),
+    clearsWithin: 90_000,
+    unknown,
+    harmless: {
+      'late heartbeats once a minute': work((_, elapsed) => ({
+        S: mirror(elapsed % 60_000 < 8000 ? { active: elapsed % 60_000 } : {}),
+      })),
+    },
+  },
+  {
     code: 'upstreamMissing',
     severity: 'P2',
     says: /does not exist \| S has the upstream GONE, and its account has no stream of that name\.$/,

@@ -42,6 +42,12 @@ export function isDown(upstream: StreamModel | undefined): boolean {
 /** A server clears the error at each retry, so a link has recovered only after this long without one. */
 const recoveredAfter: DurationMs = 30_000;
 
+/**
+ * Three missed heartbeats. A link whose deliveries do not arrive gets a new consumer every ten seconds, which resets its
+ * `active`, so it is hardly ever silent for longer.
+ */
+const silentAfter: DurationMs = 3000;
+
 interface Outage {
   readonly upstream: string;
   readonly since: LocalMs;
@@ -56,7 +62,7 @@ export function upstreamStalled(): FindingRule {
     const links = linksOf(row);
     if (links.length === 0 || row.intake === 'full' || row.intake === 'sealed') return null;
     const limit = one.threshold('seen-critical');
-    const broken = links.filter((link) => !isInContact(link, Math.min(limit, upstreamStalledAfter)));
+    const broken = links.filter((link) => !isInContact(link, Math.min(limit, silentAfter)));
     const judged = broken.filter((link) => !isDown(upstreamOf(model, row, link)));
     const link = judged.find((other) => labelOf(other) === earlier?.upstream) ?? judged[0];
     if (link === undefined && broken.length > 0) return 'unknown';
