@@ -131,7 +131,7 @@ module.exports = {
     {
       name: 'commands-only-in-the-full-engine',
       severity: 'error',
-      from: { path: `${root}/`, pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli)\\.` },
+      from: { path: `${root}/`, pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs)\\.` },
       to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
     },
     {

@@ -2,6 +2,10 @@ import '../engine/websocket';
 // Loaded now, so that no rehearsal has to wait for the rules to be compiled.
 import '../../engine/diagnosis-view';
 import { afterAll, it, vi } from 'vitest';
+import { createCommands } from '../../commands/create-commands';
+import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
+import type { EngineDeps } from '../../engine/deps';
+import { leaderlessLonger } from '../leaderless';
 import { availabilityRehearsals } from './availability';
 import { metaRehearsals } from './meta';
 import { openConclave } from './operator';
@@ -12,6 +16,10 @@ import { workRehearsals } from './work';
 
 // A rehearsal mostly waits for elections and for rules.
 vi.setConfig({ maxConcurrency: 6 });
+
+/** A rescue does not wait its ten minutes. */
+const commands: NonNullable<EngineDeps['commands']> = () =>
+  Promise.resolve((deps) => createCommands({ ...deps, model: () => leaderlessLonger(deps.model(), rescueAfter) }));
 
 const rehearsals = [...metaRehearsals, ...replicaRehearsals, ...availabilityRehearsals, ...workRehearsals];
 const heading = ['Guide', 'Path', 'Version', 'Messages before', 'Messages after', 'Seconds'];
@@ -26,7 +34,7 @@ for (const { guide, path, lines, replicas = 3, prepare = fill, play, loses = 0, 
       onTestFinished(() => stage.end());
       row[2] = stage.cluster.version;
       await prepare(stage);
-      const operator = await openConclave(stage);
+      const operator = await openConclave(stage, commands);
       onTestFinished(() => operator.page.close());
       await play(stage, operator);
       const took = await operator.seesRecovery(rest.recoversWithin);

@@ -1,7 +1,5 @@
 import { expect } from 'vitest';
-import { createCommands } from '../../commands/create-commands';
 import { rescueChecks, type Command, type CommandKind } from '../../domain/actions/commands/command';
-import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
@@ -10,7 +8,6 @@ import type { EngineDeps } from '../../engine/deps';
 import { guides } from '../../widgets/findings/guides/guides';
 import { operate } from '../engine/operate';
 import { watchFindings } from '../findings/prove';
-import { leaderlessLonger } from '../leaderless';
 import type { Stage } from './stage';
 
 const thresholds = {
@@ -22,15 +19,11 @@ const thresholds = {
   'stalled-after': 10_000,
 };
 
-/** A rescue does not wait its ten minutes. */
-const commands: NonNullable<EngineDeps['commands']> = () =>
-  Promise.resolve((deps) => createCommands({ ...deps, model: () => leaderlessLonger(deps.model(), rescueAfter) }));
-
 const openFindings = (rows: readonly Incident[]) =>
   rows.flatMap(({ findings }) => findings).filter(({ phase }) => phase === 'open');
 
 /** A person in front of Conclave, who does what its guides say. */
-export async function openConclave({ line, cluster }: Stage) {
+export async function openConclave({ line, cluster }: Stage, commands: NonNullable<EngineDeps['commands']>) {
   const urls = [cluster.server('n1').wsUrl];
   const { page, incidents } = await watchFindings(cluster, { urls, thresholds }, { commands });
   const streams = page.watch('streams');
