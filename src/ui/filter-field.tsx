@@ -9,7 +9,7 @@ export interface FilterFieldProps {
   readonly onValue: (value: string) => void;
 }
 
-/** Filters a list. `/` focuses it from anywhere on the page; Escape clears it and leaves it. */
+/** Filters a list. `/` focuses it from anywhere on the page; Enter goes on to the list, Escape clears it. */
 export function FilterField({ label, value, onValue }: FilterFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -29,6 +29,7 @@ export function FilterField({ label, value, onValue }: FilterFieldProps) {
       <input
         ref={input}
         type="search"
+        data-filter=""
         aria-label={label}
         placeholder={label}
         value={value}

@@ -30,7 +30,7 @@ function asksForList(event: KeyboardEvent): boolean {
   const { key, target } = event;
   if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return false;
   if (!(target instanceof Element) || target.closest('[popover], [role=menu]') !== null) return false;
-  if (target.matches('input[type=search]')) return key === 'Enter' || key === 'ArrowDown';
+  if (target.matches('[data-filter]')) return key === 'Enter' || key === 'ArrowDown';
   if (key === 'Enter') return target.matches('body, main');
   return (key === 'j' || key === 'k') && (!isTyping(event) || target.matches('[type=checkbox]'));
 }
