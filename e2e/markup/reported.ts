@@ -136,7 +136,9 @@ async function showAssets({ witness, text, main, go }: FrameVisit) {
   await go(['streams', 'APP', 'PLAIN', 'consumers', 'pinned']);
   await witness.sees(text, main, 'ackPolicy', 'deliverPolicy', 'priorityGroup', 'pinnedClient');
   await go(['streams', 'APP', 'COPY']);
-  await witness.sees(text, main, 'mirror', 'externalApi', 'sourceError', 'placementCluster');
+  await witness.sees(text, main, 'mirror', 'externalApi', 'sourceError');
+  await openStreamTab(main, 'Configuration');
+  await witness.sees(text, main, 'placementCluster');
   await go(['streams', 'APP', 'OFFLINE']);
   await witness.sees(text, main, 'offline');
   await go(['streams', 'APP', 'BROKEN', 'messages'], { message: '1' });
