@@ -133,7 +133,8 @@ test('sealing keeps changes made elsewhere during the review', { tag: '@full' },
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('"sealed.a"');
   await changeElsewhere('SEALED', { subjects: ['sealed.a', 'sealed.b'] });
-  await expect(dialog).toContainText('"sealed.b"');
+  // The list of changes may show it first. The confirmation is cleared when the request follows.
+  await expect(dialog.getByLabel(/request/i).filter({ hasText: '"sealed.b"' })).toBeVisible();
   await dialog.getByLabel('Confirmation').fill('SEALED');
   await pressEnter(dialog.getByRole('button', { name: 'Apply to SEALED' }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
