@@ -3,7 +3,7 @@ import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { cutRoute } from '../../src/testing/scripted-server/links';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openDemo, openHealthy } from '../support/console';
-import { expect, test } from './test';
+import { expect, test, type Start } from './test';
 
 /** Milliseconds. */
 const settleTimeout = 20_000;
@@ -84,7 +84,15 @@ test('missing and one-way routes are marked, and a slow server is listed once', 
   await expect(page.getByTestId('link-details')).toContainText('Reported by n4 but not by n2, which is responding.');
 });
 
-test('with 60 servers, problems come first and axe finds no violations', { tag: '@full' }, async ({ page, start }) => {
+test('with 60 servers, problems come first', { tag: '@full' }, ({ page, start }) =>
+  visitSixtyServers(page, start, () => Promise.resolve()),
+);
+
+test('with 60 servers, axe finds no violations', { tag: '@matrix' }, ({ page, start }) =>
+  visitSixtyServers(page, start, (view) => expectCleanInBothThemes(page, view)),
+);
+
+async function visitSixtyServers(page: Page, start: Start, check: (view: string) => Promise<void>) {
   const cluster = generateCluster({ servers: 60, streams: 20, accounts: 2, r3Share: 0.5 });
   cutRoute(cluster, 'n3', 'n31');
   await openDemo(page, await start(cluster));
@@ -93,9 +101,9 @@ test('with 60 servers, problems come first and axe finds no violations', { tag: 
   await expect(links(page, '[data-link-state="missing"]')).toHaveCount(1, { timeout: settleTimeout });
   // The full mesh is not drawn, only the links of the selected server.
   await expect(links(page, '[data-link-state="both"]')).toHaveCount(59);
-  await expectCleanInBothThemes(page, 'graph');
+  await check('graph');
   await goTo(page, 'topology?view=matrix');
   await expect(page.getByRole('img', { name: /Routes between the servers/ })).toBeVisible();
   await expect(rows(page, '').first()).toHaveAttribute('data-link-state', 'missing');
-  await expectCleanInBothThemes(page, 'matrix');
-});
+  await check('matrix');
+}
