@@ -48,6 +48,17 @@ describe('keys typed after Ctrl-K', () => {
     type('n4');
     expect(typed.current).toBe('');
   });
+
+  it('are shortcuts again as soon as the palette has closed', () => {
+    listen();
+    press('k', { ctrlKey: true });
+    const dialog = document.body.appendChild(document.createElement('dialog'));
+    dialog.setAttribute('open', '');
+    fireEvent.keyDown(dialog.appendChild(document.createElement('input')), { key: 'Escape' });
+    dialog.remove();
+    press('?');
+    expect(onHelp).toHaveBeenCalledOnce();
+  });
 });
 
 it('shortcuts are ignored while typing in a field', () => {

@@ -29,8 +29,12 @@ export function useShortcuts({ cluster, destinations, onPalette, onHelp, typed }
         onPalette();
         return;
       }
-      if (event.defaultPrevented || isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (document.querySelector('dialog[open]') !== null) return;
+      if (isTyping(event) || document.querySelector('dialog[open]') !== null) {
+        // Nothing is left to buffer once a field or the palette gets the keys.
+        pressedK = -Infinity;
+        return;
+      }
+      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.timeStamp - pressedK < paletteBufferMs && event.key.length === 1) {
         event.preventDefault();
         typed.current += event.key;

@@ -59,7 +59,7 @@ export function useTableKeys<Row>(
 /** A distant row renders only after the list has scrolled, a few frames later. */
 function focusWhenDrawn(grid: RefObject<HTMLElement | null>, index: number, frames: number) {
   const row = grid.current?.querySelector<HTMLElement>(`[data-index="${String(index)}"]`);
-  if (row) row.focus({ preventScroll: true });
+  if (row) row.focus();
   else if (frames > 0) {
     requestAnimationFrame(() => {
       focusWhenDrawn(grid, index, frames - 1);

@@ -20,7 +20,7 @@ export default {
   views: {
     title: 'Saved views',
     name: 'Name for this page',
-    hint: 'A view keeps this page with its filter and sort order, in this browser. Jump to finds it by name.',
+    hint: 'A view keeps this page with its filter and sort order, in this browser.',
     save: 'Save view',
     replace: 'Replace view',
     delete: 'Delete the view {{name}}',

@@ -1,0 +1,40 @@
+import { expectCleanInBothThemes } from '../support/axe';
+import { goTo, openHealthy } from '../support/console';
+import { mainPages } from '../support/main-pages';
+import { expect, test } from './test';
+
+// Zooming in leaves a page fewer pixels.
+for (const zoom of [100, 200, 400])
+  test(`the main pages fit and pass axe at ${zoom}% zoom`, { tag: '@matrix' }, async ({ page, start }) => {
+    await openHealthy(page, await start());
+    await page.setViewportSize({ width: 128_000 / zoom, height: 96_000 / zoom });
+    for (const [path, shown] of Object.values(mainPages)) {
+      await goTo(page, path);
+      await expect(page.locator(shown).first(), path).toBeVisible();
+      const excess = await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth);
+      expect.soft(excess, `${path} scrolls sideways`).toBe(0);
+      await expectCleanInBothThemes(page, path);
+    }
+  });
+
+test('at 400% zoom, the row with the focus is in view', { tag: '@matrix' }, async ({ page, start }) => {
+  await openHealthy(page, await start(), 'streams');
+  await page.setViewportSize({ width: 320, height: 240 });
+  await expect(page.getByTestId('stream-row').first()).toBeVisible();
+  for (let index = 0; index < 8; index += 1) {
+    await page.keyboard.press('j');
+    await expect(page.locator(`[data-index="${index}"]:focus`)).toBeInViewport({ ratio: 0.5 });
+  }
+});
+
+test('forced colours show the chosen view and the bars', { tag: '@matrix' }, async ({ page, start }) => {
+  await openHealthy(page, await start(), 'placement?view=balance');
+  await page.emulateMedia({ forcedColors: 'active' });
+  await expect(page.getByRole('button', { name: 'Balance', exact: true })).toHaveCSS(
+    'text-decoration-line',
+    'underline',
+  );
+  await expect(page.getByRole('button', { name: 'Zones', exact: true })).toHaveCSS('text-decoration-line', 'none');
+  await goTo(page, 'servers/n1');
+  await expect(page.locator('main [role=img] > div').first()).toHaveCSS('forced-color-adjust', 'none');
+});
