@@ -5,9 +5,9 @@ import type { DurationMs } from '../domain/base/time';
 const storageTimeout: DurationMs = 2000;
 
 /** Resolves with the result of `work`, or with `null` on timeout. The work then continues in the background. */
-export function withStorageTimeout<T>(clock: Clock, work: Promise<T>): Promise<T | null> {
+export function withStorageTimeout<T>(clock: Clock, work: Promise<T>, timeout = storageTimeout): Promise<T | null> {
   return new Promise((resolve, reject) => {
-    const cancel = clock.after(storageTimeout, () => resolve(null));
+    const cancel = clock.after(timeout, () => resolve(null));
     work.finally(cancel).then(resolve, reject);
   });
 }

@@ -17,6 +17,9 @@ const kind = { name: 'triage', version: 1 };
 /** Other tabs of the browser write the same document (ms). */
 const readPeriod: DurationMs = 20_000;
 
+/** A busy disk can take seconds to sync a file, and a change that is reported as failed would still take effect (ms). */
+const changeTimeout: DurationMs = 15_000;
+
 /** The acknowledged, muted and accepted incidents of a cluster, kept in its documents. */
 export class TriageBook {
   readonly #deps: TriageBookDeps;
@@ -64,7 +67,7 @@ export class TriageBook {
     };
     const done = this.#last.then(async () => {
       const own = this.#documents;
-      return own !== null && (await withStorageTimeout(clock, apply(own))) === true;
+      return own !== null && (await withStorageTimeout(clock, apply(own), changeTimeout)) === true;
     });
     const isStored = done.catch((error: unknown) => {
       onError(error);
