@@ -55,6 +55,8 @@ test.describe('checklists', { tag: '@full' }, () => {
     }
     await expect(step(page, 'copies')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
     await proceedTo(page, 'safe');
+    await expect(verdict(page)).toContainText('systemctl stop nats-server');
+    await page.getByLabel('How the servers are run').selectOption('Plain process');
     await expect(verdict(page)).toContainText('nats-server --signal ldm');
     expect(((await world.cluster.monitor(server, '/jsz')) as Jsz).streams).toBe(0);
 
@@ -72,6 +74,10 @@ test.describe('checklists', { tag: '@full' }, () => {
     await page.keyboard.press('Escape');
     await expect(list(page)).toHaveAttribute('data-state', 'ended', { timeout: 60_000 });
     await expect(list(page)).toContainText(`${server} is decommissioned`);
+    await expect(page.locator('[data-figure="peers"] td')).toHaveText(['5', '4']);
+    await expect(page.locator('[data-figure="allReplicas"] td')).toHaveText(['9', '9']);
+    const held = Number(await page.locator('[data-figure="replicas"] td').first().textContent());
+    await expect(step(page, 'copies')).toContainText(held === 0 ? 'none to move' : `${held} of ${held} moved`);
     const leader = await world.cluster.waitForMetaLeader();
     expect(((await world.cluster.monitor(leader, '/jsz')) as Jsz).meta_cluster?.cluster_size).toBe(4);
     await goTo(page, 'activity');
@@ -83,6 +89,13 @@ test.describe('checklists', { tag: '@full' }, () => {
     test.setTimeout(180_000);
     await openHealthy(page, world, 'servers');
     await page.getByRole('link', { name: 'Rolling restart…' }).press('Enter');
+    await page.getByRole('checkbox', { name: 'All servers' }).press('Space');
+    await expect(page.getByText('Choose the servers to restart')).toBeVisible();
+    for (const name of ['n2', 'n4']) {
+      const box = page.getByRole('checkbox', { name: `Restart ${name}` });
+      await box.press('Space');
+      await expect(box).toBeChecked();
+    }
     await proceedTo(page, 'safe');
     await expect(page).toHaveURL(/since=/);
     await expectClean(page);
@@ -98,6 +111,7 @@ test.describe('checklists', { tag: '@full' }, () => {
     await world.cluster.start(server);
     await expect(row).toHaveAttribute('data-state', 'restarted', { timeout: 30_000 });
     await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-    await expect(current).not.toHaveAttribute('data-server', server);
+    await expect(current).toHaveAttribute('data-server', server === 'n2' ? 'n4' : 'n2');
+    await expect(page.locator('[data-testid="restart-row"][data-state="skipped"]')).toHaveCount(3);
   });
 });

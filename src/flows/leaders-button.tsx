@@ -10,16 +10,24 @@ export interface LeadersButtonProps {
   readonly away: ServerName | null;
   /** `false` hides the button. An open dialog stays open so that its outcome can be read. */
   readonly offered?: boolean;
+  readonly onOpen?: () => void;
 }
 
 /** Moves leaders off a server, or to the servers with the fewest. */
-export function LeadersButton({ away, offered = true }: LeadersButtonProps) {
+export function LeadersButton({ away, offered = true, onOpen }: LeadersButtonProps) {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       {offered && (
-        <Button onClick={() => setOpen(true)}>{t(away === null ? 'leaders:balance' : 'leaders:away')}</Button>
+        <Button
+          onClick={() => {
+            onOpen?.();
+            setOpen(true);
+          }}
+        >
+          {t(away === null ? 'leaders:balance' : 'leaders:away')}
+        </Button>
       )}
       {isOpen && (
         <Suspense>

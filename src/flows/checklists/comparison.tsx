@@ -1,15 +1,21 @@
-import { comparedFigures, figuresOf } from '../../domain/actions/checklists/comparison';
+import type { ComparedFigure } from '../../domain/actions/checklists/comparison';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import type { MaintenanceState } from './use-maintenance';
 
+const order: readonly ComparedFigure[] = [
+  ...(['servers', 'peers', 'tolerance'] as const),
+  ...(['streams', 'healthy', 'allReplicas', 'consumers', 'replicas', 'leaders'] as const),
+];
+
 /** The cluster when the maintenance began, and now. */
-export function Comparison({ state: { before, cluster, choices } }: { readonly state: MaintenanceState }) {
+export function Comparison({ state: { figures, choices } }: { readonly state: MaintenanceState }) {
   const { t } = useTranslation();
-  if (before.length === 0) return null;
-  const now = figuresOf(cluster, choices.server);
+  const { before, now } = figures;
+  const compared = order.filter((figure) => figure in before);
+  if (compared.length === 0) return null;
   const cell = 'px-3 py-1.5 text-right';
   return (
     <Panel title={t('checks:comparison.title')} padding="none">
@@ -22,14 +28,14 @@ export function Comparison({ state: { before, cluster, choices } }: { readonly s
           </tr>
         </thead>
         <tbody>
-          {comparedFigures.slice(0, now.length).map((figure, index) => (
+          {compared.map((figure) => (
             <tr key={figure} data-figure={figure} className="border-t border-line">
               <th scope="row" className="px-3 text-left font-normal wrap-anywhere">
                 {t(`checks:figure.${figure}`, { server: literal(choices.server ?? '') })}
               </th>
-              <td className={`${cell} text-text-2`}>{formatCount(before[index] ?? null)}</td>
-              <td className={`${cell} ${before[index] === now[index] ? 'text-text-2' : 'type-strong'}`}>
-                {formatCount(now[index] ?? null)}
+              <td className={`${cell} text-text-2`}>{formatCount(before[figure] ?? null)}</td>
+              <td className={`${cell} ${before[figure] === now[figure] ? 'text-text-2' : 'type-strong'}`}>
+                {formatCount(now[figure] ?? null)}
               </td>
             </tr>
           ))}

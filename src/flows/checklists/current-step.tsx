@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
-import { CodeBlock } from '../../ui/code-block';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { literal } from '../../widgets/literal';
+import { HostStep } from './host-step';
 import { StepControls } from './step-controls';
 import type { MaintenanceState } from './use-maintenance';
 import { verdictOf } from './verdict';
@@ -14,6 +14,7 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
   const { t } = useTranslation();
   const { kind, tone, sentences } = verdictOf(t, state, { server: name, now: useNow() });
   const server = literal(name ?? '');
+  const task = kind === 'safe' ? 'drain' : kind === 'down' && state.current?.id === 'start' ? 'start' : null;
   const clients = state.server?.load?.connections;
   return (
     <section
@@ -38,18 +39,7 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
             {sentence}
           </p>
         ))}
-        {kind === 'safe' && (
-          <div className="mt-3 flex max-w-2xl flex-col gap-2 text-text-2">
-            <p>{t('checks:stop.run', { server })}</p>
-            <CodeBlock
-              text="nats-server --signal ldm"
-              label={t('checks:stop.command', { server })}
-              copy={t('ui:copy')}
-              copied={t('ui:copied')}
-            />
-            <p>{t(state.choices.mode === 'restart' ? 'checks:stop.drains' : 'checks:stop.staysDown', { server })}</p>
-          </div>
-        )}
+        {task !== null && name !== null && <HostStep task={task} server={name} mode={state.choices.mode} />}
         <StepControls state={state} />
       </div>
       {kind === 'safe' && (

@@ -28,13 +28,14 @@ interface StoppingAssetsProps {
 }
 
 /** Names what stops with the server, and what has been moved from this page to avoid that. */
-export function StoppingAssets({ state: { cluster, begin }, server, impact }: StoppingAssetsProps) {
+export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, impact }: StoppingAssetsProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
-  const [asked, setAsked] = useState<readonly StreamKey[]>([]);
   const [limit, setLimit] = useState(maxAssetsShown);
   const name = { server: literal(server.name) };
-  const moved = cluster.streams.filter((one) => asked.includes(one.key) && !impact.streams.includes(one));
+  const moved = asked.filter(
+    (one) => !impact.streams.includes(one) && !impact.consumers.some(({ stream }) => stream === one.key),
+  );
   const streams = [...moved, ...impact.streams];
   const count = streams.length + impact.consumers.length;
   if (count === 0) return null;
@@ -44,6 +45,15 @@ export function StoppingAssets({ state: { cluster, begin }, server, impact }: St
     if (servers.includes(server.name)) return <Status mark="busy" word={t('checks:state.busy')} />;
     return <Status mark="ok" word={t('checks:impact.moved', { servers: formatList(servers.map(literal)) })} />;
   };
+  const moveButton = (stream: StreamKey, label: string) => (
+    <CommandButton
+      command={isInService(server.presence) ? { kind: 'streamMove', stream, from: server.name } : null}
+      name={streamPlace(stream).name}
+      size="small"
+      label={label}
+      onSent={() => onMoveSent(stream)}
+    />
+  );
   return (
     <Panel
       title={t('checks:impact.title', name)}
@@ -52,7 +62,13 @@ export function StoppingAssets({ state: { cluster, begin }, server, impact }: St
     >
       <ul>
         {streams.slice(0, limit).map((stream) => (
-          <li key={stream.key} data-testid="stopping-asset" data-name={stream.name} className={row}>
+          <li
+            key={stream.key}
+            data-testid="stopping-asset"
+            data-name={stream.name}
+            data-state={moved.includes(stream) ? 'moved' : 'stops'}
+            className={row}
+          >
             <a href={paths.stream(key, stream)} className="min-w-32 flex-1 truncate py-0.5 hover:underline">
               <Name text={stream.accountName} className="text-text-2" /> /{' '}
               <Name text={stream.name} className="type-strong" />
@@ -65,22 +81,17 @@ export function StoppingAssets({ state: { cluster, begin }, server, impact }: St
               ])}
             </span>
             {moved.includes(stream) ? movedStatus(stream) : unavailable}
-            {!moved.includes(stream) && isInService(server.presence) && (
-              <CommandButton
-                command={{ kind: 'streamMove', stream: stream.key, from: server.name }}
-                name={stream.name}
-                size="small"
-                label={t('checks:impact.move')}
-                onSent={() => {
-                  begin();
-                  setAsked((keys) => [...keys, stream.key]);
-                }}
-              />
-            )}
+            {!moved.includes(stream) && moveButton(stream.key, t('checks:impact.move'))}
           </li>
         ))}
         {impact.consumers.slice(0, Math.max(0, limit - streams.length)).map((consumer) => (
-          <li key={consumer.key} data-testid="stopping-asset" data-name={consumer.name} className={row}>
+          <li
+            key={consumer.key}
+            data-testid="stopping-asset"
+            data-name={consumer.name}
+            data-state="stops"
+            className={row}
+          >
             <a
               href={paths.consumer(key, streamPlace(consumer.stream), consumer.name)}
               className="min-w-32 flex-1 truncate py-0.5 hover:underline"
@@ -90,6 +101,7 @@ export function StoppingAssets({ state: { cluster, begin }, server, impact }: St
             </a>
             <span className="text-text-2">{t('checks:impact.consumer', { replicas: consumer.replicas.length })}</span>
             {unavailable}
+            {moveButton(consumer.stream, t('checks:impact.moveWithStream'))}
           </li>
         ))}
       </ul>
@@ -107,7 +119,7 @@ export function SecondFailures({
   const { t } = useTranslation();
   const key = useClusterKey();
   const failures = useMemo(() => secondFailures(cluster, server), [cluster, server]);
-  if (failures.length === 0 || cluster.link !== 'live') return null;
+  if (failures.length === 0) return null;
   return (
     <Panel
       title={t('checks:second.title')}

@@ -3,6 +3,7 @@ import { useId } from 'react';
 import { maintenanceModes, type MaintenanceMode } from '../../domain/actions/checklists/maintenance';
 import type { ServerName } from '../../domain/base/ids';
 import { Button } from '../../ui/button';
+import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -15,7 +16,7 @@ import { StepList } from './step-list';
 import { useMaintenance, type MaintenanceState } from './use-maintenance';
 
 export interface MaintenancePageProps {
-  /** `null`: a rolling restart of all. */
+  /** `null`: a rolling restart. */
   readonly server: ServerName | null;
   readonly defaultMode: MaintenanceMode;
 }
@@ -26,6 +27,7 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
   const state = useMaintenance(name, defaultMode);
   const hasBegun = state?.choices.since != null;
   const isSettled = state !== null && (state.current === null || state.current.id === 'balance');
+  const isNoneChosen = state !== null && !hasBegun && state.order.length > 0 && state.server === null;
   return (
     <Page
       title={name === null ? t('checks:restart.title') : t('checks:title', { server: literal(name) })}
@@ -40,24 +42,28 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (
         <>
-          {name === null ? <RestartOrder order={state.order} /> : <ModeChoice name={name} state={state} />}
-          <div
-            className="grid gap-4 @3xl:grid-cols-[18rem_minmax(0,1fr)]"
-            data-testid="check-list"
-            data-state={state.current === null ? 'ended' : hasBegun ? 'open' : 'plan'}
-          >
-            <div className="flex min-w-0 flex-col gap-4 @3xl:col-start-2">
-              <CurrentStep state={state} name={name ?? state.server?.name ?? null} />
-              {isSettled && <Comparison state={state} />}
-              {!isSettled && state.server !== null && state.impact !== null && (
-                <>
-                  <StoppingAssets key={state.server.name} state={state} server={state.server} impact={state.impact} />
-                  <SecondFailures cluster={state.cluster} server={state.server} />
-                </>
-              )}
+          {name === null ? <RestartOrder state={state} /> : <ModeChoice name={name} state={state} />}
+          {isNoneChosen ? (
+            <Notice tone="unknown" title={t('checks:restart.noneChosen')} announce />
+          ) : (
+            <div
+              className="grid gap-4 @3xl:grid-cols-[18rem_minmax(0,1fr)]"
+              data-testid="check-list"
+              data-state={state.current === null ? 'ended' : hasBegun ? 'open' : 'plan'}
+            >
+              <div className="flex min-w-0 flex-col gap-4 @3xl:col-start-2">
+                <CurrentStep state={state} name={name ?? state.server?.name ?? null} />
+                {isSettled && <Comparison state={state} />}
+                {!isSettled && state.cluster.link === 'live' && state.server !== null && state.impact !== null && (
+                  <>
+                    <StoppingAssets key={state.server.name} state={state} server={state.server} impact={state.impact} />
+                    <SecondFailures cluster={state.cluster} server={state.server} />
+                  </>
+                )}
+              </div>
+              <StepList state={state} name={name ?? state.server?.name ?? null} />
             </div>
-            <StepList state={state} name={name ?? state.server?.name ?? null} />
-          </div>
+          )}
         </>
       )}
     </Page>

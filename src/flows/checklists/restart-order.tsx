@@ -1,43 +1,73 @@
-import type { RestartRow, RestartState } from '../../domain/actions/checklists/checklist';
+import type { RestartState } from '../../domain/actions/checklists/checklist';
+import type { ServerName } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { CheckField } from '../../ui/choice-field';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { unknownText } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
+import type { MaintenanceState } from './use-maintenance';
 
 const tones: Readonly<Record<RestartState, Tone>> = {
   restarted: 'ok',
   current: 'busy',
   down: 'warn',
   waiting: 'unknown',
+  skipped: 'unknown',
 };
 
-/** The servers of a rolling restart. */
-export function RestartOrder({ order }: { readonly order: readonly RestartRow[] }) {
+/** The servers of a rolling restart. They can be chosen until it has begun. */
+export function RestartOrder({ state: { order, choices, skip } }: { readonly state: MaintenanceState }) {
   const { t } = useTranslation();
   const key = useClusterKey();
+  const all = order.map(({ server }) => server);
+  const skipped = all.filter((server) => choices.skipped.includes(server));
+  const isOpen = choices.since === null;
+  const choose = (server: ServerName, isChosen: boolean) =>
+    skip(isChosen ? skipped.filter((other) => other !== server) : [...skipped, server]);
   return (
-    <ol aria-label={t('checks:restart.servers')} className="grid grid-cols-[repeat(auto-fit,minmax(9rem,1fr))] gap-2">
-      {order.map(({ server, version, state }) => (
-        <li
-          key={server}
-          data-testid="restart-row"
-          data-server={server}
-          data-state={state}
-          aria-current={state === 'current' || state === 'down' ? 'true' : undefined}
-          className="rounded-panel border border-line bg-panel px-3 py-2 aria-[current]:border-accent"
-        >
-          <div className="flex items-baseline justify-between gap-2">
-            <a href={paths.server(key, server)} className="min-w-6 truncate py-0.5 hover:underline">
-              <Name text={server} className="type-strong" />
-            </a>
-            <Name text={version ?? unknownText} className="type-mono truncate text-text-3" />
-          </div>
-          <Status mark={tones[state]} word={t(`checks:restart.state.${state}`)} />
-        </li>
-      ))}
-    </ol>
+    <div className="flex flex-col gap-2">
+      {isOpen && (
+        <CheckField
+          label={t('checks:restart.all')}
+          checked={skipped.length === 0}
+          onChecked={(isChosen) => skip(isChosen ? [] : all)}
+        />
+      )}
+      <ol aria-label={t('checks:restart.servers')} className="grid grid-cols-[repeat(auto-fit,minmax(9rem,1fr))] gap-2">
+        {order.map(({ server, version, state }) => (
+          <li
+            key={server}
+            data-testid="restart-row"
+            data-server={server}
+            data-state={state}
+            aria-current={state === 'current' || state === 'down' ? 'true' : undefined}
+            className="rounded-panel border border-line bg-panel px-3 py-2 aria-[current]:border-accent"
+          >
+            <div className="flex items-center gap-2">
+              {isOpen && (
+                <label className="-m-1.5 flex shrink-0 p-1.5">
+                  <input
+                    type="checkbox"
+                    className="accent-accent"
+                    aria-label={t('checks:restart.choose', { server: literal(server) })}
+                    checked={!skipped.includes(server)}
+                    onChange={({ target }) => choose(server, target.checked)}
+                  />
+                </label>
+              )}
+              <a href={paths.server(key, server)} className="min-w-6 truncate py-0.5 hover:underline">
+                <Name text={server} className="type-strong" />
+              </a>
+              <Name text={version ?? unknownText} className="type-mono ml-auto truncate text-text-3" />
+            </div>
+            <Status mark={tones[state]} word={t(`checks:restart.state.${state}`)} />
+          </li>
+        ))}
+      </ol>
+    </div>
   );
 }

@@ -57,9 +57,11 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
           })}
         {id === 'balance' &&
           button(t('checks:balance.start', { count: balance.steps.length }), balance, () => {
-            void start(balance.plan, balance.steps).then((isComplete) => isComplete && state.onBalanced());
+            void start(balance.plan, balance.steps).then(
+              (isComplete) => isComplete && state.onBalanced(balance.steps.length),
+            );
           })}
-        {id === 'balance' && <Button onClick={state.onBalanced}>{t('checks:balance.skip')}</Button>}
+        {id === 'balance' && <Button onClick={() => state.onBalanced('skipped')}>{t('checks:balance.skip')}</Button>}
         {id === 'stop' && current?.state === 'open' && state.mute?.isStored === false && (
           <Button onClick={() => void state.prepare()}>{t('checks:mute.retry')}</Button>
         )}
@@ -76,13 +78,17 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
         )}
         {server !== null && (
           <>
-            <LeadersButton away={server.name} offered={(id === 'impact' || id === 'leaders') && count > 0} />
+            <LeadersButton
+              away={server.name}
+              offered={(id === 'impact' || id === 'leaders') && count > 0}
+              onOpen={state.begin}
+            />
             <ServerEvacuation server={server} offered={id === 'copies'} onOpen={state.begin} />
             <CommandButton
               command={id === 'meta' ? { kind: 'metaStepDown', domain: server.domain, preferred: null } : null}
               name={server.domain}
             />
-            <RemoveButton server={server} offered={id === 'remove'} />
+            <RemoveButton server={server} offered={id === 'remove'} onSent={state.begin} />
           </>
         )}
       </div>
@@ -93,15 +99,17 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
 interface RemoveButtonProps {
   readonly server: NonNullable<MaintenanceState['server']>;
   readonly offered: boolean;
+  readonly onSent: () => void;
 }
 
-function RemoveButton({ server: { name, domain }, offered }: RemoveButtonProps) {
+function RemoveButton({ server: { name, domain }, offered, onSent }: RemoveButtonProps) {
   const target = { kind: 'server', name } as const;
   return (
     <CommandButton
       command={offered ? { kind: 'serverRemove', domain, target, givenUp: { streams: 0, accounts: [] } } : null}
       name={domain}
       targets={[{ target, label: literal(name) }]}
+      onSent={onSent}
     />
   );
 }

@@ -7,6 +7,7 @@ import { useIncidents } from '../../state/use-incidents';
 import { formatMoment } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { describeStepCount } from './step-count';
 import type { MaintenanceState } from './use-maintenance';
 
 interface StepListProps {
@@ -15,8 +16,10 @@ interface StepListProps {
 }
 
 /** The steps in order, and whether the server's incidents are muted. */
-export function StepList({ state: { steps, current, mute }, name }: StepListProps) {
+export function StepList({ state: maintenance, name }: StepListProps) {
   const { t } = useTranslation();
+  const { current, mute } = maintenance;
+  const steps = maintenance.steps.map((step) => ({ ...step, count: describeStepCount(t, step, maintenance) }));
   const server = literal(name ?? '');
   return (
     <section
@@ -24,7 +27,7 @@ export function StepList({ state: { steps, current, mute }, name }: StepListProp
       className="flex min-w-0 flex-col rounded-panel border border-line bg-panel @3xl:col-start-1 @3xl:row-start-1"
     >
       <ol className="flex-1 p-5">
-        {steps.map(({ id, state }, index) => (
+        {steps.map(({ id, state, count }, index) => (
           <li
             key={id}
             data-testid="check-step"
@@ -48,7 +51,10 @@ export function StepList({ state: { steps, current, mute }, name }: StepListProp
             </span>
             <div className="min-w-0 pb-3 wrap-anywhere group-last:pb-0 @3xl:pb-7">
               <p className={state === 'locked' ? 'text-text-2' : 'type-strong'}>{t(`checks:step.${id}`, { server })}</p>
-              <p className={state === 'locked' ? 'sr-only' : 'text-text-2'}>{t(`checks:state.${state}`)}</p>
+              <p className={state === 'locked' || (state === 'done' && count !== null) ? 'sr-only' : 'text-text-2'}>
+                {t(`checks:state.${state}`)}
+              </p>
+              {count !== null && <p className="text-text-2">{count}</p>}
             </div>
           </li>
         ))}

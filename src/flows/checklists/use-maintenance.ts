@@ -1,17 +1,23 @@
 import * as v from 'valibot';
 import { useMemo } from 'react';
-import { figuresOf, readFigures } from '../../domain/actions/checklists/comparison';
-import { maintenanceModes, maintenanceOf, type MaintenanceMode } from '../../domain/actions/checklists/maintenance';
+import { figuresOf, readFigures, writeFigures } from '../../domain/actions/checklists/comparison';
+import {
+  areStreamsCurrent,
+  maintenanceModes,
+  maintenanceOf,
+  type MaintenanceMode,
+} from '../../domain/actions/checklists/maintenance';
 import { newestStart } from '../../domain/actions/checklists/rolling-restart';
 import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
-import { domainName, serverName, type ServerName } from '../../domain/base/ids';
+import { domainName, serverName, type ServerName, type StreamKey } from '../../domain/base/ids';
 import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
+import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
 import { useEngine } from '../../state/engine-context';
 import { useIsAccountReachable } from '../../state/use-access';
 import { useStaleness } from '../../state/use-engine-state';
 import { useEvacuationCluster } from '../../state/use-evacuation';
 import { searchChoice, searchText, usePageSearch } from '../../state/use-page-search';
-import { useAllConsumers, useEvacuationRun } from '../../state/use-rows';
+import { useAllConsumers, useCluster, useEvacuationRun } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { useLeaderPlan } from '../use-leader-plan';
@@ -25,58 +31,84 @@ const mutePeriods: Readonly<Record<MaintenanceMode, DurationMs>> = {
 };
 
 const anyText = v.fallback(v.string(), '');
-const notBegun = { since: '', before: '', prepared: '', accepted: '', until: '', muted: '', balanced: '' };
+const notBegun = {
+  ...{ since: '', before: '', led: '', moved: '' },
+  ...{ prepared: '', accepted: '', until: '', muted: '', balanced: '' },
+};
+const tagsIn = (text: string) => new Set(text.split('.').filter(Boolean));
 
 /** The URL holds all that the operator has decided, so a reload or a colleague continues from there. */
 const search = v.object({
   mode: searchChoice(['', ...maintenanceModes]),
   domain: searchText(''),
+  skip: anyText,
   since: searchText(''),
   before: searchText(''),
+  /** The tag of a server, and how many leaders had to leave it. */
+  led: searchText(''),
+  moved: anyText,
   prepared: anyText,
   accepted: anyText,
   until: searchText(''),
   muted: searchText(''),
+  /** How many leaders were moved, or `skipped`. */
   balanced: searchText(''),
 });
 
 export type MaintenanceState = NonNullable<ReturnType<typeof useMaintenance>>;
 
-/** The maintenance of a server, or with `null` of all. Returns `null` while the cluster is loading. */
+/** The maintenance of a server, or with `null` of several. Returns `null` while the cluster is loading. */
 export function useMaintenance(name: ServerName | null, defaultMode: MaintenanceMode) {
   const { t } = useTranslation();
   const engine = useEngine();
   const [url, set] = usePageSearch(search);
   const seen = useEvacuationCluster();
-  const isStale = useStaleness() !== null;
+  const now = useNow();
+  const rounds = useCluster()?.rounds ?? [];
+  const isStale = useStaleness() !== null || !areStreamsCurrent(rounds, localMs(now));
   const { rows: consumers } = useAllConsumers();
   const run = useEvacuationRun();
   const isReached = useIsAccountReachable();
   const balance = useLeaderPlan(null);
   const isBalanced = url.balanced !== '' || !balance.steers || balance.steps.length === 0;
   const until = Number(url.until);
-  const isAgreed = useNow() < until;
+  const isAgreed = now < until;
   const mode = name === null ? 'restart' : url.mode || defaultMode;
   const derived = useMemo(() => {
     if (seen === null) return null;
     const cluster = isStale ? { ...seen, link: 'stale' as const } : seen;
     const since = Date.parse(url.since);
     const choices = {
-      ...{ server: name, mode, isBalanced, domain: domainName(url.domain) },
+      ...{ server: name, mode, isBalanced, domain: domainName(url.domain), skipped: selectionOf(url.skip) },
       since: Number.isNaN(since) ? null : serverMs(since),
-      prepared: isAgreed ? { server: serverName(url.prepared), accepted: new Set(url.accepted.split('.')) } : null,
+      prepared: isAgreed ? { server: serverName(url.prepared), accepted: tagsIn(url.accepted) } : null,
     };
     return { cluster, choices, ...maintenanceOf({ cluster, consumers, run, isReached }, choices) };
   }, [seen, isStale, url, name, mode, isBalanced, isAgreed, consumers, run, isReached]);
   if (derived === null) return null;
-  const { cluster, choices, server, impact } = derived;
+  const { cluster, choices, server, impact, steps } = derived;
+  const domain = server?.domain ?? choices.domain;
+  const [ledBy, ledCount] = url.led.split('.');
+  const led = ledBy === tagOf(name ?? server?.name ?? '') ? Number(ledCount) || 0 : null;
+  const leaders = steps.find((step) => step.id === 'leaders');
+  const leadersLeft =
+    leaders === undefined || leaders.state === 'done' ? 0 : leaders.streams + Number(leaders.leadsMeta);
+  const moved = tagsIn(url.moved);
 
   /** Records the state before anything is changed. */
   function begin(): void {
-    const newest = newestStart(cluster, server?.domain ?? choices.domain);
-    const since = name === null ? newest : (server?.started ?? null);
-    if (choices.since === null && since !== null)
-      set({ since: new Date(since).toISOString(), before: figuresOf(cluster, name).join('.') });
+    const since = (name === null ? null : server?.started) ?? newestStart(cluster, domain);
+    if (since === null) return;
+    const before = writeFigures(figuresOf(cluster, name, domain));
+    set({
+      ...(choices.since === null && { since: new Date(since).toISOString(), before, ...(domain && { domain }) }),
+      ...(server !== null && led === null && { led: `${tagOf(server.name)}.${String(leadersLeft)}`, moved: '' }),
+    });
+  }
+
+  function onMoveSent(stream: StreamKey): void {
+    begin();
+    set({ moved: [...new Set([...(led === null ? [] : moved), tagOf(stream)])].join('.') });
   }
 
   /** Accepts what stops with the server, and mutes that. */
@@ -91,16 +123,24 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   }
 
   async function cancel(): Promise<void> {
-    if (url.muted !== '') await engine.request('triage', { server: serverName(url.prepared), mute: null });
+    // A mute that seemed to fail may have been stored after all.
+    if (url.prepared !== '') await engine.request('triage', { server: serverName(url.prepared), mute: null });
     set(notBegun);
   }
 
   return {
     ...derived,
-    ...{ balance, begin, prepare, cancel, mutePeriod: mutePeriods[mode], before: readFigures(url.before) },
+    ...{ domain, balance, begin, onMoveSent, prepare, cancel, mutePeriod: mutePeriods[mode] },
+    figures: { before: readFigures(url.before), now: figuresOf(cluster, name, domain) },
+    /** The leaders that had to leave the server, and those that still must. */
+    leaders: { all: Math.max(led ?? 0, leadersLeft), left: leadersLeft },
+    /** The streams that were asked to leave the current server from this page. */
+    moved: led === null || moved.size === 0 ? [] : cluster.streams.filter(({ key }) => moved.has(tagOf(key))),
+    balanced: url.balanced,
     /** `null` unless the current server is prepared. */
     mute: choices.prepared?.server === server?.name && impact !== null ? { until, isStored: url.muted !== '' } : null,
     chooseMode: (chosen: MaintenanceMode) => set({ mode: chosen }),
-    onBalanced: () => set({ balanced: 'yes' }),
+    skip: (servers: readonly ServerName[]) => set({ skip: selectionText(servers) }),
+    onBalanced: (count: number | 'skipped') => set({ balanced: String(count) }),
   };
 }

@@ -43,6 +43,19 @@ export default {
     whole: 'Replicas in sync',
     balance: 'Leaders balanced',
   },
+  count: {
+    healthy_one: '{{healthy}} of {{count}} stream healthy',
+    healthy_other: '{{healthy}} of {{count}} streams healthy',
+    accepted: '{{moved}} moved, {{accepted}} accepted',
+    noStops: 'none',
+    moved: '{{done}} of {{of}} moved',
+    staying_one: '{{moved}} moved, {{count}} stays',
+    staying_other: '{{moved}} moved, {{count}} stay',
+    none: 'none to move',
+    streams_one: '{{count}} stream',
+    streams_other: '{{count}} streams',
+    skipped: 'skipped',
+  },
   verdict: {
     unknown: 'State unknown: do not stop a server',
     wait: 'Do not stop {{server}} yet',
@@ -72,6 +85,7 @@ export default {
     unavailable: 'unavailable while {{server}} is down',
     moved: 'moved to {{servers}}',
     move: 'Move first…',
+    moveWithStream: 'Move with its stream…',
     messages: 'messages: {{messages}}',
     consumer: 'R{{replicas}} consumer',
     all: 'Show all {{count}}',
@@ -102,6 +116,9 @@ export default {
     now: 'Now',
   },
   figure: {
+    peers: 'Meta group peers',
+    tolerance: 'Fault tolerance of the meta group',
+    allReplicas: 'Stream replicas',
     servers: 'Servers in service',
     streams: 'Streams',
     healthy: 'Healthy streams',
@@ -144,15 +161,24 @@ export default {
   meta: {
     open: '{{server}} is the meta leader. When it steps down, the peers elect a new one.',
   },
-  stop: {
+  host: {
     run: 'Run on {{server}}:',
-    drains: 'Clients reconnect to other servers before {{server}} exits, by default within two minutes.',
-    staysDown:
-      'Clients reconnect to other servers before {{server}} exits. If a supervisor would start it again, disable that first.',
+    runAnywhere: 'Run in the namespace of {{server}}:',
+    drains: {
+      systemd: 'If the unit stops it with SIGUSR2, clients reconnect to other servers before {{server}} exits.',
+      docker: 'Clients reconnect to other servers before {{server}} exits, by default within two minutes.',
+      kubernetes:
+        'With the NATS Helm chart, clients reconnect to other servers before {{server}} exits. Its StatefulSet starts it again.',
+      process: 'Clients reconnect to other servers before {{server}} exits, by default within two minutes.',
+    },
+    staysDown: 'If a supervisor or a reboot would start {{server}} again, disable that first.',
+    podStaysDown:
+      'A StatefulSet replaces a deleted pod at once. If {{server}} is its last pod, scale it down by one. Otherwise, keep the pod from being scheduled before you delete it.',
+  },
+  stop: {
     waiting: 'Waiting for {{server}} to stop',
     clients_one: '{{count}} client connected to {{server}}',
     clients_other: '{{count}} clients connected to {{server}}',
-    command: 'Command to run on the host of {{server}}',
     missedPoll: '{{server}} has not responded for {{age}}. It is considered stopped if it misses one more poll.',
     stopped: '{{server}} has not responded for {{age}} and is considered stopped.',
     shutdown: '{{server}} announced its shutdown {{age}} ago and is considered stopped.',
@@ -197,7 +223,11 @@ export default {
     title: 'Rolling restart',
     lead: 'Restart one server at a time, and continue only when all replicas are back in sync.',
     servers: 'Restart order',
+    all: 'All servers',
+    choose: 'Restart {{server}}',
+    noneChosen: 'Choose the servers to restart',
     state: {
+      skipped: 'left out',
       restarted: 'restarted',
       current: 'current',
       down: 'not responding',

@@ -69,7 +69,13 @@ export default {
     avoid: 'Avoid',
     recovery: 'Recovery',
   },
-  host: { label: 'How the servers are run', systemd: 'systemd', docker: 'Docker', kubernetes: 'Kubernetes' },
+  host: {
+    label: 'How the servers are run',
+    systemd: 'systemd',
+    docker: 'Docker',
+    kubernetes: 'Kubernetes',
+    process: 'Plain process',
+  },
   command: 'Command',
   forProvider: {
     all: 'Only whoever runs the cluster can repair this.',

@@ -42,6 +42,16 @@ export default {
     whole: '副本已同步',
     balance: '均衡领导者',
   },
+  count: {
+    healthy_other: '{{healthy}}/{{count}} 个流健康',
+    accepted: '已迁移 {{moved}} 个，已接受 {{accepted}} 个',
+    noStops: '无',
+    moved: '已迁移 {{done}}/{{of}}',
+    staying_other: '已迁移 {{moved}} 个，保留 {{count}} 个',
+    none: '无需迁移',
+    streams_other: '{{count}} 个流',
+    skipped: '已跳过',
+  },
   verdict: {
     unknown: '状态未知：请勿停止服务器',
     wait: '暂勿停止 {{server}}',
@@ -68,6 +78,7 @@ export default {
     unavailable: '{{server}} 停止期间不可用',
     moved: '已迁移到 {{servers}}',
     move: '先迁移…',
+    moveWithStream: '随其流迁移…',
     messages: '消息：{{messages}}',
     consumer: 'R{{replicas}} 消费者',
     all: '显示全部 {{count}} 个',
@@ -96,6 +107,9 @@ export default {
     now: '现在',
   },
   figure: {
+    peers: '元组的对等节点',
+    tolerance: '元组的容错能力',
+    allReplicas: '流副本',
     servers: '在役服务器',
     streams: '流',
     healthy: '健康的流',
@@ -131,13 +145,23 @@ export default {
   meta: {
     open: '{{server}} 是元组领导者。它让位后，对等节点会选出新的领导者。',
   },
-  stop: {
+  host: {
     run: '在 {{server}} 上运行：',
-    drains: '{{server}} 退出前（默认两分钟内），客户端会重新连接到其他服务器。',
-    staysDown: '{{server}} 退出前，客户端会重新连接到其他服务器。如果进程管理器会重新启动它，请先禁用。',
+    runAnywhere: '在 {{server}} 所在的命名空间中运行：',
+    drains: {
+      systemd: '如果该单元使用 SIGUSR2 停止进程，{{server}} 退出前，客户端会重新连接到其他服务器。',
+      docker: '{{server}} 退出前（默认两分钟内），客户端会重新连接到其他服务器。',
+      kubernetes:
+        '使用 NATS Helm chart 时，{{server}} 退出前，客户端会重新连接到其他服务器。StatefulSet 会重新启动它。',
+      process: '{{server}} 退出前（默认两分钟内），客户端会重新连接到其他服务器。',
+    },
+    staysDown: '如果进程管理器或主机重启会再次启动 {{server}}，请先禁用。',
+    podStaysDown:
+      'StatefulSet 会立即替换被删除的 Pod。如果 {{server}} 是其最后一个 Pod，请将规模缩减一个；否则，请先阻止该 Pod 被调度，再将其删除。',
+  },
+  stop: {
     waiting: '正在等待 {{server}} 停止',
     clients_other: '{{count}} 个客户端连接到 {{server}}',
-    command: '在 {{server}} 的主机上运行的命令',
     missedPoll: '{{server}} 已有 {{age}}无响应。再错过一次轮询即视为已停止。',
     stopped: '{{server}} 已有 {{age}}无响应，视为已停止。',
     shutdown: '{{server}} 已于 {{age}}前通告关闭，视为已停止。',
@@ -173,7 +197,11 @@ export default {
     title: '滚动重启',
     lead: '每次重启一台服务器，待所有副本重新同步后再继续。',
     servers: '重启顺序',
+    all: '所有服务器',
+    choose: '重启 {{server}}',
+    noneChosen: '请选择要重启的服务器',
     state: {
+      skipped: '不重启',
       restarted: '已重启',
       current: '当前',
       down: '无响应',

@@ -57,7 +57,13 @@ export default {
   },
   summary: { copy: '复制摘要', label: '待复制的摘要', stale: '非最新：Conclave 已断开连接' },
   guide: { cause: '可能的原因', evidence: '证据', impact: '影响', steps: '立即处理', avoid: '避免', recovery: '恢复' },
-  host: { label: '服务器的运行方式', systemd: 'systemd', docker: 'Docker', kubernetes: 'Kubernetes' },
+  host: {
+    label: '服务器的运行方式',
+    systemd: 'systemd',
+    docker: 'Docker',
+    kubernetes: 'Kubernetes',
+    process: '普通进程',
+  },
   command: '命令',
   forProvider: {
     all: '只有集群的运维人员能修复此问题。',

@@ -76,14 +76,7 @@ export type ChecklistStep =
       readonly hidden?: true;
     }
   | { readonly id: 'meta'; readonly state: ChecklistStepState }
-  | {
-      readonly id: 'stop';
-      readonly state: ChecklistStepState;
-      readonly presence: Presence;
-      /** Streams whose only replica is there, and streams that cannot accept writes without it. */
-      readonly unreachable: readonly StreamModel[];
-      readonly stopping: readonly StreamModel[];
-    }
+  | { readonly id: 'stop'; readonly state: ChecklistStepState; readonly presence: Presence }
   | {
       readonly id: 'start';
       readonly state: ChecklistStepState;
@@ -120,7 +113,7 @@ export interface Decommission {
   readonly ended: boolean;
 }
 
-export type RestartState = 'restarted' | 'current' | 'down' | 'waiting';
+export type RestartState = 'restarted' | 'current' | 'down' | 'waiting' | 'skipped';
 
 /** One server of a rolling restart. */
 export interface RestartRow {
@@ -129,7 +122,7 @@ export interface RestartRow {
   readonly state: RestartState;
 }
 
-/** The checklist for restarting all servers one at a time. */
+/** The checklist for restarting servers one at a time. */
 export interface RollingRestart {
   /** In restart order. */
   readonly servers: readonly RestartRow[];

@@ -1,27 +1,46 @@
-import type { ServerName } from '../../base/ids';
+import type { DomainName, ServerName } from '../../base/ids';
 import type { StreamModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { leaderOf } from '../preconditions/group';
 
-/** In the order in which a URL holds them. The last two are of one server. */
-export const comparedFigures = ['servers', 'streams', 'healthy', 'consumers', 'replicas', 'leaders'] as const;
+/** In the order in which a URL holds them, so new ones go last. */
+const storedFigures = [
+  ...(['servers', 'streams', 'healthy', 'consumers', 'replicas', 'leaders'] as const),
+  ...(['peers', 'tolerance', 'allReplicas'] as const),
+];
+export type ComparedFigure = (typeof storedFigures)[number];
+
+/** `null`: unknown. `replicas` and `leaders` are those of one server, and unknown without one. */
+export type ComparedFigures = Readonly<Partial<Record<ComparedFigure, number | null>>>;
 
 /** The figures that are compared before and after a maintenance. */
-export function figuresOf({ servers, streams }: EvacuationCluster, server: ServerName | null): readonly number[] {
+export function figuresOf(
+  { servers, streams, metas }: EvacuationCluster,
+  server: ServerName | null,
+  domain: DomainName,
+): ComparedFigures {
   const count = (test: (stream: StreamModel) => boolean) => streams.filter(test).length;
-  const ofCluster = [
-    servers.filter(({ presence }) => isInService(presence)).length,
-    streams.length,
-    count(({ health }) => health === 'healthy'),
-    streams.reduce((sum, { consumers }) => sum + (consumers?.count ?? 0), 0),
-  ];
-  if (server === null) return ofCluster;
-  const held = count(({ replicas }) => replicas.some((replica) => replica.server === server));
-  return [...ofCluster, held, count((stream) => leaderOf(stream) === server)];
+  const quorum = metas.find((meta) => meta.domain === domain)?.quorum;
+  return {
+    servers: servers.filter(({ presence }) => isInService(presence)).length,
+    streams: streams.length,
+    healthy: count(({ health }) => health === 'healthy'),
+    consumers: streams.reduce((sum, { consumers }) => sum + (consumers?.count ?? 0), 0),
+    replicas: server === null ? null : count(({ replicas }) => replicas.some((one) => one.server === server)),
+    leaders: server === null ? null : count((stream) => leaderOf(stream) === server),
+    peers: quorum?.of ?? null,
+    tolerance: quorum?.have == null ? null : Math.max(0, quorum.have - quorum.need),
+    allReplicas: streams.reduce((sum, { replicas }) => sum + replicas.length, 0),
+  };
 }
 
-/** Reads `figures.join('.')`. Returns nothing for any other text. */
-export function readFigures(text: string): readonly number[] {
-  return /^\d{1,9}(\.\d{1,9}){3,5}$/.test(text) ? text.split('.').map(Number) : [];
+export function writeFigures(figures: ComparedFigures): string {
+  return storedFigures.map((figure) => figures[figure] ?? '').join('.');
+}
+
+/** Reads what {@link writeFigures} wrote, also with fewer figures. Returns none for any other text. */
+export function readFigures(text: string): ComparedFigures {
+  const parts = /^\d{1,9}(\.\d{0,9}){3,8}$/.test(text) ? text.split('.') : [];
+  return Object.fromEntries(storedFigures.flatMap((figure, at) => (parts[at] ? [[figure, Number(parts[at])]] : [])));
 }

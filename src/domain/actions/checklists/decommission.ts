@@ -60,7 +60,7 @@ function stepsOf(
     leadersStep(cluster, server, isReached),
     replicasStep(facts),
     { id: 'meta', state: metaState(server, meta) },
-    stopStep(cluster, server),
+    stopStep(server),
     { id: 'remove', state: removeState(server, meta), quorum: meta?.quorum ?? null },
     healthyStep(cluster, name, meta),
   ];
@@ -81,7 +81,7 @@ function stepsAfterRemoval(
     { id: 'leaders', state, streams: 0, staying: 0, leadsMeta: false },
     { id: 'copies', state, verdict: { kind: 'notKnown' }, moving: 0, staying: 0 },
     { id: 'meta', state },
-    { id: 'stop', state, presence, unreachable: [], stopping: [] },
+    { id: 'stop', state, presence },
     { id: 'remove', state, quorum: meta?.quorum ?? null },
     healthyStep(cluster, name, meta),
   ];
@@ -109,7 +109,8 @@ function replicasStep({ cluster, server, rows, verdict }: Omit<DecommissionFacts
   const moving = rows.filter(isMoving).length;
   const staying = rows.filter(({ phase }) => phase.kind === 'stays' || phase.kind === 'failed').length;
   const isOff = server.presence.kind !== 'answering';
-  const isAnyLeft = rows.some(({ phase }) => phase.kind !== 'gone');
+  const left = rows.filter(({ phase }) => phase.kind !== 'gone').length;
+  const isAnyLeft = left > 0;
   const hidden = isOff && !isAnyLeft && !wasEmpty(server) && isAnyHidden(cluster, server);
   return { id: 'copies', state: state(), verdict, moving, staying, ...(hidden ? { hidden } : {}) };
 
@@ -120,7 +121,7 @@ function replicasStep({ cluster, server, rows, verdict }: Omit<DecommissionFacts
     if (verdict.kind === 'safe' || verdict.replicas + verdict.leads + verdict.consumers + verdict.filling === 0)
       return 'done';
     if (moving > 0) return 'busy';
-    return staying > 0 && staying === rows.length ? 'blocked' : 'open';
+    return staying > 0 && staying === left ? 'blocked' : 'open';
   }
 }
 

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, type TestCluster } from '../../../testing/builders';
+import { aCluster, at, type TestCluster } from '../../../testing/builders';
+import { aRun } from '../../../testing/evacuate';
 import { modelOf, Replay } from '../../../testing/replay';
 import { domainName, serverName } from '../../base/ids';
 import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incident-board';
 import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
-import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
-import { readFigures } from './comparison';
-import { maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
+import { figuresOf, readFigures, writeFigures } from './comparison';
+import { areStreamsCurrent, maintenanceOf, type MaintenanceChoices } from './maintenance';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 
 const n1 = serverName('n1');
@@ -16,11 +17,18 @@ const five = aCluster()
   .withStream('THREE', ['n2', 'n1', 'n3'], config)
   .withStream('ONE', ['n1'], config);
 const seen = (cluster: TestCluster) => evacuationClusterOf(modelOf(cluster.poll(0), 200));
-const of = (cluster: EvacuationCluster, choices: Partial<MaintenanceChoices> = {}) =>
-  maintenanceOf(
-    { cluster, consumers: [], run: null, isReached: () => true },
-    { server: n1, domain: domainName(''), mode: 'restart', since: null, prepared: null, isBalanced: false, ...choices },
-  );
+const hub = domainName('');
+const undecided: MaintenanceChoices = {
+  server: n1,
+  domain: hub,
+  skipped: [],
+  mode: 'restart',
+  since: null,
+  prepared: null,
+  isBalanced: false,
+};
+const of = (cluster: EvacuationCluster, choices: Partial<MaintenanceChoices> = {}, run: EvacuationRun | null = null) =>
+  maintenanceOf({ cluster, consumers: [], run, isReached: () => true }, { ...undecided, ...choices });
 const next = (...args: Parameters<typeof of>) => `${of(...args).current?.id} ${of(...args).current?.state}`;
 const first = of(seen(five));
 const assets = assetsOf(first.impact!);
@@ -45,6 +53,26 @@ describe('the maintenance of a server', () => {
     expect(next(seen(five), { mode: 'offline' })).toBe('copies open');
   });
 
+  it('goes on when an evacuation has moved all that can move', () => {
+    const left = seen(
+      aCluster()
+        .withServers('n5', 'n1', 'n2', 'n3', 'n4')
+        .withStream('MOVED', ['n2', 'n3', 'n4'], config)
+        .withStream('WIDE', ['n2', 'n1', 'n3', 'n4', 'n5'], config),
+    );
+    const run = aRun({ server: n1, streams: left.streams.map(({ key }) => key) });
+    expect(next(left, { mode: 'offline' }, run)).toBe('impact open');
+  });
+
+  it('begins a rolling restart with the first server that was chosen', () => {
+    expect(of(seen(five), { server: null, skipped: [n1] }).server?.name).toBe('n2');
+  });
+
+  it('does not rely on streams that were polled long ago, although servers respond', () => {
+    const { rounds } = modelOf([...five.poll(0), ...five.rounds(60_000, 2)], 62_200);
+    expect([200, 62_200].map((ms) => areStreamsCurrent([...rounds.values()], at(ms)))).toEqual([true, false]);
+  });
+
   it('balances the leaders once a new process responds', () => {
     const back = evacuationClusterOf(modelOf(five.restart('n1', 5000).poll(60_000), 60_200));
     const since = first.server!.started;
@@ -57,8 +85,15 @@ describe('the maintenance of a server', () => {
     expect(counts).toEqual(['n2 2', 'n3 2', 'n4 1', 'n5 1']);
   });
 
-  it('ignores figures in a URL that it did not write', () => {
-    expect(['5.3.3.0', '5.3', 'a.b.c.d', ''].map(readFigures)).toEqual([[5, 3, 3, 0], [], [], []]);
+  it('keeps the figures of the cluster in a URL', () => {
+    const ofCluster = { servers: 5, streams: 2, healthy: 2, consumers: 0, peers: 5, tolerance: 2, allReplicas: 4 };
+    const kept = (server: typeof n1 | null) => readFigures(writeFigures(figuresOf(seen(five), server, hub)));
+    expect([kept(null), kept(n1)]).toEqual([ofCluster, { ...ofCluster, replicas: 2, leaders: 1 }]);
+  });
+
+  it('reads the shorter figures of earlier URLs, and ignores any other text', () => {
+    const earlier = { servers: 5, streams: 3, healthy: 2, consumers: 0 };
+    expect(['5.3.2.0', '5.3', 'a.b.c.d', ''].map(readFigures)).toEqual([earlier, {}, {}, {}]);
   });
 });
 

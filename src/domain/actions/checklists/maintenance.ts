@@ -1,6 +1,6 @@
 import type { DomainName, ServerName } from '../../base/ids';
-import type { ServerMs } from '../../base/time';
-import type { ConsumerModel, ServerModel } from '../../cluster/model/cluster-model';
+import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import type { ConsumerModel, RoundModel, ServerModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster, EvacuationRun } from '../evacuation/evacuation';
 import { lockLaterSteps, type ChecklistStep, type ChecklistStepState, type RestartRow } from './checklist';
@@ -14,9 +14,11 @@ export type MaintenanceMode = (typeof maintenanceModes)[number];
 
 /** What the operator has decided. All other progress is read from the cluster. */
 export interface MaintenanceChoices {
-  /** `null`: all servers of `domain`, one at a time. */
+  /** `null`: the servers of `domain`, one at a time. */
   readonly server: ServerName | null;
   readonly domain: DomainName;
+  /** The servers that a rolling restart leaves out. */
+  readonly skipped: readonly ServerName[];
   readonly mode: MaintenanceMode;
   /** A server that started later has been restarted. `null` before the beginning. */
   readonly since: ServerMs | null;
@@ -45,10 +47,23 @@ export interface Maintenance {
   readonly impact: StopImpact | null;
 }
 
+/** Half as much again as the longest time between two polls of the streams (ms). */
+const maxStreamsAge: DurationMs = 45_000;
+const streamPolls: readonly RoundModel['request'][] = ['placement', 'account', 'configuration'];
+
+/** A live connection is not enough: streams are not polled while a tab is hidden or the connection is down. */
+export function areStreamsCurrent(rounds: readonly RoundModel[], now: LocalMs): boolean {
+  return rounds.some(
+    ({ request, answered, endedAt }) =>
+      streamPolls.includes(request) && answered.length > 0 && now - endedAt <= maxStreamsAge,
+  );
+}
+
 /** The steps of a restart, a longer absence, a removal or a rolling restart. */
 export function maintenanceOf(facts: MaintenanceFacts, choices: MaintenanceChoices): Maintenance {
   const { cluster, consumers, isReached } = facts;
-  const rolling = choices.server === null ? rollingRestart(cluster, choices.domain, choices.since, isReached) : null;
+  const rolling =
+    choices.server === null ? rollingRestart(cluster, choices.domain, choices.since, isReached, choices.skipped) : null;
   const name = rolling === null ? choices.server : (rolling.current ?? firstOf(rolling.servers, choices));
   const server = cluster.servers.find((one) => one.name === name) ?? null;
   const { since, mode } = choices;
@@ -77,8 +92,8 @@ export function maintenanceOf(facts: MaintenanceFacts, choices: MaintenanceChoic
 }
 
 /** Before a rolling restart has begun, it shows the steps of the server that will be first. */
-function firstOf(order: readonly RestartRow[], { since }: MaintenanceChoices): ServerName | null {
-  return since === null ? (order[0]?.server ?? null) : null;
+function firstOf(order: readonly RestartRow[], { since, skipped }: MaintenanceChoices): ServerName | null {
+  return since === null ? (order.find(({ server }) => !skipped.includes(server))?.server ?? null) : null;
 }
 
 function stepsUntilBack(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
 import { modelOf, Replay } from '../../../testing/replay';
-import { accountId, domainName, streamName } from '../../base/ids';
+import { accountId, domainName, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
 import type { ChecklistStep, RollingRestart } from './checklist';
@@ -47,13 +47,18 @@ describe('a rolling restart', () => {
     expect(rows(plan)).toEqual(['n1 waiting', 'n10 waiting', 'n2 waiting']);
   });
 
-  it('moves leaders off a server before stopping it, and counts what stops with it', () => {
+  it('moves leaders off a server before stopping it', () => {
     const led = listOf(seen(three.changeStream('S', { leader: 'n1' }).poll(0)));
     expect(states(led)).toEqual({ whole: 'done', leaders: 'open', stop: 'locked', start: 'locked' });
     expect(states(listOf(before))).toEqual({ whole: 'done', leaders: 'done', stop: 'open', start: 'locked' });
-    expect(step('stop', listOf(before))).toMatchObject({ unreachable: [{ name: 'ONE' }], stopping: [] });
-    const two = seen(three.withStream('TWO', ['n2', 'n1'], config).poll(0));
-    expect(step('stop', listOf(two)).stopping.map(({ name }) => name)).toEqual(['TWO']);
+  });
+
+  it('passes over the servers that were left out, but waits for one of them that is down', () => {
+    const only10 = (cluster: EvacuationCluster) =>
+      rollingRestart(cluster, hub, since, () => true, ['n1', 'n2'].map(serverName));
+    expect(rows(only10(before))).toEqual(['n1 skipped', 'n10 current', 'n2 skipped']);
+    expect(only10(restarted('n10'))).toMatchObject({ current: null, ended: true });
+    expect(only10(seen(without(three, 'n1'), 6200))).toMatchObject({ current: 'n1', ended: false });
   });
 
   it('waits for a server that is down, whoever stopped it, and reports a second one', () => {

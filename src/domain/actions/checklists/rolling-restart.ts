@@ -18,24 +18,26 @@ import { selfReportedHealthOf, unhealthyAmong } from './self-reported-health';
 import { leadersStep, stopStep, type IsAccountReachable } from './steps';
 
 /**
- * Restarts all servers of a domain one at a time. `since` is the latest server start time before the restart began, or
- * `null` if it has not begun. Servers started after that count as restarted, so nothing else needs to be stored.
+ * Restarts the servers of a domain one at a time, except those in `skipped`. `since` is the latest server start time
+ * before the restart began, or `null` if it has not begun. Servers started after that count as restarted, so no
+ * progress needs to be stored.
  */
 export function rollingRestart(
   cluster: EvacuationCluster,
   domain: DomainName,
   since: ServerMs | null,
   isReached: IsAccountReachable,
+  skipped: readonly ServerName[] = [],
 ): RollingRestart {
   const servers = restartedServers(cluster, domain);
-  const current = since === null ? null : currentOf(servers, since);
+  const current = since === null ? null : currentOf(servers, since, skipped);
   const steps = lockLaterSteps(restartSteps(cluster, domain, current, isReached));
   const allDone = steps.every(({ state }) => state === 'done');
   return {
     servers: servers.map((server): RestartRow => ({
       server: server.name,
       version: server.version,
-      state: stateOf(server, current, since),
+      state: stateOf(server, current, since, skipped),
     })),
     current: current?.name ?? null,
     steps,
@@ -60,10 +62,14 @@ function restartedServers({ servers }: EvacuationCluster, domain: DomainName): r
     .sort((a, b) => isLast(a) - isLast(b) || ((keys.get(a) ?? '') < (keys.get(b) ?? '') ? -1 : 1));
 }
 
-/** A server that is already down or in lame duck mode goes first: two must never be down at once. */
-function currentOf(servers: readonly ServerModel[], since: ServerMs): ServerModel | null {
+/** A server that is already down or in lame duck mode goes first, even if it is skipped: two must never be down at once. */
+function currentOf(
+  servers: readonly ServerModel[],
+  since: ServerMs,
+  skipped: readonly ServerName[],
+): ServerModel | null {
   const off = servers.find(isDown);
-  return off ?? servers.find((server) => !hasRestarted(server, since)) ?? null;
+  return off ?? servers.find((server) => !skipped.includes(server.name) && !hasRestarted(server, since)) ?? null;
 }
 
 /** Not responding, never seen by this page, or in lame duck mode. Its turn ends when it has restarted. */
@@ -75,9 +81,15 @@ export function hasRestarted({ started }: ServerModel, since: ServerMs): boolean
   return started !== null && started > since;
 }
 
-function stateOf(server: ServerModel, current: ServerModel | null, since: ServerMs | null): RestartState {
+function stateOf(
+  server: ServerModel,
+  current: ServerModel | null,
+  since: ServerMs | null,
+  skipped: readonly ServerName[],
+): RestartState {
   if (isConfirmedDown(server.presence)) return 'down';
   if (server === current) return 'current';
+  if (skipped.includes(server.name)) return 'skipped';
   return since !== null && hasRestarted(server, since) ? 'restarted' : 'waiting';
 }
 
@@ -92,7 +104,7 @@ export function restartSteps(
   return [
     healthyStep(cluster, domain, current),
     leadersStep(cluster, current, isReached),
-    stopStep(cluster, current),
+    stopStep(current),
     startStep(current, restartedServers(cluster, domain)),
   ];
 }

@@ -39,20 +39,11 @@ export function leadersStep(
  * The operator must stop the process. It counts as stopped once it announces its shutdown or misses two polls; lame
  * duck mode is not enough.
  */
-export function stopStep({ streams }: EvacuationCluster, server: ServerModel): StepWithId<'stop'> {
-  const { name, presence } = server;
-  const here = streams.filter(({ replicas }) => replicas.some((replica) => replica.server === name));
-  const unreachable = here.filter(({ replicas }) => replicas.length === 1);
-  return {
-    id: 'stop',
-    state: state(),
-    presence,
-    unreachable,
-    stopping: here.filter((stream) => stream.replicas.length > 1 && (stream.spare === null || stream.spare === 0)),
-  };
+export function stopStep({ presence }: ServerModel): StepWithId<'stop'> {
+  return { id: 'stop', state: state(), presence };
 
   function state(): ChecklistStepState {
-    if (isConfirmedDown(server.presence)) return 'done';
+    if (isConfirmedDown(presence)) return 'done';
     if (presence.kind === 'unknown') return 'unknown';
     return presence.kind === 'silent' || isInLameDuck(presence) ? 'busy' : 'open';
   }

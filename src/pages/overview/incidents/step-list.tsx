@@ -1,6 +1,4 @@
-import { useState } from 'react';
 import { subjectOf } from '../../../domain/actions/commands/subject';
-import { preferences } from '../../../lib/storage';
 import { useFlows } from '../../../state/flows';
 import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
@@ -11,42 +9,25 @@ import { useTranslation } from '../../../ui/translate';
 import { commandMessageKey } from '../../../widgets/command-text';
 import type { GuideStep } from '../../../widgets/findings/finding-text';
 import type { GuideScreen, StepAid } from '../../../widgets/findings/guides/guide';
-import { hostCommand, hostKinds, type HostKind } from '../../../widgets/findings/guides/host-commands';
+import { HostChoice, useHostKind } from '../../../widgets/findings/guides/host-choice';
+import { hostCommand, type HostKind } from '../../../widgets/findings/guides/host-commands';
 import { literal } from '../../../widgets/literal';
 import { Name } from '../../../widgets/name';
 import { RebuildButton } from './rebuild-button';
 import { Section } from './section';
 import { link } from './subject-links';
 
-const hostKey = 'conclave.host';
-const hostKindOf = (text: string | null) => hostKinds.find((kind) => kind === text) ?? 'systemd';
 const clusterScreens: readonly GuideScreen[] = ['meta', 'topology'];
 
 /** What to do now, each step with its commands, buttons and links. */
 export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
-  const [host, setHost] = useState(() => hostKindOf(preferences.get(hostKey)));
+  const host = useHostKind();
   const isOffered = (aid: StepAid) =>
     !isTenant || (aid.kind !== 'host' && !(aid.kind === 'screen' && clusterScreens.includes(aid.screen)));
   const offered = steps.map(({ text, aids }) => ({ text, aids: aids.filter(isOffered) }));
-  const hostChoice = offered.some(({ aids }) => aids.some(({ kind }) => kind === 'host')) && (
-    <select
-      aria-label={t('incidents:host.label')}
-      value={host}
-      className="type-small h-6 rounded-control bg-panel text-text-2"
-      onChange={({ target }) => {
-        preferences.set(hostKey, target.value);
-        setHost(hostKindOf(target.value));
-      }}
-    >
-      {hostKinds.map((kind) => (
-        <option key={kind} value={kind}>
-          {t(`incidents:host.${kind}`)}
-        </option>
-      ))}
-    </select>
-  );
+  const hostChoice = offered.some(({ aids }) => aids.some(({ kind }) => kind === 'host')) && <HostChoice />;
   return (
     <Section title={t('incidents:guide.steps')} aside={hostChoice}>
       <ol className="flex list-decimal flex-col gap-3 pl-6 marker:text-text-3">

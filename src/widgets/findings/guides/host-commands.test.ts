@@ -7,6 +7,7 @@ test('a host command names the container or pod of the server', () => {
     'systemctl restart nats-server',
     'docker restart nats-2',
     'kubectl delete pod nats-2',
+    null,
   ]);
 });
 

@@ -2,10 +2,11 @@ import type { ServerName } from '../../../domain/base/ids';
 import { shellArgument } from '../../../domain/base/shell';
 
 /** How the servers are run. */
-export const hostKinds = ['systemd', 'docker', 'kubernetes'] as const;
+export const hostKinds = ['systemd', 'docker', 'kubernetes', 'process'] as const;
 export type HostKind = (typeof hostKinds)[number];
 
-export type HostTask = 'status' | 'log' | 'lastLog' | 'start' | 'restart' | 'stop' | 'disk';
+/** `drain`: a stop in lame duck mode, which lets the clients move to other servers first. */
+export type HostTask = 'status' | 'log' | 'lastLog' | 'start' | 'restart' | 'stop' | 'drain' | 'disk';
 
 /** The container or pod is taken to have the server's name, as in the NATS Helm chart. */
 const commands: Readonly<Record<HostKind, Readonly<Record<HostTask, (name: string) => string | null>>>> = {
@@ -16,6 +17,7 @@ const commands: Readonly<Record<HostKind, Readonly<Record<HostTask, (name: strin
     start: () => 'systemctl start nats-server',
     restart: () => 'systemctl restart nats-server',
     stop: () => 'systemctl stop nats-server',
+    drain: () => 'systemctl stop nats-server',
     disk: () => 'df -h',
   },
   docker: {
@@ -25,6 +27,8 @@ const commands: Readonly<Record<HostKind, Readonly<Record<HostTask, (name: strin
     start: (name) => `docker start ${name}`,
     restart: (name) => `docker restart ${name}`,
     stop: (name) => `docker stop ${name}`,
+    // Lame duck mode takes up to two minutes by default, and Docker would kill the process after 10 s.
+    drain: (name) => `docker stop --signal SIGUSR2 -t 150 ${name}`,
     disk: () => 'df -h',
   },
   kubernetes: {
@@ -35,7 +39,19 @@ const commands: Readonly<Record<HostKind, Readonly<Record<HostTask, (name: strin
     start: (name) => `kubectl get pod --watch ${name}`,
     restart: (name) => `kubectl delete pod ${name}`,
     stop: () => null,
+    drain: (name) => `kubectl delete pod ${name}`,
     disk: (name) => `kubectl exec -c nats ${name} -- df -h`,
+  },
+  // Only the operator knows its command line and where its log goes.
+  process: {
+    status: () => 'ps -C nats-server -o pid,stat,etime,args',
+    log: () => null,
+    lastLog: () => null,
+    start: () => null,
+    restart: () => null,
+    stop: () => 'nats-server --signal quit',
+    drain: () => 'nats-server --signal ldm',
+    disk: () => 'df -h',
   },
 };
 

@@ -1,0 +1,50 @@
+import type { ChecklistStep } from '../../domain/actions/checklists/checklist';
+import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
+import { isInService } from '../../domain/cluster/model/presence';
+import type { Translate } from '../../ui/translate';
+import type { MaintenanceState } from './use-maintenance';
+
+/** What a step has achieved, in numbers. `null` if there is nothing to count, or not yet. */
+export function describeStepCount(t: Translate, step: ChecklistStep, state: MaintenanceState): string | null {
+  if (step.state === 'locked' || step.state === 'unknown') return null;
+  const streams = state.cluster.streams.filter(({ domain }) => domain === state.domain);
+  const movedOf = (all: number, left: number) =>
+    all === 0 ? t('checks:count.none') : t('checks:count.moved', { done: all - left, of: all });
+  switch (step.id) {
+    case 'ready': {
+      // While the server is away, this step counts as done whatever the streams' health.
+      if (state.server === null || !isInService(state.server.presence)) return null;
+      const healthy = streams.filter(({ health }) => health === 'healthy').length;
+      return t('checks:count.healthy', { healthy, count: streams.length });
+    }
+    case 'impact':
+      return step.state === 'done' ? describeAccepted(t, state) : null;
+    case 'leaders':
+      return movedOf(state.leaders.all, state.leaders.left);
+    case 'copies': {
+      const left = state.figures.now.replicas ?? 0;
+      const all = Math.max(state.figures.before.replicas ?? 0, left);
+      if (step.state === 'done' && left > 0) return t('checks:count.staying', { moved: all - left, count: left });
+      return movedOf(all, left);
+    }
+    case 'whole':
+      return step.state === 'done' ? t('checks:count.streams', { count: streams.length }) : null;
+    case 'balance':
+      if (state.balanced === 'skipped') return t('checks:count.skipped');
+      return /^\d{1,9}$/.test(state.balanced) ? movedOf(Number(state.balanced), 0) : null;
+    case 'meta':
+    case 'stop':
+    case 'start':
+    case 'remove':
+      return null;
+  }
+}
+
+function describeAccepted(t: Translate, { choices: { prepared }, server, impact, moved }: MaintenanceState) {
+  if (prepared === null || prepared.server !== server?.name) return null;
+  const gone = moved.filter(({ replicas }) => replicas.every((replica) => replica.server !== server.name));
+  const stopping = impact === null ? [...prepared.accepted] : assetsOf(impact).map(tagOf);
+  const accepted = stopping.filter((tag) => prepared.accepted.has(tag) && gone.every(({ key }) => tagOf(key) !== tag));
+  if (gone.length + accepted.length === 0) return t('checks:count.noStops');
+  return t('checks:count.accepted', { moved: gone.length, accepted: accepted.length });
+}
