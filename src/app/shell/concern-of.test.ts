@@ -6,6 +6,7 @@ import { parseRoute } from './route-info';
 test.each([
   ['servers/n3', { kind: 'server', server: 'n3' }],
   ['meta', { kind: 'meta' }],
+  ['lag', { kind: 'lag' }],
   ['accounts/APP', { kind: 'account', account: 'APP' }],
   ['streams/APP/A/messages', { kind: 'stream', stream: aStream('A').stream }],
   ['kv/APP/A', { kind: 'stream', stream: aStream('KV_A').stream }],

@@ -15,7 +15,7 @@ const forms: readonly RouteInfo['part'][] = ['edit', 'create', 'publish', 'fetch
 
 /** What the page at a route is about. `null` for lists, forms and checklists. */
 export function concernOf({ screen, rest, part }: RouteInfo, domain: string): Concern | null {
-  if (screen === 'meta') return { kind: 'meta' };
+  if (screen === 'meta' || screen === 'lag') return { kind: screen };
   const [first, second, consumer] = rest;
   if (first === undefined || forms.includes(part)) return null;
   const account = accountId(first);

@@ -26,7 +26,7 @@ export function WithGuide({ children }: PropsWithChildren) {
     // The link is hidden until the page has been rendered without the guide.
     requestAnimationFrame(() => (link?.isConnected === true ? link : document.getElementById('content'))?.focus());
   };
-  const banner = hasProblems && (route.rest.length > 0 || route.screen === 'meta') && (
+  const banner = hasProblems && (route.rest.length > 0 || route.screen === 'meta' || route.screen === 'lag') && (
     <Suspense>
       <RouteBanner route={route} domain={domain} selected={incident} />
     </Suspense>

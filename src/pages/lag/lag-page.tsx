@@ -6,6 +6,7 @@ import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
+import { useTenant } from '../../state/use-tenant';
 import { Button } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { MarkExportsPartial } from '../../ui/data-table/table-context';
@@ -22,6 +23,7 @@ import { BoardTable } from '../../widgets/lag/board-table';
 import { describeLagBoard, historyNote, replicaLabel } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
 import { spans } from '../../widgets/lag/history-ranges';
+import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
 
 const search = v.object({
@@ -99,6 +101,7 @@ function Board({ board }: { readonly board: LagBoard }) {
             )
           }
         />
+        <Advice rows={behind} />
         {board.more > 0 && (
           <p className="type-small border-t border-line px-3 py-2 text-text-3">
             {t('lag:board.more', { count: board.more })}
@@ -113,6 +116,19 @@ function Board({ board }: { readonly board: LagBoard }) {
       )}
       <History board={board} />
     </>
+  );
+}
+
+/** Lag becomes an incident only once it lasts, and is listed here before that. */
+function Advice({ rows }: { readonly rows: readonly LagRow[] }) {
+  const { t } = useTranslation();
+  const isTenant = useTenant() !== null;
+  const worst = rows.find(({ store }) => store.kind === 'behind');
+  if (worst === undefined || isTenant) return null;
+  return (
+    <p data-testid="lag-advice" className="border-t border-line px-3 py-2 text-text-2">
+      {t('lag:board.advice', { server: literal(worst.server) })}
+    </p>
   );
 }
 

@@ -134,7 +134,7 @@ export default {
       'Lag of {{first}}, in messages or Raft entries: {{lag}}. Streams among them that allow direct gets: {{direct}}.',
     risk: 'This replica cannot take over at once. Direct gets, which KV buckets use, may return old values from it.',
     steps:
-      'Watch on the Replica lag page whether the lag shrinks.\nCheck the CPU, the disk and the routes of {{server}}.',
+      'Watch on the Replica lag page whether the lag shrinks.\nCheck the CPU, the disk and the routes of {{server}}.\nIf {{server}} stays too slow for the load, move the replica to another server.',
     avoid: 'Do not make {{server}} the leader, and do not stop another server.',
   },
   catchUpStuck: {

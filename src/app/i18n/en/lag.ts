@@ -121,6 +121,8 @@ export default {
     unknown_other: 'The lag of {{count}} replicas is unknown.',
     none: 'No replicas are behind',
     noneFiltered: 'No replicas match the filter',
+    advice:
+      'Lag that shrinks needs no action. Otherwise, check the CPU, the disk and the routes of {{server}}. Until it is in sync, do not make it a leader or stop another server.',
     more_one: 'Showing the replicas that are furthest behind. {{count}} more replica is not listed.',
     more_other: 'Showing the replicas that are furthest behind. {{count}} more replicas are not listed.',
   },

@@ -110,7 +110,8 @@ export default {
     title_other: '{{subject}} 在 {{server}} 上滞后',
     evidence: '{{first}} 的滞后（消息或 Raft 条目）：{{lag}}。其中允许直接读取的流：{{direct}} 个。',
     risk: '该副本无法立即接管。直接读取（键值存储桶会使用）可能从它得到旧值。',
-    steps: '在“副本滞后”页面观察滞后是否在缩小。\n检查 {{server}} 的 CPU、磁盘和路由。',
+    steps:
+      '在“副本滞后”页面观察滞后是否在缩小。\n检查 {{server}} 的 CPU、磁盘和路由。\n如果 {{server}} 始终跟不上负载，请将副本移到其他服务器。',
     avoid: '不要让 {{server}} 成为领导者，也不要停止其他服务器。',
   },
   catchUpStuck: {

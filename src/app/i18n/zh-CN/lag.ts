@@ -97,6 +97,8 @@ export default {
     unknown_other: '{{count}} 个副本的滞后未知。',
     none: '没有滞后的副本',
     noneFiltered: '没有符合筛选条件的副本',
+    advice:
+      '滞后正在缩小时无需处理。否则，请检查 {{server}} 的 CPU、磁盘和路由。在它同步之前，不要让它成为领导者，也不要停止其他服务器。',
     more_other: '仅显示滞后最严重的副本，另有 {{count}} 个未列出。',
   },
   history: {

@@ -20,6 +20,7 @@ test.each<[Concern, readonly string[]]>([
   [{ kind: 'account', account: accountId('APP') }, ['streamReduced', 'consumerStalled']],
   [{ kind: 'account', account: accountId('OTHER') }, []],
   [{ kind: 'meta' }, []],
+  [{ kind: 'lag' }, ['streamReduced']],
 ])('the page of %j shows %j', (concern, codes) => {
   expect([crash, stalled].flatMap((one) => findingAbout(one, concern, [])?.code ?? [])).toEqual(codes);
 });

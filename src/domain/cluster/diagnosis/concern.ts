@@ -1,5 +1,6 @@
 import { consumerPlace, streamPlace, type AccountId, type ServerName } from '../../base/ids';
 import type { ClusterPart } from '../model/cluster-part';
+import type { FindingCode } from './codes';
 import type { Finding, FindingSubject } from './finding';
 import type { Incident } from './incident';
 
@@ -7,6 +8,7 @@ import type { Incident } from './incident';
 export type Concern =
   | Exclude<ClusterPart, { kind: 'meta' }>
   | { readonly kind: 'meta' }
+  | { readonly kind: 'lag' }
   | { readonly kind: 'account'; readonly account: AccountId };
 
 /**
@@ -20,14 +22,17 @@ export function findingAbout(incident: Incident, concern: Concern, hosts: readon
   return open.find((one) => isAbout(one, concern)) ?? (isHostDown && open.includes(cause) ? cause : undefined);
 }
 
+const lagCodes: readonly FindingCode[] = ['replicaBehind', 'catchUpStuck', 'replicaDetached', 'streamReduced'];
+
 function isAbout({ code, subjects, values }: Finding, concern: Concern): boolean {
   if (concern.kind === 'meta') return code.startsWith('meta') || subjects.some(({ kind }) => kind === 'meta');
+  if (concern.kind === 'lag') return lagCodes.includes(code);
   if (concern.kind === 'server' && [values['server'], values['servers']].flat().includes(concern.server)) return true;
   return subjects.some((subject) => touches(subject, concern));
 }
 
 /** A stream's page shows the trouble of its consumers, and a consumer's that of its stream. */
-function touches(subject: FindingSubject, concern: Exclude<Concern, { kind: 'meta' }>): boolean {
+function touches(subject: FindingSubject, concern: Exclude<Concern, { kind: 'meta' | 'lag' }>): boolean {
   if (concern.kind === 'server') return subject.kind === 'server' && subject.server === concern.server;
   if (subject.kind === 'consumer' && concern.kind === 'consumer') return subject.consumer === concern.consumer;
   if (subject.kind === 'account') return subject.account === accountOf(concern);

@@ -5,7 +5,7 @@ import { isProblem, leadFinding, type Incident } from '../../../domain/cluster/d
 import { paths } from '../../../state/paths';
 import { useIncidents } from '../../../state/use-incidents';
 import { useClusterKey } from '../../../state/use-page-search';
-import { useStream } from '../../../state/use-rows';
+import { useCluster, useStream } from '../../../state/use-rows';
 import { ButtonLink } from '../../../ui/button';
 import { joinFacts } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
@@ -29,11 +29,17 @@ const maxRows = 3;
 /** The problems that concern a page. Each opens its guide beside it. */
 export function IncidentBanner(props: IncidentBannerProps) {
   const { concern } = props;
+  if (concern.kind === 'meta') return <OfMeta {...props} />;
   return concern.kind === 'stream' || concern.kind === 'consumer' ? (
     <OfStream {...props} stream={streamOf(concern)} />
   ) : (
     <Rows {...props} hosts={[]} />
   );
+}
+
+function OfMeta(props: IncidentBannerProps) {
+  const peers = useCluster()?.metas.flatMap((meta) => meta.peers) ?? [];
+  return <Rows {...props} hosts={peers.flatMap(({ server }) => server ?? [])} />;
 }
 
 function OfStream({ stream, ...props }: IncidentBannerProps & { readonly stream: StreamKey }) {

@@ -13,6 +13,7 @@ export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
   replicaBehind: (finding) => [
     screens('lag'),
     [...host('log', namedServers(finding, 'server')), ...screens('servers', 'topology')],
+    pages(finding),
   ],
   reconfigurationStuck: (finding) => [
     screens('placement'),
