@@ -82,7 +82,7 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           <X size={16} aria-hidden />
         </IconButton>
       </header>
-      <RepairStatus key={incidentId} findings={incident?.findings ?? []} />
+      {incident && <RepairStatus incident={incident} />}
       <div
         tabIndex={0}
         className="relative flex min-h-0 flex-1 flex-col gap-5 overflow-y-auto p-5 wrap-anywhere focus-visible:focus-ring-inset [@media(max-height:30rem)]:flex-none"

@@ -1,20 +1,14 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import type { Command } from '../../../domain/actions/commands/command';
-import { subjectOf } from '../../../domain/actions/commands/subject';
-import { deepEqual } from '../../../domain/base/equality';
-import { localMs } from '../../../domain/base/time';
-import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import { repairEffect, type Repair, type RepairEffect } from '../../../domain/cluster/diagnosis/repair-effect';
-import { watchOwnActions, type ActionWatcher } from '../../../state/own-actions';
+import type { Incident } from '../../../domain/cluster/diagnosis/incident';
+import { repairEffect, type RepairEffect } from '../../../domain/cluster/diagnosis/repair-effect';
 import { useIncidents } from '../../../state/use-incidents';
+import { useClusterKey } from '../../../state/use-page-search';
 import { useCluster } from '../../../state/use-rows';
 import { formatClock } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import type { Tone } from '../../../ui/tone';
 import { useTranslation } from '../../../ui/translate';
-import { currentTime } from '../../../ui/use-now';
 import { describeFinding } from '../../../widgets/findings/finding-text';
-import { guides } from '../../../widgets/findings/guides/guides';
+import { useRepair } from './use-repair';
 
 const tones: Readonly<Record<RepairEffect | 'unknown', Tone>> = {
   waiting: 'busy',
@@ -24,23 +18,12 @@ const tones: Readonly<Record<RepairEffect | 'unknown', Tone>> = {
   unknown: 'unknown',
 };
 
-/** Says whether the latest repair has helped, of those that the guides of these findings offer. */
-export function RepairStatus({ findings }: { readonly findings: readonly Finding[] }) {
+/** Says whether the latest repair has helped, of those that the incident's guides offer. */
+export function RepairStatus({ incident }: { readonly incident: Incident }) {
   const { t } = useTranslation();
   const isLive = useCluster()?.link === 'live';
-  const listed = useIncidents().rows.flatMap((incident) => incident.findings);
-  const [repair, setRepair] = useState<Repair | null>(null);
-  const onAction = useEffectEvent<ActionWatcher>((command, ending) => {
-    const finding = findings.find((one) => one.phase === 'open' && offers(one, command));
-    if (finding === undefined) return;
-    setRepair(null);
-    void ending.then((result) => {
-      // The action panel says why anything else was not carried out.
-      if (result.ok && (result.value.kind === 'verified' || result.value.kind === 'notVerified'))
-        setRepair({ finding, endedAt: localMs(currentTime()) });
-    });
-  });
-  useEffect(() => watchOwnActions((...action) => onAction(...action)), []);
+  const listed = useIncidents().rows.flatMap(({ findings }) => findings);
+  const repair = useRepair(useClusterKey(), incident);
   const effect = repair && (isLive ? repairEffect(repair, listed) : 'unknown');
   return (
     <div role="status" className="empty:hidden">
@@ -57,16 +40,4 @@ export function RepairStatus({ findings }: { readonly findings: readonly Finding
       )}
     </div>
   );
-}
-
-/** The action panel may have changed the command's options, such as the new leader. */
-function offers(finding: Finding, command: Command): boolean {
-  return (guides[finding.code]?.(finding) ?? [])
-    .flat()
-    .some(
-      (aid) =>
-        aid?.kind === 'repair' &&
-        aid.command.kind === command.kind &&
-        deepEqual(subjectOf(aid.command), subjectOf(command)),
-    );
 }

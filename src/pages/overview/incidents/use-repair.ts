@@ -1,0 +1,51 @@
+import { useEffect, useEffectEvent } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Command } from '../../../domain/actions/commands/command';
+import { subjectOf } from '../../../domain/actions/commands/subject';
+import { deepEqual } from '../../../domain/base/equality';
+import { localMs } from '../../../domain/base/time';
+import type { Finding } from '../../../domain/cluster/diagnosis/finding';
+import type { Incident } from '../../../domain/cluster/diagnosis/incident';
+import type { Repair } from '../../../domain/cluster/diagnosis/repair-effect';
+import { onHolderChange } from '../../../lib/storage';
+import { watchOwnActions, type ActionWatcher } from '../../../state/own-actions';
+import { currentTime } from '../../../ui/use-now';
+import { guides } from '../../../widgets/findings/guides/guides';
+
+/** By cluster and incident. They outlast the guide, which may be closed before a repair ends. */
+const repairs = createStore<Readonly<Record<string, Repair | undefined>>>(() => ({}));
+onHolderChange(() => repairs.setState({}, true));
+
+/** The latest repair that this page has carried out, of those that an incident's guides offer. */
+export function useRepair(cluster: string, incident: Incident): Repair | undefined {
+  // An incident that returns has its old id.
+  const key = `${cluster} ${incident.id} ${String(incident.since)}`;
+  const onAction = useEffectEvent<ActionWatcher>((command, ending) => {
+    const finding = incident.findings.find((one) => offers(one, command));
+    if (finding === undefined) return;
+    repairs.setState({ [key]: undefined });
+    void ending.then((result) => {
+      // The action panel says why anything else was not carried out.
+      if (result.ok && (result.value.kind === 'verified' || result.value.kind === 'notVerified'))
+        repairs.setState({ [key]: { finding, endedAt: localMs(currentTime()) } });
+    });
+  });
+  useEffect(() => watchOwnActions((...action) => onAction(...action)), []);
+  return useStore(repairs, (all) => all[key]);
+}
+
+/** The action panel may have changed the command's options, such as the new leader. */
+function offers(finding: Finding, command: Command): boolean {
+  return (guides[finding.code]?.(finding) ?? []).flat().some((aid) => {
+    // Only the second step completes a rebuild. The first, down to one replica, may have cleared the finding.
+    if (aid?.kind === 'rebuild')
+      return command.kind === 'streamScale' && command.stream === aid.stream && command.replicas > 1;
+    return (
+      finding.phase === 'open' &&
+      aid?.kind === 'repair' &&
+      aid.command.kind === command.kind &&
+      deepEqual(subjectOf(aid.command), subjectOf(command))
+    );
+  });
+}
