@@ -5,6 +5,7 @@ import { installationSettings, useInstallation } from '../state/installation';
 import { ConfigBanner } from './shell/config-banner';
 import { LanguageSwitch } from './shell/language-switch';
 import { Brand } from './shell/logo';
+import { parseRoute } from './shell/route-info';
 
 /** The connect screen, configured for this installation. */
 export function Connect(props: Pick<ConnectPageProps, 'user' | 'offer' | 'notice' | 'keeping'>) {
@@ -16,6 +17,7 @@ export function Connect(props: Pick<ConnectPageProps, 'user' | 'offer' | 'notice
         mark={<Brand />}
         settings={<LanguageSwitch />}
         servers={servers}
+        linked={parseRoute(location.hash.replace(/^#|\?.*/g, '')).cluster}
         installation={installationSettings()}
         {...props}
       />

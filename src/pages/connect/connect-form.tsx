@@ -31,6 +31,7 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
   const { attempt, connect } = useConnect();
   const status = useStatus();
   const [urlText, setUrlText] = useState(() => (servers[0]?.urls ?? rememberedUrls().slice(0, 1)).join('\n'));
+  const [tried, setTried] = useState<string>();
   const [touched, setTouched] = useState(false);
   const [login, setLogin] = useState(emptyCredentialFields);
   const [inboxPrefix, setInboxPrefix] = useState('');
@@ -49,6 +50,7 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
     event.preventDefault();
     setTouched(true);
     if (check.fault !== null || credentials === null || busy) return;
+    setTried(check.urls[0]);
     const prefix = inboxPrefix.trim();
     const request = { urls: check.urls, credentials, inboxPrefix: prefix === '' ? null : prefix, ...installation };
     const outcome = await connect(request);
@@ -68,7 +70,7 @@ export function ConnectForm({ servers, installation, keeping }: ConnectFormProps
             origin: location.origin,
             secure,
             inboxPrefix: inboxPrefix.trim() === '' ? null : inboxPrefix.trim(),
-            url: check.urls[0] ?? '',
+            url: tried ?? check.urls[0] ?? '',
             signed: credentials?.kind === 'creds' || credentials?.kind === 'jwt',
           }}
         />

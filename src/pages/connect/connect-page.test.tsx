@@ -18,7 +18,7 @@ const asked: ToEngine[] = [];
  * Renders the page with an engine that gives the same response to every `connect`. `lost`: why the previous session
  * ended.
  */
-function show(answer: { readonly error: OpError } | null, lost: ConnectProblem | null = null) {
+function show(answer: { readonly error: OpError } | null, lost: ConnectProblem | null = null, props = {}) {
   asked.length = 0;
   const client = new EngineClient((listener) => {
     queueMicrotask(() => {
@@ -49,6 +49,7 @@ function show(answer: { readonly error: OpError } | null, lost: ConnectProblem |
         installation={{ accountPrefix: '{account}' }}
         offer={null}
         settings={<button type="button">Language</button>}
+        {...props}
       />
     </EngineProvider>,
   );
@@ -59,6 +60,13 @@ beforeAll(startI18n);
 afterEach(() => {
   cleanup();
   localStorage.clear();
+});
+
+it('a link names its cluster, and chooses its servers if the installation lists them', () => {
+  const servers = ['east', 'west'].map((name) => ({ name, urls: [`wss://${name}.example.com`] }));
+  show(null, null, { servers, linked: 'west' });
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Connect to cluster west');
+  expect(screen.getByLabelText('Servers')).toHaveProperty('value', 'wss://west.example.com');
 });
 
 async function logIn() {

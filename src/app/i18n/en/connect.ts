@@ -1,6 +1,7 @@
 /** The connect page. */
 export default {
   title: 'Connect to a cluster',
+  linked: 'Connect to cluster {{cluster}}',
   lead: 'Connects directly from your browser to a NATS WebSocket listener. Requires a system account user.',
   observerLead:
     'Sign this wall in as an observer: a user of a monitoring account, which cannot change anything. Enter its inbox prefix under Advanced.',
