@@ -7,6 +7,9 @@ const field = (page: Page, name: string) => page.getByTestId('wizard-step').getB
 
 test('a draft survives a reload, and a name in use is rejected before anything is sent', async ({ page, start }) => {
   await openHealthy(page, await start(), 'create/stream?account=APP&step=essentials');
+  await expect(check(page)).toHaveText(/^Checked as you type/);
+  await field(page, 'Name').press('Enter');
+  await expect(field(page, 'Name')).toHaveAccessibleDescription(/Enter a stream name/);
   await field(page, 'Name').fill('KEPT');
   await field(page, 'Maximum bytes').fill('not yet');
   await page.reload();

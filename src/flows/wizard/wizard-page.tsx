@@ -42,10 +42,12 @@ interface WizardPageProps {
 
 /** Layout of every wizard: the steps, the form, its problems and a side panel with its consequences. */
 export function WizardPage(props: WizardPageProps) {
-  const { title, lead, steps, step, hrefOf, onStep, wizard, notice, frame, essentials, gaps, start, review, aside } =
-    props;
+  const { title, lead, steps, step, hrefOf, onStep, wizard, notice, essentials, gaps, start, review, aside } = props;
   const { t } = useTranslation();
   const [search, setSearch] = useState('');
+  const [hasTried, setHasTried] = useState(false);
+  // A form that nobody has typed in or tried to leave shows no errors.
+  const frame = { ...props.frame, isTouched: props.frame.isTouched || hasTried || step === 'review' };
   const wanted = useRef<string | null>(null);
   useEffect(() => {
     if (wanted.current !== null && focusField(wanted.current)) wanted.current = null;
@@ -71,7 +73,11 @@ export function WizardPage(props: WizardPageProps) {
     onStep(place);
   };
   const errors = frame.problems.filter(({ severity }) => severity === 'error');
-  const moveOn = () => (errors[0] === undefined ? onStep('review') : go(errors[0].paths[0] ?? ''));
+  const moveOn = () => {
+    setHasTried(true);
+    if (errors[0] === undefined) onStep('review');
+    else go(errors[0].paths[0] ?? '');
+  };
   return (
     <FormProvider {...wizard.form}>
       <FormFrameProvider frame={frame}>
@@ -111,7 +117,7 @@ export function WizardPage(props: WizardPageProps) {
               </form>
               {step !== 'start' && (
                 <div className="flex min-w-0 flex-col gap-4 @4xl:sticky @4xl:top-4">
-                  <ProblemSummary problems={frame.problems} gaps={gaps} onGo={go} />
+                  <ProblemSummary problems={frame.problems} isTouched={frame.isTouched} gaps={gaps} onGo={go} />
                   {aside}
                 </div>
               )}
@@ -120,7 +126,7 @@ export function WizardPage(props: WizardPageProps) {
           <WizardFooter
             step={step}
             hrefOf={hrefOf}
-            errors={frame.isTouched || step === 'review' ? errors.length : 0}
+            errors={frame.isTouched ? errors.length : 0}
             onFirstError={moveOn}
             slotRef={setSlot}
           />

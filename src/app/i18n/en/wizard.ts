@@ -111,6 +111,7 @@ export default {
   problems: {
     title: 'Validation',
     none: 'No problems found.',
+    incomplete: 'Checked as you type',
     errors_one: '{{count}} error',
     errors_other: '{{count}} errors',
     warnings_one: '{{count}} warning',

@@ -107,6 +107,7 @@ export default {
   problems: {
     title: '校验',
     none: '未发现问题。',
+    incomplete: '输入时即时校验',
     errors_other: '{{count}} 个错误',
     warnings_other: '{{count}} 个警告',
     fix: '请先修正校验错误',

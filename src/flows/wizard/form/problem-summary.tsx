@@ -6,18 +6,23 @@ import type { ShownProblem } from './problems';
 
 interface ProblemSummaryProps {
   readonly problems: readonly ShownProblem[];
+  /** Until then, errors are not listed. */
+  readonly isTouched: boolean;
   /** Sentences describing what could not be checked. */
   readonly gaps: readonly string[];
   readonly onGo: (path: string) => void;
 }
 
 /** Lists all problems in one place. Each links to its field. */
-export function ProblemSummary({ problems, gaps, onGo }: ProblemSummaryProps) {
+export function ProblemSummary({ problems, isTouched, gaps, onGo }: ProblemSummaryProps) {
   const { t } = useTranslation();
   const errors = problems.filter(({ severity }) => severity === 'error').length;
   const warnings = problems.length - errors;
+  const listed = problems.filter(({ severity }) => isTouched || severity !== 'error');
   const counts = joinFacts([
-    ...(errors > 0 ? [t('wizard:problems.errors', { count: errors })] : []),
+    ...(errors > 0
+      ? [isTouched ? t('wizard:problems.errors', { count: errors }) : t('wizard:problems.incomplete')]
+      : []),
     ...(warnings > 0 ? [t('wizard:problems.warnings', { count: warnings })] : []),
   ]);
   return (
@@ -31,9 +36,9 @@ export function ProblemSummary({ problems, gaps, onGo }: ProblemSummaryProps) {
       >
         {counts === '' ? t('wizard:problems.none') : counts}
       </p>
-      {problems.length > 0 && (
+      {listed.length > 0 && (
         <ul className="max-h-80 overflow-y-auto border-t border-line">
-          {problems.map((problem) => (
+          {listed.map((problem) => (
             <li key={problem.id} className="border-b border-line last:border-b-0">
               <button
                 type="button"
