@@ -40,8 +40,12 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
   return (
     <Panel title={t('client:fetch.panel')} padding="none">
       <div className="flex flex-col gap-3 border-b border-line p-3">
-        <ConnectionNotice account={account} name={name} own={own} />
-        {own === 'none' && <p className="text-text-2">{t('client:fetch.prefix')}</p>}
+        <ConnectionNotice
+          account={account}
+          name={name}
+          own={own}
+          partial={{ title: t('client:fetch.cannotAcknowledge'), body: t('client:fetch.prefix') }}
+        />
         {pushedTo !== null ? (
           <Notice tone="unknown" title={t('client:fetch.push', { subject: literal(pushedTo) })} />
         ) : (

@@ -176,8 +176,9 @@ export default {
     clear: 'Clear list',
     none: 'No messages fetched yet',
     push: 'This is a push consumer. The server delivers its messages to {{subject}}, so they cannot be fetched.',
+    cannotAcknowledge: 'You can fetch messages, but not acknowledge them.',
     prefix:
-      'Without a connection to the account, messages are fetched through the system account and cannot be acknowledged here. They are redelivered after the consumer’s ack wait.',
+      'Without a connection to the account, messages are fetched through the system account. They are redelivered after the consumer’s ack wait.',
     policy: {
       none: 'This consumer does not use acknowledgements: a delivered message counts as processed.',
       all: 'Acknowledging a message also acknowledges all earlier messages.',
