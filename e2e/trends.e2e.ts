@@ -47,7 +47,9 @@ async function expectAbout(value: ReturnType<typeof layer>, rate: number) {
 test('a known rate and the backlog that it leaves show in the charts and lists', async ({ page }) => {
   // ORDERS_MIRROR stores every message again.
   await expectAbout(layer(page, 'rate', 'ORDERS'), 2 * perSecond);
-  await expect(page.getByTestId('recording-since')).toContainText(/^Recording since \d\d:\d\d:\d\d/);
+  await expect(page.getByTestId('recording-since').filter({ visible: true })).toContainText(
+    /^Recording since \d\d:\d\d:\d\d/,
+  );
   const axis = page.getByRole('slider', { name: 'Time' });
   await axis.press('End');
   await expect(page.getByTestId('chart-reading')).toHaveCount(4);

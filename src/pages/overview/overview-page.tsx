@@ -52,16 +52,18 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const metas = tenant === undefined ? cluster.metas : [];
   // Any other meta group is one line above the servers.
   const troubledMetas = metas.filter(({ mark }) => mark === 'crit');
+  // Beside the verdict where there is room, and otherwise below what is wrong.
+  const span = (
+    <>
+      <RangeSwitch range={range} onRange={onRange} />
+      <RecordingNote trend={trend} range={range} />
+    </>
+  );
   return (
     <Page
       title={<Verdict cluster={cluster} />}
       lead={<Reasons cluster={cluster} />}
-      actions={
-        <div className="flex flex-row-reverse flex-wrap items-center justify-end gap-x-3 gap-y-1 @3xl:max-w-60 @3xl:flex-col-reverse @3xl:items-end @3xl:text-right @3xl:text-balance">
-          <RecordingNote trend={trend} range={range} />
-          <RangeSwitch range={range} onRange={onRange} />
-        </div>
-      }
+      actions={<div className="hidden max-w-60 flex-col items-end gap-1 text-right text-balance @3xl:flex">{span}</div>}
     >
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
       {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
@@ -70,6 +72,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       {troubledMetas.map((meta) => (
         <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
       ))}
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-1 @3xl:hidden">{span}</div>
       <HistoryPanel {...chart} path={accounts.find(({ id }) => id === tenant)?.name ?? ''} />
       <ServersPanel
         cluster={cluster}
