@@ -111,7 +111,7 @@ async function prepareBrowser(builds) {
 
 /** @param {Check} check */
 async function runCheckFiles(check) {
-  const env = await prepareBrowser([demoBuild, serviceBuild]);
+  const env = await prepareBrowser([demoBuild, productionBuild, serviceBuild]);
   return (await run(check, '@playwright/test/cli.js', ['test', '--config', 'e2e/checks/playwright.config.ts'], env))
     .code;
 }
