@@ -45,6 +45,8 @@ const checks = {
   },
   // A healthy cluster shows no problems for ten minutes.
   calm: { files: ['calm.check'], kind: 'browser' },
+  // Counts the clicks, keys and seconds of an operator's jobs.
+  jobs: { files: ['checks/jobs/'], kind: 'browser' },
   // Checks what pages show in some twenty failure scenarios.
   truth: { files: ['truth.check'], kind: 'browser' },
   // The maintenance of one server and of all, through the pages and under traffic.
