@@ -40,8 +40,9 @@ export async function messagePage(
   const scanForward: ScanForward = async (scan) => {
     if (signal.aborted) return err({ kind: 'aborted' });
     const batch = from === 'copies' ? await scanReplicas(deps, place, scan) : null;
-    if (batch !== null) return batch;
-    from = 'leader';
+    // "No messages" does not name its sender, which may be a mirror that holds only some. The leader must confirm it.
+    if (batch === null) from = 'leader';
+    else if (!batch.ok || batch.value.messages.length > 0) return batch;
     return scanLeader(deps, place, scan, signal);
   };
   const asked = { ...request, limit: Math.min(request.limit, maxPageMessages) };
