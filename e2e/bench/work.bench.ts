@@ -106,6 +106,10 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ page
   });
   await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
   await measure('the stream list', watch);
+  await measure('selecting all streams', async () => {
+    await page.locator('[role="columnheader"] input').press('Space');
+    await shows(page, '[data-testid="selection"] .text-warn-ink');
+  });
   await measure('scrolling the stream list', () => scroll(page));
 });
 

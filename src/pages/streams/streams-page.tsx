@@ -116,7 +116,7 @@ export function StreamsPage() {
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
             filter={filter}
-            choice={BulkActions && { keys, onChange: setKeys }}
+            choice={BulkActions && { keys, onChange: setKeys, isLoading: !streams.loaded }}
             isPartial={!streams.loaded || isReading || unseen.length > 0}
             empty={
               isReading ? (

@@ -134,7 +134,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useEffect(() => {
     if (atEnd) onEnd?.();
   }, [atEnd, shown.length, onEnd]);
-  const ticks = useRowChoice(props.choice, shown, rowKey);
+  const ticks = useRowChoice(props.choice, shown, rowKey, current?.rows === rows && current.filter === filter);
   const onKeys = useTableKeys(scroller, virtual, shown, rowKey, active, setActiveKey);
   const isDrawn = visible[0] === undefined ? isMeasured && shown.length === 0 : admitted.has(visible[0].key);
   useListEntry(scroller, current?.filter === filter && isDrawn);

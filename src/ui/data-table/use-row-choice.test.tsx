@@ -6,9 +6,15 @@ import { useRowChoice } from './use-row-choice';
 
 afterEach(cleanup);
 
-function List({ rows }: { readonly rows: readonly string[] }) {
+interface ListProps {
+  readonly rows: readonly string[];
+  readonly isLoading?: boolean;
+  readonly isCurrent?: boolean;
+}
+
+function List({ rows, isLoading = false, isCurrent = true }: ListProps) {
   const [keys, onChange] = useState<ReadonlySet<string>>(new Set());
-  const { onKeyDown, coverage } = useRowChoice({ keys, onChange }, rows, String);
+  const { onKeyDown, coverage } = useRowChoice({ keys, onChange, isLoading }, rows, String, isCurrent);
   return (
     <div role="grid" onKeyDown={onKeyDown}>
       {rows.map((row, at) => (
@@ -40,5 +46,22 @@ describe('ticking rows', () => {
     rerender(<List rows={['c', 'd']} />);
     expect(press('d', 'X', { shiftKey: true })).toBe('some a d');
     expect(press('c', 'a', { ctrlKey: true })).toBe('all a c d');
+  });
+
+  it.each([{ isLoading: true }, { isCurrent: false }])('ticks all only once they are there, if %o', (behind) => {
+    const { rerender } = render(<List rows={['a', 'b']} {...behind} />);
+    expect(press('a', 'a', { ctrlKey: true })).toBe('all');
+    rerender(<List rows={['b', 'c']} />);
+    expect(screen.getByRole('status').textContent).toBe('all b c');
+    rerender(<List rows={['b', 'c', 'd']} />);
+    expect(screen.getByRole('status').textContent).toBe('some b c');
+  });
+
+  it('can take that back while it waits', () => {
+    const { rerender } = render(<List rows={['a']} isLoading />);
+    press('a', 'a', { ctrlKey: true });
+    press('a', 'Escape');
+    rerender(<List rows={['a', 'b']} />);
+    expect(screen.getByRole('status').textContent).toBe('none');
   });
 });

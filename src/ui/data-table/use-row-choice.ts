@@ -1,9 +1,11 @@
-import { useCallback, useLayoutEffect, useMemo, useRef, type KeyboardEvent } from 'react';
+import { useCallback, useEffectEvent, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 
 /** The rows that are ticked, by key. Rows that a filter hides stay ticked. */
 export interface RowChoice {
   readonly keys: ReadonlySet<string>;
   readonly onChange: (keys: ReadonlySet<string>) => void;
+  /** The table has only the first rows so far. */
+  readonly isLoading?: boolean;
 }
 
 interface ChoiceControls {
@@ -15,21 +17,27 @@ interface ChoiceControls {
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
+/** `isCurrent`: the rows have caught up with the table's data and filter. Ticking all of them waits for that. */
 export function useRowChoice<Row>(
   choice: RowChoice | undefined,
   rows: readonly Row[],
   rowKey: (row: Row) => string,
+  isCurrent: boolean,
 ): ChoiceControls {
   const keys = choice?.keys;
   const anchor = useRef<string | null>(null);
+  // The wish for all rows ends with the next change of the keys, whoever makes it.
+  const [keysAtWish, setKeysAtWish] = useState<typeof keys | null>(null);
+  const wantsAll = keysAtWish === keys;
   const latest = useRef({ choice, rows, rowKey });
   useLayoutEffect(() => {
     latest.current = { choice, rows, rowKey };
   });
   const coverage = useMemo(() => {
+    if (wantsAll) return 'all';
     const ticked = keys === undefined || keys.size === 0 ? 0 : rows.filter((row) => keys.has(rowKey(row))).length;
     return ticked === 0 ? 'none' : ticked === rows.length ? 'all' : 'some';
-  }, [keys, rows, rowKey]);
+  }, [wantsAll, keys, rows, rowKey]);
   const toggle = useCallback((key: string, isRange: boolean) => {
     const now = latest.current;
     if (now.choice === undefined) return;
@@ -39,20 +47,30 @@ export function useRowChoice<Row>(
   }, []);
   const set = (some: readonly Row[], isTicked: boolean) =>
     choice?.onChange(changed(choice.keys, some.map(rowKey), isTicked));
+  const isAllDue = wantsAll && isCurrent && choice?.isLoading !== true;
+  const tickAll = useEffectEvent(() => set(rows, true));
+  useLayoutEffect(() => {
+    if (isAllDue) tickAll();
+  }, [isAllDue]);
   const onKeyDown = (event: KeyboardEvent) => {
     const { row: key, index } = event.target instanceof HTMLElement ? event.target.dataset : {};
     if (choice === undefined || key === undefined || event.altKey) return;
     const pressed = `${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${event.key.toLowerCase()}`;
     const at = Number(index);
     if (pressed === 'x' || pressed === ' ') toggle(key, event.shiftKey);
-    else if (pressed === 'ctrl+a') set(rows, true);
-    else if (pressed === 'escape' && choice.keys.size > 0) choice.onChange(new Set());
+    else if (pressed === 'ctrl+a') setKeysAtWish(keys);
+    else if (pressed === 'escape' && (wantsAll || choice.keys.size > 0)) choice.onChange(new Set());
     else if (pressed === 'arrowdown' && event.shiftKey) set(rows.slice(at, at + 2), true);
     else if (pressed === 'arrowup' && event.shiftKey) set(rows.slice(Math.max(at - 1, 0), at + 1), true);
     else return;
     event.preventDefault();
   };
-  return { coverage, toggle, toggleAll: () => set(rows, coverage !== 'all'), onKeyDown };
+  return {
+    coverage,
+    toggle,
+    toggleAll: () => (coverage === 'all' ? set(rows, false) : setKeysAtWish(keys)),
+    onKeyDown,
+  };
 }
 
 /** Both ends included. Only `to` if `from` is no longer listed. */
