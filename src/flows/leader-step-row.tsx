@@ -6,6 +6,7 @@ import { useTranslation, type Translate } from '../ui/translate';
 import { formatRateParts, joinValueAndUnit } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
+import { describeServiceRefusal } from '../widgets/service-refusal';
 import { Status } from '../widgets/status';
 
 export interface LeaderStepRowProps {
@@ -77,6 +78,8 @@ export function stepStatus(
       return { mark: 'unknown', word: '' };
     case 'running':
       return { mark: 'busy', word: t('leaders:running') };
+    case 'rateLimited':
+      return { mark: 'busy', word: t('leaders:rateLimited') };
     case 'verified':
       return { mark: 'ok', word: t('leaders:verified', { leader: literal(state.leader ?? '') }) };
     case 'skipped':
@@ -98,6 +101,8 @@ function describeStopReason(t: Translate, why: StopReason): string {
       return t('leaders:notResponding', { server: literal(why.server) });
     case 'called':
       return t('leaders:cancelled');
+    case 'notSent':
+      return describeServiceRefusal(t, why.error) ?? t('leaders:notSent');
     case 'engineLost':
       return t('actions:workerLost');
   }

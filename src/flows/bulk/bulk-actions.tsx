@@ -63,6 +63,8 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
           </p>
           {isTooMany ? (
             <p className="text-warn-ink">{t('bulk:tooMany', { max: maxBulkStreams })}</p>
+          ) : groups.every(({ items }) => items.length === 0) ? (
+            <p className="text-text-2">{t('bulk:noAction')}</p>
           ) : (
             <Menu label={t('streams:actions')} align="left" groups={groups} />
           )}

@@ -12,7 +12,7 @@ import { literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 import { useSequence } from '../use-sequence';
 import { LeftOut, StreamSteps } from './bulk-rows';
-import { describeBulk, detailOf } from './bulk-text';
+import { describeBulk, detailOf, nameStreams } from './bulk-text';
 import { useBulkPlans, type BulkOrder } from './use-bulk-plans';
 
 export interface BulkDialogProps {
@@ -75,7 +75,16 @@ export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
               look={wanted === null ? 'primary' : 'danger'}
               refused={wanted === null || typed.trim() === wanted ? undefined : toType}
               isDestructive={wanted !== null}
-              question={() => ({ action: action.kind, summary: joinSentences(consequences) })}
+              question={() => ({
+                action: action.kind,
+                summary: joinSentences([
+                  ...consequences,
+                  nameStreams(
+                    t,
+                    allowed.map(({ stream }) => stream),
+                  ),
+                ]),
+              })}
               onConfirm={() => void start(allowed.map(({ plan }) => plan))}
             >
               {t(`bulk:start.${action.kind}`, { count })}

@@ -1,8 +1,12 @@
 import { bulkTotals, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { Plan } from '../../domain/actions/commands/command';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { formatList } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
+import { literal, shorten } from '../../widgets/literal';
+
+const maxNamed = 10;
 
 export function detailOf(action: BulkAction) {
   return {
@@ -25,6 +29,15 @@ export function describeBulk(t: Translate, action: BulkAction, plans: readonly P
     totals.consumersLost > 0 && t('bulk:consumersLost', { count: totals.consumersLost }),
     totals.uncounted > 0 && t('bulk:uncounted', { count: totals.uncounted }),
   ].filter((sentence) => sentence !== false);
+}
+
+/** For the host of a frame, whose question cannot show the list. */
+export function nameStreams(t: Translate, streams: readonly Pick<StreamModel, 'accountName' | 'name'>[]): string {
+  const paths = streams
+    .slice(0, maxNamed)
+    .map(({ accountName, name }) => shorten(literal(`${accountName}/${name}`), 120));
+  const [names, more] = [formatList(paths, 'comma'), streams.length - paths.length];
+  return more === 0 ? t('bulk:named', { names }) : t('bulk:namedInPart', { names, more });
 }
 
 /** One stream's part in the consequences, in a few words. */

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { bulkCommand, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { Command, Plan } from '../../domain/actions/commands/command';
+import type { DurationMs } from '../../domain/base/time';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
@@ -17,6 +18,8 @@ export interface PlannedStream {
   readonly answer: Result<Plan, OpError>;
 }
 
+const rateLimitDelay: DurationMs = 500;
+
 /** Plans one stream after another, once: a plan may cost the cluster a request. Returns those planned so far. */
 export function useBulkPlans(order: BulkOrder): readonly PlannedStream[] {
   const calls = useCommand();
@@ -27,7 +30,13 @@ export function useBulkPlans(order: BulkOrder): readonly PlannedStream[] {
     void (async () => {
       const all: PlannedStream[] = [];
       for (const stream of order.streams) {
-        const answer = await plan(bulkCommand(order.action, stream.key), ended.signal);
+        const ask = () => plan(bulkCommand(order.action, stream.key), ended.signal);
+        let answer = await ask();
+        // The service's rate limit says nothing about the stream, so it is no reason to leave it out.
+        while (!answer.ok && answer.error.code === 'tooMany' && !ended.signal.aborted) {
+          await new Promise((resolve) => setTimeout(resolve, rateLimitDelay));
+          answer = await ask();
+        }
         if (ended.signal.aborted) return;
         all.push({ stream, answer });
         setMade({ of: order, planned: [...all] });

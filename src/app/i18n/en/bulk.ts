@@ -4,6 +4,7 @@ export default {
   selected_other: '{{count}} streams selected',
   clear: 'Clear selection',
   tooMany: 'One run takes at most {{max}} streams. Select fewer.',
+  noAction: 'None of the actions that you may run applies to them.',
   stepDown: 'Step down leaders…',
   removePeer: 'Remove peer {{server}}…',
   title: {
@@ -37,6 +38,8 @@ export default {
   consumersLost_other: '{{count}} consumers are deleted too.',
   uncounted_one: 'The figures of {{count}} stream are incomplete, so the totals may be higher.',
   uncounted_other: 'The figures of {{count}} streams are incomplete, so the totals may be higher.',
+  named: 'Streams: {{names}}.',
+  namedInPart: 'Streams: {{names}}, and {{more}} more.',
   how: 'Each stream is checked again, changed and verified before the next. The run stops at the first problem.',
   share: { scale: 'R{{from}} → R{{to}}', messages: 'Messages: {{messages}}' },
   leftOut_one: '{{count}} stream is left out',

@@ -32,6 +32,8 @@ export default {
   before: 'Now',
   after: 'After',
   running: 'in progress',
+  rateLimited: 'waiting for the service’s rate limit',
+  notSent: 'Conclave could not start this step. Nothing was sent.',
   verified: 'done: {{leader}} is the leader',
   skipped: 'leader had already moved',
   notResponding: 'stopped: {{server}} is not responding',

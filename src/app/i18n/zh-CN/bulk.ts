@@ -2,6 +2,7 @@ export default {
   selected_other: '已选择 {{count}} 个流',
   clear: '取消选择',
   tooMany: '一次最多处理 {{max}} 个流。请减少选择。',
+  noAction: '你有权执行的操作均不适用于所选的流。',
   stepDown: '领导者让位…',
   removePeer: '移除对等节点 {{server}}…',
   title: {
@@ -25,6 +26,8 @@ export default {
   messagesLost_other: '将丢失 {{count}} 条消息，以及在此期间到达的消息。',
   consumersLost_other: '{{count}} 个消费者也将被删除。',
   uncounted_other: '{{count}} 个流的数据不完整，实际总数可能更高。',
+  named: '流：{{names}}。',
+  namedInPart: '流：{{names}}，另有 {{more}} 个。',
   how: '每个流都会先重新检查、再更改并验证，然后才处理下一个。遇到第一个问题即停止。',
   share: { scale: 'R{{from}} → R{{to}}', messages: '消息：{{messages}}' },
   leftOut_other: '{{count}} 个流不在此次操作之列',

@@ -23,6 +23,8 @@ export default {
   before: '当前',
   after: '迁移后',
   running: '进行中',
+  rateLimited: '正在等待服务的速率限制解除',
+  notSent: 'Conclave 无法开始此步骤。未发送任何请求。',
   verified: '已完成：{{leader}} 现为领导者',
   skipped: '领导者此前已迁走',
   notResponding: '已停止：{{server}} 无响应',

@@ -115,7 +115,27 @@ describe('a sequence of commands', () => {
   it('stops when the engine is lost, and never runs anything twice', async () => {
     const lost = () => Promise.resolve(err({ code: 'engineLost' } as const));
     expect(await statesOf({ run: lost })).toEqual({ states: [stop({ kind: 'engineLost' })], runs: 1 });
-    expect(await statesOf({ plan: lost })).toEqual({ states: [stop({ kind: 'engineLost' })], runs: 0 });
+    const notSent = stop({ kind: 'notSent', error: { code: 'engineLost' } });
+    expect(await statesOf({ plan: lost })).toEqual({ states: [notSent], runs: 0 });
+  });
+
+  it('says that nothing was sent if the service refuses a step', async () => {
+    const error = { code: 'forbidden', role: 'operator' } as const;
+    const run = () => Promise.resolve(err(error));
+    expect(await statesOf({ run })).toEqual({ states: [stop({ kind: 'notSent', error })], runs: 1 });
+  });
+
+  it('waits out the rate limit of the service, unless it is stopped meanwhile', async () => {
+    let pauses = 0;
+    const limited: Partial<SequencePort> = {
+      run: () => Promise.resolve(pauses < 8 ? err({ code: 'tooMany' }) : ok(verified)),
+      pause: () => Promise.resolve(void (pauses += 1)),
+    };
+    const { states, runs } = await statesOf(limited);
+    expect([states.map(({ kind }) => kind), runs]).toEqual([['verified', 'verified', 'verified'], 5]);
+    pauses = 0;
+    const alarm = () => (pauses > 0 ? ({ kind: 'called' } as const) : null);
+    expect(await statesOf({ ...limited, alarm })).toEqual({ states: [stop({ kind: 'called' })], runs: 1 });
   });
 });
 

@@ -1,5 +1,6 @@
 import type { Result } from '../../../lib/result';
 import type { ServerName } from '../../base/ids';
+import type { OpError } from '../../session/access/errors';
 import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '../commands/command';
 import { isTransientRefusal, type RefusalReason } from '../commands/refusal';
 import { sameBasis } from '../preconditions/group';
@@ -17,6 +18,8 @@ export type AnyStep = SequenceStep | ConfirmedPlan;
 export type SequenceStepState =
   | { readonly kind: 'waiting' }
   | { readonly kind: 'running' }
+  /** The service takes no more requests from this page or account for now. */
+  | { readonly kind: 'rateLimited' }
   | { readonly kind: 'verified'; readonly leader: ServerName | null }
   /** Another server is already the leader. */
   | { readonly kind: 'skipped' }
@@ -29,11 +32,13 @@ export type StopReason =
   /** A server that was responding at the start no longer is. */
   | { readonly kind: 'silent'; readonly server: ServerName }
   | { readonly kind: 'called' }
+  /** The step could not be planned, or the service refused to run it. */
+  | { readonly kind: 'notSent'; readonly error: OpError }
   | { readonly kind: 'engineLost' };
 
 export interface SequencePort {
-  plan(command: Command): Promise<Result<Plan, unknown>>;
-  run(plan: Plan): Promise<Result<Outcome, unknown>>;
+  plan(command: Command): Promise<Result<Plan, OpError>>;
+  run(plan: Plan): Promise<Result<Outcome, OpError>>;
   /** Waits about 500 ms for fresh data. */
   pause(): Promise<void>;
   /** A reason to stop regardless of the next step, or `null`. */
@@ -42,6 +47,12 @@ export interface SequencePort {
 
 /** How often to plan a step whose refusal may be due to one slow poll. */
 const maxPlanAttempts = 20;
+
+/** The service lets a tenant start one more action every 2 s. */
+const rateLimitPauses = 4;
+
+/** The service answers with these before it runs anything. */
+const serviceRefusals: readonly OpError['code'][] = ['forbidden', 'notAvailable', 'malformed', 'tooMany'];
 
 /** These are about one group's replicas, and say nothing about the next step. */
 const ownReasons: readonly string[] = ['othersIncomplete', 'preferredUnfit'] satisfies RefusalReason[];
@@ -57,13 +68,7 @@ export async function runSteps(
 ): Promise<boolean> {
   let isComplete = true;
   for (const [index, step] of steps.entries()) {
-    const alarm = port.alarm();
-    if (alarm !== null) {
-      onStep(index, { kind: 'stopped', why: alarm });
-      return false;
-    }
-    onStep(index, { kind: 'running' });
-    const state = await runStep(step, port);
+    const state = await runWhenAdmitted(step, port, (next) => onStep(index, next));
     onStep(index, state);
     if (state.kind !== 'stopped') continue;
     const isPassedOver = 'from' in step && state.why.kind === 'refused' && ownReasons.includes(state.why.reason);
@@ -73,9 +78,26 @@ export async function runSteps(
   return isComplete;
 }
 
+/** Waits out the service's rate limit, and then plans again. What the service has turned away was not sent. */
+async function runWhenAdmitted(
+  step: AnyStep,
+  port: SequencePort,
+  onState: (state: SequenceStepState) => void,
+): Promise<SequenceStepState> {
+  for (;;) {
+    const alarm = port.alarm();
+    if (alarm !== null) return stopped(alarm);
+    onState({ kind: 'running' });
+    const state = await runStep(step, port);
+    if (state.kind !== 'stopped' || state.why.kind !== 'notSent' || state.why.error.code !== 'tooMany') return state;
+    onState({ kind: 'rateLimited' });
+    for (let pauses = 0; pauses < rateLimitPauses; pauses += 1) await port.pause();
+  }
+}
+
 async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepState> {
   const planned = await planWithRetry(step.command, port);
-  if (!planned.ok) return stopped({ kind: 'engineLost' });
+  if (!planned.ok) return stopped({ kind: 'notSent', error: planned.error });
   const { permit, basis } = planned.value;
   const from = 'from' in step ? step.from : step.command.kind === 'streamStepDown' ? step.basis.leader : null;
   if (from !== null && basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
@@ -83,10 +105,13 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
     return stopped({ kind: 'refused', reason: 'planChanged' });
   const ran = await port.run(planned.value);
-  return ran.ok ? stateOf(ran.value) : stopped({ kind: 'engineLost' });
+  if (ran.ok) return stateOf(ran.value);
+  return stopped(
+    serviceRefusals.includes(ran.error.code) ? { kind: 'notSent', error: ran.error } : { kind: 'engineLost' },
+  );
 }
 
-async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, unknown>> {
+async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, OpError>> {
   for (let attempts = 1; ; attempts += 1) {
     const planned = await port.plan(command);
     const permit = planned.ok ? planned.value.permit : null;
