@@ -135,7 +135,7 @@ test('messages are listed, located, filtered and read; deleted ranges and new me
     await page.getByRole('link', { name: 'Edit and publish again…' }).click();
     const answer = page.getByTestId('publish-answer').first();
     await page.getByTestId('publish-send').click();
-    await expect(answer).toContainText(/sequence 1,203.*the one that was sent/);
+    await expect(answer).toContainText(/sequence 1,203.*stored as they were sent/);
     await page.getByLabel('Body', { exact: true }).fill('edited\n');
     await page.getByTestId('publish-send').click();
     await expect(answer).toContainText('sequence 1,204');

@@ -3,6 +3,7 @@ import { connectAs } from '../../scripts/demo/client.mjs';
 import { goTo, openDemo } from '../support/console';
 import { startWorld, type World } from '../support/world';
 import { measured } from './measured';
+import { report } from './results';
 
 const messages = 1_000_000;
 const subjects = 100_000;
@@ -89,4 +90,33 @@ test('a stream of 1,000,000 messages and 100,000 subjects', async ({ browser, pa
       await expect(page.getByTestId('subjects-status')).toContainText(`${(shown + 500).toLocaleString('en')} of`);
     }
   });
+});
+
+test('searching and saving', async ({ browser, page }) => {
+  test.setTimeout(600_000);
+  await openDemo(page, world);
+  await goTo(page, 'streams/APP/BIG/messages?find=on');
+  await page.getByLabel('Text in bodies and headers').fill('in no message');
+  let from = 1001;
+  /** Reads a range that has not been read before, and returns the time from the click to its end. */
+  const timed = async (button: string, status: string, count: number) => {
+    const to = from + count - 1;
+    await page.getByLabel('To (default: newest)').fill(String(to));
+    await page.getByLabel('From (default: oldest)').fill(String(from));
+    from += count;
+    const startedAt = performance.now();
+    await page.getByRole('button', { name: button, exact: true }).click();
+    await page.waitForFunction(
+      ({ selector, end }) => document.querySelector(selector)?.textContent.includes(end),
+      { selector: `[data-testid="${status}"][data-state="done"]`, end: `to ${to.toLocaleString('en')}.` },
+      { polling: 50, timeout: 120_000 },
+    );
+    return performance.now() - startedAt;
+  };
+  const search = () => timed('Search', 'search-status', 100_000);
+  const save = () => timed('Save range as JSON lines', 'save-status', 10_000);
+  report('search of 100,000 messages, from a replica', 'ms', [await search(), await search(), await search()]);
+  await expect(page.getByTestId('search-status')).toContainText(/Read 100,000 messages.*Read from any replica/);
+  report('saving 10,000 messages, from the leader', 'ms', [await save(), await save(), await save()]);
+  await measured(browser, page, 'messages: search', search);
 });

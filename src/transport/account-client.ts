@@ -210,13 +210,16 @@ export function headersOf(message: Msg): MsgHdrs | null {
 function headersOption(lines: ClientHeaderLines): { readonly headers?: MsgHdrs } {
   if (lines.length === 0) return {};
   const headers = newHeaders();
+  // The library checks each line here. Its own encoding would trim the values and group repeated names.
   for (const [name, value] of lines) headers.append(name, value);
-  return { headers };
+  return { headers: Object.assign(headers, { encode: () => headerBlockOf(lines) }) };
+}
+
+function headerBlockOf(lines: ClientHeaderLines): Uint8Array {
+  return new TextEncoder().encode(`NATS/1.0\r\n${lines.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`);
 }
 
 /** The size as the server counts it: its limit applies to headers and body together. */
 function sizeOf({ body, headers }: ClientMessage): number {
-  if (headers.length === 0) return body.byteLength;
-  const lines = headers.map(([name, value]) => `${name}: ${value}\r\n`).join('');
-  return new TextEncoder().encode(`NATS/1.0\r\n${lines}\r\n`).byteLength + body.byteLength;
+  return body.byteLength + (headers.length === 0 ? 0 : headerBlockOf(headers).byteLength);
 }

@@ -95,14 +95,16 @@ describeLines('2.11')('an account client on nats-server %s', (line) => {
     const body = new Uint8Array([0, 255, 13, 10, 128]);
     const headers = [
       ['X-One', 'a'],
+      ['X-Two', ' ü c\u00a0'],
       ['X-One', 'b'],
-      ['X-Two', 'ü c'],
     ] as const;
     const first = await publish('ONE', { subject: 'ONE.a', body, headers, id: 'once' });
     expect(first).toEqual({ ok: true, value: { stream: 'ONE', sequence: 1, duplicate: false } });
     const kept = await stored('ONE', 1);
     expect([...kept.data]).toEqual([...body]);
-    expect(kept.header.values('X-One')).toEqual(['a', 'b']);
+    const raw = await outside.request('$JS.API.STREAM.MSG.GET.ONE', JSON.stringify({ seq: 1 }));
+    const { hdrs } = raw.json<{ message: { hdrs: string } }>().message;
+    expect(Buffer.from(hdrs, 'base64').toString()).toContain('X-One: a\r\nX-Two:  ü c\u00a0\r\nX-One: b\r\n');
     expect(await publish('ONE', { subject: 'ONE.a', id: 'once' })).toEqual({
       ok: true,
       value: { stream: 'ONE', sequence: 1, duplicate: true },

@@ -41,7 +41,7 @@ export async function messageLines(
           )
         : readNextOf(only, from),
     take: (message) => {
-      text += messageLine(message, message.headerBlock);
+      text += messageLine(message);
       return text.length < maxStepBytes;
     },
   });

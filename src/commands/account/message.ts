@@ -25,8 +25,8 @@ export async function message(
   const found = await getMessage(deps, streamPlace(stream), queryOf(at));
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
-  const { seq, subject, time, timeText, headers, body } = found.value;
-  return ok({ seq, subject, time, timeText, headers, body, opened: await decompressBody(body, encodingOf(headers)) });
+  const { headers, body } = found.value;
+  return ok({ ...found.value, opened: await decompressBody(body, encodingOf(headers)) });
 }
 
 /** The request body of `STREAM.MSG.GET`. */

@@ -1,5 +1,5 @@
-import type { PublishAck } from '../../domain/account/queries/publish';
-import { isSameBody } from '../../domain/account/queries/republish';
+import type { Publication, PublishAck } from '../../domain/account/queries/publish';
+import { sameParts } from '../../domain/account/queries/republish';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import type { AccountQueryResult, RunAccountQuery } from '../../state/use-account-query';
@@ -14,7 +14,7 @@ import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { describeQueryFailure } from './failure-text';
 
-type ReadBack = 'same' | 'different' | 'gone' | 'unknown';
+type ReadBack = 'same' | 'different' | 'gone' | 'unknown' | 'duplicate';
 
 /** The result of one publish. */
 export interface PublishResultEntry {
@@ -25,17 +25,19 @@ export interface PublishResultEntry {
   readonly check: ReadBack | null;
 }
 
-/** Compares what the stream holds at the acknowledged sequence with the body that was sent. */
+/** Compares what the stream holds at the acknowledged sequence with what was sent. A duplicate has stored nothing. */
 export async function readBack(
   ask: RunAccountQuery,
   stream: StreamKey,
-  { sequence }: PublishAck,
-  sent: Uint8Array,
+  { sequence, duplicate }: PublishAck,
+  sent: Publication,
 ): Promise<ReadBack> {
+  if (duplicate) return 'duplicate';
   const stored = await ask('message', { stream, at: { kind: 'sequence', seq: sequence } });
   if (!stored.ok) return 'unknown';
   if (stored.value === null) return 'gone';
-  return isSameBody(stored.value.body, sent) ? 'same' : 'different';
+  const { body, headers } = sameParts(stored.value, sent);
+  return body && headers ? 'same' : 'different';
 }
 
 interface PublishResultsProps {
@@ -59,7 +61,10 @@ export function PublishResults({ stream, answers }: PublishResultsProps) {
           className="flex flex-wrap items-start gap-x-3 gap-y-1 border-b border-line px-3 py-1.5 last:border-b-0"
         >
           <span className="flex min-w-0 grow basis-48 gap-2">
-            <Mark tone={result.ok && (check === null || check === 'same') ? 'ok' : 'warn'} className="mt-1" />
+            <Mark
+              tone={result.ok && !result.value.duplicate && (check === null || check === 'same') ? 'ok' : 'warn'}
+              className="mt-1"
+            />
             <span className="min-w-0 wrap-anywhere">
               {describePublishResult(t, result)}
               {check !== null && <span className="block text-text-2">{t(`messages:again.check.${check}`)}</span>}

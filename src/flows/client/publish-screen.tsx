@@ -128,7 +128,7 @@ function Publisher({
     setSending(true);
     const publication = original === null ? publicationOf(draft) : republicationOf(original, draft);
     const result = await ask('publish', { stream, publication });
-    const check = original !== null && result.ok ? await readBack(ask, stream, result.value, publication.body) : null;
+    const check = original !== null && result.ok ? await readBack(ask, stream, result.value, publication) : null;
     setSending(false);
     setAnswers((before) =>
       [{ number: (before[0]?.number ?? 0) + 1, at: currentTime(), result, check }, ...before].slice(0, maxResultsShown),

@@ -1,7 +1,8 @@
 import type { StreamMessage } from '../../domain/account/queries/messages';
+import { publicationHeaders, type HeaderLines } from '../../domain/account/queries/publish';
 import { matchesStreamSubjects, type PublishDraft } from '../../domain/account/queries/publish-draft';
-import { droppedHeaders, isSameBody, republicationOf, republishWarnings } from '../../domain/account/queries/republish';
-import type { StreamKey } from '../../domain/base/ids';
+import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '../../domain/account/queries/republish';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useConsumers, useStream } from '../../state/use-rows';
 import { KeyValues } from '../../ui/key-values';
 import { formatList } from '../../ui/locale';
@@ -25,12 +26,18 @@ export function RepublishPanel({ stream, message, draft }: RepublishPanelProps) 
     const filters = config?.filterSubjects ?? [];
     return filters.length === 0 || matchesStreamSubjects(filters, draft.subject);
   });
-  const dropped = droppedHeaders(message).map(([name, value]) => shorten(`${name}: ${value}`, 80));
-  const isSame = isSameBody(republicationOf(message, draft).body, message.body);
+  const publication = republicationOf(message, draft);
+  const same = sameParts(message, publication);
+  const [dropped, added] = [
+    droppedHeaders(message),
+    publicationHeaders(streamPlace(stream).name, { ...publication, headers: [] }),
+  ];
   const listOf = (texts: readonly string[]) => shorten(formatList(texts.map(literal), 'comma'), 600);
-  const explained = (text: string, why: string) => (
+  const explained = (headers: HeaderLines, why: string) => (
     <>
-      <bdi className="type-mono wrap-anywhere">{text}</bdi>
+      <bdi className="type-mono wrap-anywhere">
+        {listOf(headers.map(([name, value]) => shorten(`${name}: ${value}`, 80)))}
+      </bdi>
       <p className="type-small text-text-3">{why}</p>
     </>
   );
@@ -44,18 +51,27 @@ export function RepublishPanel({ stream, message, draft }: RepublishPanelProps) 
               label: t('messages:again.consumers'),
               value: listOf(receivers.map(({ name }) => name)) || t('messages:again.noConsumers'),
             },
-            { label: t('messages:body.title'), value: t(isSame ? 'messages:again.same' : 'messages:again.edited') },
+            { label: t('messages:body.title'), value: t(same.body ? 'messages:again.same' : 'messages:again.edited') },
+            ...(same.headers && draft.headers.length === 0
+              ? []
+              : [
+                  {
+                    label: t('messages:again.kept'),
+                    value: t(same.headers ? 'messages:again.sameHeaders' : 'messages:again.edited'),
+                  },
+                ]),
             ...(dropped.length === 0
               ? []
               : [
                   {
                     label: t('messages:again.dropped'),
-                    value: explained(listOf(dropped), t('messages:again.droppedWhy')),
+                    value: explained(dropped, t('messages:again.droppedWhy')),
                   },
                 ]),
-            ...(draft.id === ''
-              ? []
-              : [{ label: t('messages:again.id'), value: explained(literal(draft.id), t('messages:again.idWhy')) }]),
+            {
+              label: t('messages:again.added'),
+              value: explained(added, t(draft.id === '' ? 'messages:again.noId' : 'messages:again.idWhy')),
+            },
           ]}
         />
         {warnings.map((warning) => (

@@ -1,5 +1,5 @@
 import { List, RefreshCw, Search } from 'lucide-react';
-import { useState, type SubmitEvent } from 'react';
+import { useState, type SubmitEvent, type SyntheticEvent } from 'react';
 import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';
@@ -71,7 +71,7 @@ function useTypedFrom(address: string) {
 function SubjectForm({ search, set }: MessagesToolbarProps) {
   const { t } = useTranslation();
   const [text, setText] = useTypedFrom(search.subject);
-  const submit = (event: SubmitEvent) => {
+  const submit = (event: SyntheticEvent) => {
     event.preventDefault();
     set({ subject: text.trim() });
   };
@@ -85,6 +85,8 @@ function SubjectForm({ search, set }: MessagesToolbarProps) {
           placeholder=">"
           value={text}
           onChange={(event) => setText(event.target.value)}
+          // A search must not start on all subjects while this field shows one.
+          onBlur={search.find === 'on' && text.trim() !== search.subject ? submit : undefined}
         />
       </div>
       <Button type="submit" className="h-8">

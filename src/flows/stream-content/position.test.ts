@@ -20,8 +20,29 @@ describe('a typed position', () => {
     expect(positionOf('2026-11-21 01:03', now)).toEqual({ kind: 'time', time: Date.parse('2026-11-21T01:03') });
   });
 
+  it.each([
+    ['2026-11-21', '00:00:00.000', '23:59:59.999'],
+    ['2026-11-21 01:03', '01:03:00.000', '01:03:59.999'],
+    ['2026-11-21 01:03:04', '01:03:04.000', '01:03:04.999'],
+    ['2026-11-21T01:03:04.123456789+09:00', '01:03:04.123+09:00', '01:03:04.123+09:00'],
+  ])('%s spans from %s to %s', (text, ...ends) => {
+    expect([positionOf(text, now, 'first'), positionOf(text, now, 'last')]).toEqual(
+      ends.map((clock) => ({ kind: 'time', time: Date.parse(`2026-11-21T${clock}`) })),
+    );
+  });
+
   it('is invalid otherwise', () => {
-    for (const text of ['', 'yesterday', '-1', '1.5', '12x', '2026-99-99', '123456789012345678901'])
+    for (const text of [
+      '',
+      'yesterday',
+      '-1',
+      '1.5',
+      '12x',
+      '2026-99-99',
+      '2026-02-31',
+      '2026-11-21 25:00',
+      '123456789012345678901',
+    ])
       expect(positionOf(text, now)).toBeNull();
   });
 });

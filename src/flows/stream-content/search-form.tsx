@@ -1,48 +1,54 @@
 import { useState } from 'react';
-import { heldRange, maxSearchTextLength, rangeCost, type RangeArgs } from '../../domain/account/queries/message-search';
-import type { StreamFacts } from '../../domain/account/queries/messages';
+import { maxSearchTextLength, rangeCost, type RangeArgs } from '../../domain/account/queries/message-search';
+import type { SequenceRange, StreamFacts } from '../../domain/account/queries/messages';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { Button } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
 import { TextField } from '../../ui/field';
+import { Message } from '../../ui/message';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { Age } from '../../widgets/age';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { AccountQueryErrorNotice } from './account-query-error';
+import type { RangeSide } from './position';
 import type { SaveRequest } from './save-run';
 import type { SearchRequest } from './search-run';
-import { useRangeEnd } from './use-range-end';
+import type { PageLoadError } from './use-paged';
+import { useRange } from './use-range';
 
 interface SearchFormProps {
   readonly stream: StreamKey;
   readonly filter: string;
   readonly state: StreamFacts;
-  /** Requests the state again, so that an open end includes the latest message. */
-  readonly latestState: () => Promise<StreamFacts>;
+  /** The last request for the state has failed. */
+  readonly isStale: boolean;
   readonly onSearch: (request: SearchRequest) => void;
   readonly onSave: (request: SaveRequest) => void;
 }
 
 /** The text and the range, and how much reading that range takes. */
-export function SearchForm({ stream, filter, state, latestState, onSearch, onSave }: SearchFormProps) {
+export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }: SearchFormProps) {
   const { t } = useTranslation();
   // Not in the address, which ends up in histories, logs and shared links.
   const [text, setText] = useState('');
   const [matchCase, setMatchCase] = useState(false);
-  const ends = { first: useRangeEnd(stream, 'first'), last: useRangeEnd(stream, 'last') };
-  const [first, last] = [ends.first.end, ends.last.end];
-  const rangeIn = (facts: StreamFacts): RangeArgs | null => {
-    const held = first.kind === 'at' && last.kind === 'at' ? heldRange(facts, first.seq, last.seq) : null;
-    return held === null ? null : { ...held, stream, filter };
-  };
+  const { ends, isReversed, isValid, preview, current } = useRange(stream, state);
+  const [starting, setStarting] = useState<'asking' | PageLoadError | null>(null);
   const start = async (run: (range: RangeArgs) => void) => {
-    const latest = rangeIn(await latestState());
-    if (latest !== null) run(latest);
+    if (starting === 'asking') return;
+    setStarting('asking');
+    const range = await current();
+    setStarting(range.ok ? null : range.error);
+    if (range.ok && range.value !== null) run({ ...range.value, stream, filter });
   };
-  const range = rangeIn(state);
   const isTooLong = text.length > maxSearchTextLength;
-  const canSearch = range !== null && text !== '' && !isTooLong;
-  const failed = [first, last].find((end) => end.kind === 'failed');
-  const isKnown = [first, last].every(({ kind }) => kind === 'at' || kind === 'beyond');
+  const canRead = isValid && !(preview?.ok === true && preview.value === null);
+  const canSearch = canRead && text !== '' && !isTooLong;
+  const problem = starting === 'asking' ? null : (starting ?? (preview?.ok === false ? preview.error : null));
+  const errorOf = (side: RangeSide) => {
+    if (ends[side].isInvalid) return t('messages:badPosition');
+    return side === 'last' && isReversed ? t('messages:find.reversed') : undefined;
+  };
   return (
     <form
       aria-label={t('messages:find.open')}
@@ -68,7 +74,7 @@ export function SearchForm({ stream, filter, state, latestState, onSearch, onSav
             label={t(`messages:find.${side}`)}
             placeholder={t('messages:goToHint')}
             value={ends[side].text}
-            error={ends[side].end.kind === 'invalid' ? t('messages:badPosition') : undefined}
+            error={errorOf(side)}
             onChange={(event) => ends[side].type(event.target.value)}
           />
         ))}
@@ -78,24 +84,26 @@ export function SearchForm({ stream, filter, state, latestState, onSearch, onSav
           {t('messages:find.start')}
         </Button>
         <CheckField label={t('messages:find.matchCase')} checked={matchCase} onChecked={setMatchCase} />
-        <Button
-          disabled={range === null}
-          onClick={() => void start((latest) => onSave({ range: latest, search: null }))}
-        >
+        <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
           {t('messages:save.range')}
         </Button>
         <p className="type-small text-text-2" data-testid="range-cost">
-          {isKnown && describeCost(t, state, range)}
+          {starting === 'asking'
+            ? t('messages:find.starting')
+            : preview?.ok === true && describeCost(t, state, preview.value)}
         </p>
       </div>
-      {failed !== undefined && (
-        <AccountQueryErrorNotice problem={failed.problem} account={streamPlace(stream).account} />
+      {isStale && (
+        <p className="type-small text-warn-ink">
+          <Message id="messages:find.stale" elements={{ age: <Age at={state.asOf} ago /> }} />
+        </p>
       )}
+      {problem !== null && <AccountQueryErrorNotice problem={problem} account={streamPlace(stream).account} />}
     </form>
   );
 }
 
-function describeCost(t: Translate, state: StreamFacts, range: RangeArgs | null): string {
+function describeCost(t: Translate, state: StreamFacts, range: SequenceRange | null): string {
   if (range === null) return t('messages:find.emptyRange');
   const { messages, bytes } = rangeCost(state, range);
   return t('messages:find.cost', {

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { streamPlace } from '../../domain/base/ids';
-import { useAccountQueryWithLast, useRunAccountQuery } from '../../state/use-account-query';
+import { useAccountQueryWithLast } from '../../state/use-account-query';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { AccountQueryErrorNotice } from './account-query-error';
@@ -8,6 +8,7 @@ import { MessagePanes, type MessagesPartProps } from './message-panes';
 import { SaveRun, type SaveRequest } from './save-run';
 import { SearchForm } from './search-form';
 import { SearchRun, type SearchRequest } from './search-run';
+import { onlyState } from './use-range';
 
 /** How often the stream's state is requested for the estimate (ms). */
 const refreshIntervalMs = 5000;
@@ -15,11 +16,8 @@ const refreshIntervalMs = 5000;
 /** Searches a range of messages, and saves the range or the matches. */
 export function SearchView(common: MessagesPartProps) {
   const { t } = useTranslation();
-  const ask = useRunAccountQuery();
   const { stream, search, set } = common;
-  // A page beyond the last sequence has the stream's state and no messages.
-  const onlyState = { stream, order: 'oldest', from: Number.MAX_SAFE_INTEGER, filter: '', limit: 0 } as const;
-  const { answer, told } = useAccountQueryWithLast('messagePage', onlyState, { every: refreshIntervalMs });
+  const { answer, told } = useAccountQueryWithLast('messagePage', onlyState(stream), { every: refreshIntervalMs });
   const [searching, startSearch] = useLatest<SearchRequest>();
   const [saving, onSave] = useLatest<SaveRequest>();
   if (told === null) {
@@ -30,10 +28,6 @@ export function SearchView(common: MessagesPartProps) {
     );
   }
   const { state } = told.value;
-  const latestState = async () => {
-    const latest = await ask('messagePage', onlyState);
-    return latest.ok ? latest.value.state : state;
-  };
   const onSearch = (request: SearchRequest) => {
     set({ message: '' });
     startSearch(request);
@@ -41,7 +35,7 @@ export function SearchView(common: MessagesPartProps) {
   return (
     <>
       <div className={searching === null || search.message === '' ? 'contents' : 'hidden @5xl:contents'}>
-        <SearchForm {...{ stream, state, latestState, onSearch, onSave }} filter={search.subject} />
+        <SearchForm {...{ stream, state, onSearch, onSave }} isStale={answer?.ok === false} filter={search.subject} />
       </div>
       {saving !== null && <SaveRun key={`save ${String(saving.number)}`} {...saving.request} />}
       {searching !== null && (

@@ -101,6 +101,9 @@ export default {
       'Reads up to {{count}} message, about {{bytes}}, in sequences {{first}} to {{last}}. Nothing is consumed.',
     cost_other:
       'Reads up to {{count}} messages, about {{bytes}}, in sequences {{first}} to {{last}}. Nothing is consumed.',
+    reversed: 'The range ends before it starts.',
+    stale: 'The stream’s state cannot be refreshed. It was last reported {{age}}.',
+    starting: 'Looking up the range…',
     emptyRange: 'The stream has no messages in this range.',
     running_one: 'Searching for “{{text}}”: {{count}} match so far',
     running_other: 'Searching for “{{text}}”: {{count}} matches so far',
@@ -144,10 +147,14 @@ export default {
     open: 'Edit and publish again…',
     same: 'Unchanged, byte for byte',
     edited: 'Edited',
+    kept: 'Headers kept',
+    sameHeaders: 'Same values, in the same order',
     malformed: 'The message’s headers are malformed, so all of them are left out.',
+    respelled: 'The stored headers have a status or unusual spacing. They are sent as plain “Name: value” lines.',
     check: {
-      same: 'Read back: the stored body is the one that was sent.',
-      different: 'Read back: the stored body differs from the one that was sent.',
+      same: 'Read back: the body and headers are stored as they were sent.',
+      different: 'Read back: the stored body or headers differ from what was sent.',
+      duplicate: 'No consumer gets it again. To store it once more, change the message ID.',
       gone: 'It is no longer in the stream. It may have been consumed, or no consumer was interested in it.',
       unknown: 'It could not be read back.',
     },
@@ -159,7 +166,8 @@ export default {
     dropped: 'Headers left out',
     droppedWhy:
       'The server would act on them again: it would drop the message as a duplicate, reject it or remove others.',
-    id: 'New message ID',
+    added: 'Headers added',
+    noId: 'Without a message ID, every attempt stores another message.',
     idWhy: 'With this ID, a second attempt within the duplicate window stores nothing.',
     displaces:
       'This stream limits messages per subject. The old message becomes the subject’s latest and may displace a newer one.',

@@ -6,10 +6,10 @@ import { messageLine, summaryLine, type SavedSearch } from './message-lines';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const timeText = '2026-11-21T01:03:04.123456789Z';
 const lineOf = (body: Uint8Array, block = '') =>
-  messageLine(
-    { seq: 2n ** 63n + 1n, subject: 'a', time: serverMs(0), timeText, headers: readHeaderBlock(bytes(block)), body },
-    bytes(block),
-  );
+  messageLine({
+    ...{ seq: 2n ** 63n + 1n, subject: 'a', time: serverMs(0), timeText, body },
+    ...{ headers: readHeaderBlock(bytes(block)), headerBlock: bytes(block) },
+  });
 
 it('keeps a large sequence, nanoseconds, repeated headers and every character, on one line', () => {
   const body = '\ufeffa\r\nb\u2028';

@@ -6,8 +6,8 @@ import type { SequenceRange, StreamMessage } from './messages';
 export const maxSavedBytes = 1024 * 1024 * 1024;
 
 /** A message as one line of JSON, from which its bytes can be recovered. The format is public: docs/files.md. */
-export function messageLine(message: Omit<StreamMessage, 'opened'>, headerBlock: Uint8Array): string {
-  const { seq, timeText, subject, headers, body } = message;
+export function messageLine(message: Omit<StreamMessage, 'opened'>): string {
+  const { seq, timeText, subject, headers, headerBlock, body } = message;
   const fields = headers.kind === 'read' ? headers.fields : [];
   const usualBlock = `NATS/1.0\r\n${fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
   const isUsual = fields.length === 0 ? headerBlock.length === 0 : textOf(headerBlock) === usualBlock;

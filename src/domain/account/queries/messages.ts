@@ -75,6 +75,8 @@ export interface StreamMessage {
   /** The server's timestamp text, to the nanosecond. */
   readonly timeText: string;
   readonly headers: MessageHeaders;
+  /** The headers as stored. Empty if the message has none. */
+  readonly headerBlock: Uint8Array;
   readonly body: Uint8Array;
   /** The decompressed body, if its first bytes identify a compression format. */
   readonly opened: DecompressedBody | null;

@@ -101,7 +101,7 @@ export function publicationHeaders(stream: string, publication: Omit<Publication
   const { headers, id, lastSequence, lastSubjectSequence, ttl } = publication;
   const own: readonly (readonly [string, string | null])[] = [
     ['Nats-Expected-Stream', stream],
-    ['Nats-Msg-Id', id],
+    ['Nats-Msg-Id', id?.trim() ?? null],
     ['Nats-Expected-Last-Sequence', lastSequence === null ? null : String(lastSequence)],
     ['Nats-Expected-Last-Subject-Sequence', lastSubjectSequence === null ? null : String(lastSubjectSequence)],
     ['Nats-TTL', ttl === null || ttl === 'never' ? ttl : `${ttl}s`],

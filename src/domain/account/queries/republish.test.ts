@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { readHeaderBlock } from '../../../wire/ops/stored-message';
 import { streamConfig } from '../../../wire/stream';
 import { serverMs } from '../../base/time';
 import type { StreamMessage } from './messages';
@@ -8,6 +9,7 @@ import {
   republicationOf,
   republishRefusal,
   republishWarnings,
+  sameParts,
   withEditedId,
 } from './republish';
 
@@ -18,11 +20,12 @@ const message = (
   rest: Partial<StreamMessage> = {},
 ): StreamMessage => ({
   ...{ seq: 7, subject: 'jobs.mail', time: serverMs(5), timeText: '', body, opened: null },
-  headers: { kind: 'read', fields },
+  ...withBlock(`NATS/1.0\r\n${fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`),
   ...rest,
 });
 
 const bytes = (text: string) => new TextEncoder().encode(text);
+const withBlock = (block: string) => ({ headers: readHeaderBlock(bytes(block)), headerBlock: bytes(block) });
 const sent = (stored: StreamMessage, change: object = {}) =>
   republicationOf(stored, { ...draftFrom(stored, 'f'), ...change });
 
@@ -30,10 +33,34 @@ describe('a message that is published again', () => {
   it('keeps its bytes and own headers, but none that the server acts on', () => {
     const names = ['Nats-Msg-Id', 'Nats-Expected-Last-Sequence', 'Nats-Rollup', 'Nats-TTL', 'nats-batch-id'];
     const orders = names.map((name) => [name, '1'] as const);
-    const own = [['X-Trace', 'a'] as const, ['X-Trace', 'b'] as const];
+    const own = [['X-Trace', ' a\t'] as const, ['Empty', ''] as const, ['X-Trace', '\u00a0b '] as const];
     const stored = message([...orders, ...own]);
     expect(sent(stored)).toMatchObject({ subject: 'jobs.mail', body, headers: own, id: 'again-7-5', ttl: null });
     expect(droppedHeaders(stored)).toEqual(orders);
+    expect(republishWarnings(stored, config())).toEqual([]);
+  });
+
+  it('does not turn a header that the server ignored into one that it acts on', () => {
+    expect(sent(message([[' Nats-Rollup', 'all']])).headers).toEqual([]);
+  });
+
+  it.each(['NATS/1.0\r\nA:1', 'NATS/1.0\r\nA : 1', 'NATS/1.0 503\r\nA: 1'])('warns that %j is respelled', (lines) => {
+    const stored = message([], withBlock(`${lines}\r\n\r\n`));
+    expect([sent(stored).headers, republishWarnings(stored, config())]).toEqual([[['A', '1']], ['respelled']]);
+  });
+
+  it('tells an edit of the body from one of the headers, down to a space', () => {
+    const stored = message(
+      [
+        ['A', '1 '],
+        ['Nats-Msg-Id', 'old'],
+      ],
+      { body: bytes('x') },
+    );
+    const same = (change: object) => sameParts(stored, sent(stored, change));
+    expect(same({})).toEqual({ body: true, headers: true });
+    expect(same({ body: 'y' })).toEqual({ body: false, headers: true });
+    expect(same({ headers: [{ name: 'A', value: '1' }] })).toEqual({ body: true, headers: false });
   });
 
   it.each(['\ufeffa\r\nb\r\n', 'a\rb\nc\r\n', ''])('is the same bytes if the text %j is not edited', (text) => {

@@ -21,7 +21,7 @@ export function draftFrom(message: StreamMessage, fileName: string): PublishDraf
     subject,
     body: text === null ? '' : asInTextArea(text),
     file: text === null ? { name: fileName, size: body.length, content: ok(body) } : null,
-    headers: fieldsOf(message).flatMap(([name, value]) => (isOrder(name) ? [] : [{ name, value }])),
+    headers: ownHeaders(message).map(([name, value]) => ({ name, value })),
     id: firstId(message),
   };
 }
@@ -47,7 +47,7 @@ export function republicationOf(message: StreamMessage, draft: PublishDraft): Pu
 }
 
 export function droppedHeaders(message: StreamMessage): HeaderLines {
-  return fieldsOf(message).filter(([name]) => isOrder(name));
+  return linesOf(message).filter(isOrder).map(pairOf);
 }
 
 export function republishRefusal(config: ReportedStreamConfig | null, subject: string) {
@@ -56,21 +56,51 @@ export function republishRefusal(config: ReportedStreamConfig | null, subject: s
   return matchesStreamSubjects(config.subjects, subject) ? null : 'subject';
 }
 
-export function republishWarnings({ headers }: StreamMessage, config: ReportedStreamConfig | null) {
+export function republishWarnings(message: StreamMessage, config: ReportedStreamConfig | null) {
   return [
-    ...(headers.kind === 'read' ? [] : (['malformed'] as const)),
+    ...(message.headers.kind === 'read' ? [] : (['malformed'] as const)),
+    ...(isRespelled(message) ? (['respelled'] as const) : []),
     ...(config === null || config.maxMessagesPerSubject === 'unlimited' ? [] : (['displaces'] as const)),
     ...(config?.other['subject_transform'] == null ? [] : (['transformed'] as const)),
   ];
 }
 
-export function isSameBody(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, index) => byte === b[index]);
+/** What a publication has in common with a stored message. The `Nats-` headers are not compared. */
+export function sameParts(message: StreamMessage, { body, headers }: Publication) {
+  const sent = headers.map(lineOf).filter((line) => !isOrder(line));
+  return { body: isSameList(message.body, body), headers: isSameList(ownHeaders(message).map(lineOf), sent) };
+}
+
+function isSameList<T>(a: ArrayLike<T>, b: ArrayLike<T>): boolean {
+  if (a.length !== b.length) return false;
+  for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;
+  return true;
+}
+
+/** Headers are sent as `NATS/1.0` and lines of `Name: value`. Not every publisher writes them so. */
+function isRespelled(message: StreamMessage): boolean {
+  if (message.headers.kind !== 'read' || message.headerBlock.length === 0) return false;
+  const hasStatus = textOf(message.headerBlock)?.startsWith('NATS/1.0\r\n') !== true;
+  return hasStatus || linesOf(message).some((line) => !isOrder(line) && lineOf(pairOf(line)) !== line);
+}
+
+/** From the stored bytes, because the parsed fields have lost the spaces around their values. */
+function linesOf({ headers, headerBlock }: StreamMessage): readonly string[] {
+  return headers.kind === 'read' ? (textOf(headerBlock) ?? '').split('\r\n').slice(1, -2) : [];
+}
+
+function pairOf(line: string): HeaderLines[number] {
+  const colon = line.indexOf(':');
+  return [line.slice(0, colon).trim(), line.slice(colon + 1).replace(/^ /, '')];
 }
 
 const firstId = ({ seq, time }: StreamMessage) => `again-${String(seq)}-${String(time)}`;
-const fieldsOf = ({ headers }: StreamMessage) => (headers.kind === 'read' ? headers.fields : []);
-const isOrder = (header: string) => header.toLowerCase().startsWith('nats-');
+const lineOf = ([name, value]: HeaderLines[number]) => `${name}: ${value}`;
+const isOrder = (line: string) => /^\s*nats-/i.test(line);
+const ownHeaders = (message: StreamMessage) =>
+  linesOf(message)
+    .filter((line) => !isOrder(line))
+    .map(pairOf);
 const asInTextArea = (text: string) => text.replace(/\r\n?/g, '\n');
 
 function editableText(body: Uint8Array): string | null {
