@@ -18,7 +18,9 @@ test('cells can be reached, explained and linked with the keyboard alone, includ
   await page.keyboard.press('p');
   await expect(page).toHaveURL(/#\/c\/C1\/placement/);
   const grid = page.getByTestId('placement-matrix');
-  await grid.focus();
+  await expect(grid).toBeVisible();
+  await page.keyboard.press('j');
+  await expect(grid).toBeFocused();
   await page.keyboard.press('ArrowDown');
   const said = page.getByTestId('placement-explanation');
   await expect(said).toHaveAttribute('data-server', 'n1');
@@ -57,6 +59,10 @@ test('cells can be reached, explained and linked with the keyboard alone, includ
   await expect(said).toHaveAttribute('data-server', 'n5');
   await page.getByTestId('consequence-bar').getByRole('link', { name: 'Open failure impact' }).click();
   await expect(page.getByTestId('what-if')).toHaveAttribute('data-servers', 'n5');
+  const affected = page.getByTestId('what-if-streams').getByTestId('stream-row').first();
+  await expect(affected).toBeVisible();
+  await page.keyboard.press('j');
+  await expect(affected).toBeFocused();
 });
 
 test('PNG and CSV exports contain all rows, and names cannot become formulas', async ({ page, start }) => {

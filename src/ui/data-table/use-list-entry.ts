@@ -21,7 +21,9 @@ export function useListEntry(grid: RefObject<HTMLElement | null>, isSettled: boo
   useEffect(() => {
     if (origin === null || !isSettled) return;
     const rows = [...(grid.current?.querySelectorAll<HTMLElement>('[data-index]') ?? [])];
-    if (document.activeElement === origin.element) (rows.find(({ tabIndex }) => tabIndex === 0) ?? rows[0])?.focus();
+    // A grid that is drawn takes the focus itself.
+    const entry = rows.find(({ tabIndex }) => tabIndex === 0) ?? rows[0] ?? grid.current;
+    if (document.activeElement === origin.element) entry?.focus();
     queueMicrotask(() => setOrigin(null));
   }, [grid, origin, isSettled]);
 }
@@ -37,7 +39,7 @@ function asksForList(event: KeyboardEvent): boolean {
 
 /** The list that has or follows the focus, else the first. An open dialog hides the lists behind it. */
 function nextList(): Element | undefined {
-  const lists = [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('[data-list]')];
+  const lists = [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('[role=grid][data-list]')];
   const focused = document.activeElement ?? document.body;
   const follows = (list: Element) => (focused.compareDocumentPosition(list) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
   return lists.find((list) => list.contains(focused) || follows(list)) ?? lists[0];

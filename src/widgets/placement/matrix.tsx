@@ -14,6 +14,7 @@ import type { Grouping, RowGroup } from '../../domain/cluster/placement/arrange'
 import type { PlacementColumn } from '../../domain/cluster/placement/columns';
 import type { Heat, RateOf } from '../../domain/cluster/placement/heat';
 import type { ColumnTotals, Measure } from '../../domain/cluster/placement/totals';
+import { useListEntry } from '../../ui/data-table/use-list-entry';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../literal';
 import { widthInCharacters } from '../text-width';
@@ -90,6 +91,8 @@ export function Matrix(props: MatrixProps) {
   const { groups, group, columns, expanded, heat, maxHeat: maxValue, rateOf, zoom, selected, chosen, pointing } = props;
   const { t } = useTranslation();
   const scroller = useRef<HTMLDivElement>(null);
+  const grid = useRef<HTMLDivElement>(null);
+  useListEntry(grid, true);
   const canvas = useRef<HTMLCanvasElement>(null);
   const drawing = useRef<MatrixDrawing | null>(null);
   const anchor = useRef<{ readonly line: number; readonly y: number } | null>(null);
@@ -266,7 +269,9 @@ export function Matrix(props: MatrixProps) {
           <MatrixHead geometry={geometry} columns={columns} chosen={chosen} onChoose={props.onChoose} />
         </div>
         <div
+          ref={grid}
           role="grid"
+          data-list=""
           tabIndex={0}
           aria-label={props.label}
           aria-description={t('placement:keys')}
