@@ -82,6 +82,16 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           <X size={16} aria-hidden />
         </IconButton>
       </header>
+      {/* Tab reaches these buttons first, and not after every link and command of a long guide. */}
+      {incident && (
+        <footer className="relative order-last flex flex-wrap gap-2 border-t border-line px-5 py-3 wrap-anywhere">
+          {incident.phase !== 'resolved' && incident.triage !== null && (
+            <p className="w-full text-text-2">{triageText(t, incident.triage)}</p>
+          )}
+          <CopySummary incident={incident} isLive={isLive} />
+          {incident.phase !== 'resolved' && TriageActions !== undefined && <TriageActions incident={incident} />}
+        </footer>
+      )}
       {incident && <RepairStatus incident={incident} />}
       <div
         tabIndex={0}
@@ -93,15 +103,6 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           <p>{t('incidents:gone.body')}</p>
         )}
       </div>
-      {incident && (
-        <footer className="relative flex flex-wrap gap-2 border-t border-line px-5 py-3 wrap-anywhere">
-          {incident.phase !== 'resolved' && incident.triage !== null && (
-            <p className="w-full text-text-2">{triageText(t, incident.triage)}</p>
-          )}
-          <CopySummary incident={incident} isLive={isLive} />
-          {incident.phase !== 'resolved' && TriageActions !== undefined && <TriageActions incident={incident} />}
-        </footer>
-      )}
     </aside>
   );
 }
