@@ -39,7 +39,7 @@ test('a list is entered, filtered, sorted and saved as a view with the keyboard 
   await expect(rows).toHaveCount(1);
   await expect(rows).toBeFocused();
   const view = page.url();
-  await page.getByRole('button', { name: 'Views' }).press('Enter');
+  await page.keyboard.press('v');
   await expect(page.getByLabel('Name for this page')).toBeFocused();
   await page.keyboard.type('Third <b>\n');
   await expect(page.getByRole('dialog').getByRole('link')).toContainText('Third <b>');

@@ -22,6 +22,13 @@ test('the menu works by keyboard, and an address opens the same plan', async ({ 
   await page.keyboard.press('Escape');
   await expect(actionsButton(page)).toBeFocused();
 
+  const replicas = page
+    .getByRole('navigation', { name: 'Stream', exact: true })
+    .getByRole('link', { name: 'Replicas' });
+  await replicas.press('Enter');
+  await expect(replicas).toHaveAttribute('aria-current', 'page');
+  await expect(replicas).toBeFocused();
+
   await goTo(page, `${orders}?action=delete`);
   await expect(dialog.getByRole('heading', { level: 2 })).toHaveText('Delete stream: ORDERS');
   await page.keyboard.press('Escape');

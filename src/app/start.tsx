@@ -9,6 +9,7 @@ import { EngineProvider } from '../state/engine-context';
 import { engineHome } from '../state/engine-home';
 import { readInstallation } from '../state/installation';
 import { workerSpawner } from '../state/spawn-worker';
+import { keepFocus } from '../ui/keep-focus';
 import { Connect, loadDemo } from './connect';
 import { fetchFirstRows, loadFirstScreen, skipRedirect } from './first-screen';
 import { Gate } from './gate';
@@ -43,6 +44,7 @@ export async function start(engineUrl: string, shell: ReactNode, user: WantedUse
 export function render(client: EngineClient, content: ReactNode): void {
   const root = document.getElementById('root');
   invariant(root !== null, 'every document has a root');
+  keepFocus();
   createRoot(root).render(
     <StrictMode>
       <EngineProvider client={client}>{content}</EngineProvider>

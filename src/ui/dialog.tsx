@@ -73,7 +73,7 @@ export function Dialog(props: DialogProps) {
         if (isBeside && !holdsText) onClose();
       }}
       className={clsx(
-        'max-h-[calc(var(--band,100dvh)-2rem)] max-w-full overflow-hidden border-line-strong bg-panel text-text shadow-overlay backdrop:bg-scrim',
+        'max-h-[calc(var(--band,100dvh)-2rem)] max-w-full overflow-hidden border-line-strong bg-panel text-text shadow-overlay backdrop:bg-scrim focus-visible:focus-ring-inset',
         places[place],
       )}
     >
@@ -101,7 +101,11 @@ export function Dialog(props: DialogProps) {
             </IconButton>
           )}
         </header>
-        <div className={clsx('min-h-0 flex-1 overflow-y-auto', !bare && 'p-4')}>
+        {/* It may hold only text, and must scroll by keyboard all the same. */}
+        <div
+          tabIndex={bare ? undefined : 0}
+          className={clsx('min-h-0 flex-1 overflow-y-auto focus-visible:focus-ring-inset', !bare && 'p-4')}
+        >
           <TableHostContext value={host}>{children}</TableHostContext>
         </div>
         {actions !== undefined && (

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { ChevronDown } from 'lucide-react';
-import type { KeyboardEvent } from 'react';
+import type { FocusEvent, KeyboardEvent } from 'react';
 import { Button } from './button';
 import { Popover } from './popover';
 
@@ -47,6 +47,9 @@ function Group({ group, close }: { readonly group: MenuGroup; readonly close: ()
   const shared = {
     role: 'menuitem',
     tabIndex: -1,
+    // A menu that scrolls needs one tab stop.
+    onFocus: ({ currentTarget }: FocusEvent<HTMLElement>) => currentTarget.setAttribute('tabindex', '0'),
+    onBlur: ({ currentTarget }: FocusEvent<HTMLElement>) => currentTarget.setAttribute('tabindex', '-1'),
     className: clsx(
       'flex min-h-7 w-full items-center rounded-control px-2 text-left no-underline hover:bg-raised focus:bg-raised',
       'focus-visible:focus-ring-inset pointer-coarse:min-h-10',

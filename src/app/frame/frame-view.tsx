@@ -4,6 +4,7 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { invariant } from '../../lib/invariant';
 import type { EmbedError } from '../../sdk/protocol';
+import { keepFocus } from '../../ui/keep-focus';
 import { translate } from '../../ui/translator';
 import { FrameRoot, type FrameRootProps } from './frame-root';
 import { errorOf, type ProblemCode, type ProblemSource } from './problems';
@@ -22,6 +23,7 @@ export class FrameView {
   constructor(tell: (error: EmbedError) => void) {
     const element = document.getElementById('root');
     invariant(element !== null, 'every document has a root');
+    keepFocus();
     this.#root = createRoot(element);
     this.#tell = tell;
     this.#draw({});

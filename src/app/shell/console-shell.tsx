@@ -43,8 +43,10 @@ export function ConsoleShell() {
   const onHelp = useCallback(() => {
     setOverlay('help');
   }, []);
-  const onViews = () => setOverlay('views');
-  useShortcuts({ cluster, destinations: useScreens().destinations, onPalette, onHelp, typed });
+  const onViews = useCallback(() => {
+    setOverlay('views');
+  }, []);
+  useShortcuts({ cluster, destinations: useScreens().destinations, onPalette, onHelp, onViews, typed });
   useTabStatus();
   useRouteAnnouncer();
   return (
@@ -60,10 +62,11 @@ export function ConsoleShell() {
       <div className="flex min-w-0 flex-1 flex-col">
         <TopBar onJump={onPalette} onViews={onViews} />
         <Banners controls />
+        {/* Its ring is only for keyboard users: browsers would also draw it after the sign-in form is removed. */}
         <main
           id="content"
           tabIndex={0}
-          className="min-h-0 flex-1 overflow-y-auto outline-none not-data-quiet:focus-visible:focus-ring-inset"
+          className="min-h-0 flex-1 overflow-y-auto outline-none in-data-by-key:focus-visible:focus-ring-inset"
         >
           <Content />
         </main>

@@ -11,6 +11,7 @@ export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
   const rows: readonly (readonly [keys: readonly string[], text: string])[] = [
     ...destinations.map(({ key, screen }) => [['g', key], withLabel(t('shell:shortcuts.go'), nameOf(screen))] as const),
     [['Ctrl', 'K'], t('shell:shortcuts.palette')],
+    [['v'], t('shell:shortcuts.views')],
     [['/'], t('shell:shortcuts.filter')],
     [['j', 'k'], t('shell:shortcuts.rows')],
     [['Enter'], t('shell:shortcuts.open')],

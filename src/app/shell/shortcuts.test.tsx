@@ -6,8 +6,9 @@ import { useShortcuts } from './shortcuts';
 
 const onPalette = vi.fn<() => void>();
 const onHelp = vi.fn<() => void>();
+const onViews = vi.fn<() => void>();
 const typed = { current: '' };
-const listen = () => renderHook(() => useShortcuts({ cluster: 'C1', destinations, onPalette, onHelp, typed }));
+const listen = () => renderHook(() => useShortcuts({ cluster: 'C1', destinations, onPalette, onHelp, onViews, typed }));
 const press = (key: string, more: object = {}) => fireEvent.keyDown(document.body, { key, ...more });
 const type = (text: string) => {
   for (const key of text) press(key);
@@ -59,6 +60,14 @@ describe('keys typed after Ctrl-K', () => {
     press('?');
     expect(onHelp).toHaveBeenCalledOnce();
   });
+});
+
+it('v opens the saved views, unless it follows g', () => {
+  listen();
+  type('gv');
+  expect(onViews).not.toHaveBeenCalled();
+  press('v');
+  expect(onViews).toHaveBeenCalledOnce();
 });
 
 it('shortcuts are ignored while typing in a field', () => {

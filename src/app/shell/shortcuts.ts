@@ -9,6 +9,7 @@ export interface ShortcutActions {
   /** Buffers what is typed after Ctrl-K while the palette is still loading. */
   readonly typed: { current: string };
   readonly onHelp: () => void;
+  readonly onViews: () => void;
 }
 
 /** How long `g` waits for the next key, in ms. */
@@ -17,7 +18,7 @@ const chordTimeoutMs = 1200;
 const paletteBufferMs = 3000;
 
 /** Global keyboard shortcuts. None of them changes the cluster. */
-export function useShortcuts({ cluster, destinations, onPalette, onHelp, typed }: ShortcutActions): void {
+export function useShortcuts({ cluster, destinations, onPalette, onHelp, onViews, typed }: ShortcutActions): void {
   useEffect(() => {
     let pressedG = -Infinity;
     let pressedK = -Infinity;
@@ -48,11 +49,15 @@ export function useShortcuts({ cluster, destinations, onPalette, onHelp, typed }
         if (item === undefined) return;
         event.preventDefault();
         location.assign(item.href(cluster));
+      } else if (event.key === 'v') {
+        // Or it would be the first letter of the view's name.
+        event.preventDefault();
+        onViews();
       }
     };
     document.addEventListener('keydown', onKey);
     return () => {
       document.removeEventListener('keydown', onKey);
     };
-  }, [cluster, destinations, onPalette, onHelp, typed]);
+  }, [cluster, destinations, onPalette, onHelp, onViews, typed]);
 }

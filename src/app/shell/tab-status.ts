@@ -1,8 +1,9 @@
 import { useLocation } from '@tanstack/react-router';
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { useContextLabel } from '../../state/served-cluster';
 import { useTenant } from '../../state/use-tenant';
+import { isByKey } from '../../ui/keep-focus';
 import { joinFacts } from '../../ui/locale';
 import { offerFocus } from '../../ui/offer-focus';
 import { useTranslation } from '../../ui/translate';
@@ -43,27 +44,8 @@ function showInTab(title: string, mark: HealthMark): void {
   if (icon !== null) icon.href = `./favicon-${mark}.svg`;
 }
 
-/**
- * After navigation, announces the new title and moves focus to the content. The focus ring is only for keyboard users:
- * browsers also draw it when the previously focused element, such as the sign-in form, is removed.
- */
+/** After navigation, announces the new title and moves the focus to the content. It stays on a tab chosen by key. */
 export function useRouteAnnouncer(): void {
-  const byKey = useRef(false);
-  useEffect(() => {
-    const onKey = () => {
-      byKey.current = true;
-      document.getElementById('content')?.removeAttribute('data-quiet');
-    };
-    const onPointer = () => {
-      byKey.current = false;
-    };
-    document.addEventListener('keydown', onKey, true);
-    document.addEventListener('pointerdown', onPointer, true);
-    return () => {
-      document.removeEventListener('keydown', onKey, true);
-      document.removeEventListener('pointerdown', onPointer, true);
-    };
-  }, []);
   const pathname = useLocation({ select: (location) => location.pathname });
   useEffect(() => {
     const main = document.getElementById('content');
@@ -74,7 +56,8 @@ export function useRouteAnnouncer(): void {
     // The browser announces the first page itself.
     if (first) return;
     announcer.textContent = document.title;
-    main?.toggleAttribute('data-quiet', !byKey.current);
+    const tab = main?.querySelector<HTMLAnchorElement>('nav a:focus');
+    if (isByKey() && tab?.href === location.href) return;
     offerFocus(main, { preventScroll: true });
     main?.scrollTo({ top: 0 });
   }, [pathname]);

@@ -131,6 +131,7 @@ export default {
     title: 'Keyboard shortcuts',
     go: 'Go to',
     palette: 'Jump to a page, a name or an action',
+    views: 'Save or open a view',
     filter: 'Filter the list',
     rows: 'Enter the list, and move between rows',
     open: 'Open the row',

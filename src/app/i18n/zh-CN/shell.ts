@@ -124,6 +124,7 @@ export default {
     title: '键盘快捷键',
     go: '前往',
     palette: '跳转到页面、名称或操作',
+    views: '保存或打开视图',
     filter: '筛选列表',
     rows: '进入列表并在行间移动',
     open: '打开当前行',
