@@ -84,7 +84,7 @@ test('messages are listed, located, filtered and read; deleted ranges and new me
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Oldest first' }).click();
   await expect(row(page).first()).toContainText('40');
-  await page.getByLabel('Subject (* and > allowed)').fill('log.eu.7');
+  await page.keyboard.type('/log.eu.7');
   await page.keyboard.press('Enter');
   await expect(row(page).first()).toContainText('log.eu.7');
   await expect(page.getByTestId('listed')).toHaveText('10 messages');

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import {
   useId,
-  type InputHTMLAttributes,
+  type ComponentProps,
   type ReactNode,
   type SelectHTMLAttributes,
   type TextareaHTMLAttributes,
@@ -72,7 +72,7 @@ export function TextField({
   configKey,
   mono,
   ...rest
-}: FieldInputProps<InputHTMLAttributes<HTMLInputElement>>) {
+}: FieldInputProps<ComponentProps<'input'>>) {
   return (
     <Field {...{ label, hint, error, labelHidden, configKey }}>
       {(wiring) => (

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
-import { useEffect, useRef } from 'react';
-import { isTyping } from './keys';
+import { useRef } from 'react';
 import { Kbd } from './kbd';
+import { useFilterKey } from './use-filter-key';
 
 export interface FilterFieldProps {
   readonly label: string;
@@ -12,17 +12,7 @@ export interface FilterFieldProps {
 /** Filters a list. `/` focuses it from anywhere on the page; Enter goes on to the list, Escape clears it. */
 export function FilterField({ label, value, onValue }: FilterFieldProps) {
   const input = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    const focus = (event: KeyboardEvent) => {
-      if (event.key !== '/' || event.defaultPrevented || event.ctrlKey || event.metaKey || isTyping(event)) return;
-      event.preventDefault();
-      input.current?.select();
-    };
-    document.addEventListener('keydown', focus);
-    return () => {
-      document.removeEventListener('keydown', focus);
-    };
-  }, []);
+  useFilterKey(input);
   return (
     <div className="relative flex w-56 max-w-full items-center">
       <Search size={14} aria-hidden className="pointer-events-none absolute left-2 text-text-3" />

@@ -1,9 +1,10 @@
 import { List, RefreshCw, Search } from 'lucide-react';
-import { useState, type SubmitEvent, type SyntheticEvent } from 'react';
+import { useRef, useState, type SubmitEvent, type SyntheticEvent } from 'react';
 import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
+import { useFilterKey } from '../../ui/use-filter-key';
 import { currentTime } from '../../ui/use-now';
 import type { MessagesSearch } from './messages-search-params';
 import { positionOf } from './position';
@@ -71,6 +72,8 @@ function useTypedFrom(address: string) {
 function SubjectForm({ search, set }: MessagesToolbarProps) {
   const { t } = useTranslation();
   const [text, setText] = useTypedFrom(search.subject);
+  const input = useRef<HTMLInputElement>(null);
+  useFilterKey(input);
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
     set({ subject: text.trim() });
@@ -79,6 +82,7 @@ function SubjectForm({ search, set }: MessagesToolbarProps) {
     <form onSubmit={submit} className="flex w-80 max-w-full items-end gap-2">
       <div className="min-w-0 flex-1">
         <TextField
+          ref={input}
           mono
           type="search"
           label={t('messages:filter')}
