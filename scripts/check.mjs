@@ -51,6 +51,8 @@ const checks = {
   truth: { files: ['truth.check'], kind: 'browser' },
   // The maintenance of one server and of all, through the pages and under traffic.
   maintenance: { files: ['maintenance.check'], kind: 'browser' },
+  // Journeys with the keyboard alone, and axe on dialogs and the steps of actions at three zooms.
+  keyboard: { files: ['checks/keyboard/', 'zoom.check'], kind: 'browser' },
   // Compares the numbers on the pages with those of the nats CLI.
   parity: { files: ['parity.check'], kind: 'browser' },
   // The service's first view, its requests for 1, 10 and 50 pages, a shortage of CPU, and its memory.
