@@ -166,7 +166,7 @@ function Publisher({
           </div>
         </form>
       </Panel>
-      <div className="flex min-w-0 flex-col gap-4">
+      <div className="flex min-w-0 flex-col gap-4 @4xl:sticky @4xl:top-4">
         {bulkJob.view.state !== 'idle' && (
           <PublishProgress
             control={bulkJob}
