@@ -27,6 +27,13 @@ test('at 400% zoom, the row with the focus is in view', { tag: '@matrix' }, asyn
   }
 });
 
+test('at 400% zoom, the palette opens with the focus in its field', { tag: '@matrix' }, async ({ page, start }) => {
+  await openHealthy(page, await start());
+  await page.setViewportSize({ width: 320, height: 240 });
+  await page.keyboard.press('Control+k');
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+});
+
 test('forced colours show the chosen view and the bars', { tag: '@matrix' }, async ({ page, start }) => {
   await openHealthy(page, await start(), 'placement?view=balance');
   await page.emulateMedia({ forcedColors: 'active' });

@@ -54,7 +54,8 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   return (
     <Dialog title={t('palette:title')} closeLabel={t('ui:close')} onClose={onClose} place="top" bare>
       <input
-        autoFocus
+        // React's `autoFocus` acts before the dialog is shown, which would focus what scrolls in a low window.
+        ref={(input) => input?.setAttribute('autofocus', '')}
         role="combobox"
         aria-label={t('palette:title')}
         aria-expanded
