@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { nodeOf } from '../../src/testing/scripted-server/cluster';
 import { expectClean } from '../support/axe';
-import { goTo, openHealthy, serverRow } from '../support/console';
+import { openHealthy, serverRow } from '../support/console';
 import { expect, test } from './test';
 
 const palette = (page: Page) => page.getByRole('dialog').getByRole('option');
@@ -72,12 +72,11 @@ test('a text-only page can be focused and scrolled with the keyboard', async ({ 
   await openHealthy(page, world);
   nodeOf(world.server.cluster, 'n3').up = false;
   await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
-  await goTo(page, 'activity');
+  await page.keyboard.type('ga');
   await expect(page.getByRole('heading', { level: 1, name: 'Activity' })).toBeVisible();
   const content = page.locator('#content');
   const outline = () => content.evaluate((element) => getComputedStyle(element).outlineStyle);
   await expect(content).toBeFocused();
-  // No focus ring: the page was not opened with the keyboard.
   expect(await outline()).toBe('none');
   await page.keyboard.press('Shift+Tab');
   await expect(content).not.toBeFocused();

@@ -4,8 +4,8 @@ export function focusFault(): string | null {
   if (focused === null || focused === document.body) return 'nothing has the focus';
   const name = focused.outerHTML.slice(0, 200);
   const isRinged = (element: Element | null) => element !== null && getComputedStyle(element).outlineStyle !== 'none';
-  // A heading takes the focus only to be read out, and a text field shows its caret.
-  const needsRing = !focused.matches('h1, h2, [role=combobox]');
+  // A heading or a new page takes the focus only to be read out, and a text field shows its caret.
+  const needsRing = !focused.matches('h1, h2, main[data-quiet], [role=combobox]');
   if (needsRing && !isRinged(focused) && !isRinged(focused.closest('label'))) return `no focus ring on ${name}`;
   const shown = focused.matches('.sr-only') ? (focused.closest('label') ?? focused) : focused;
   const isOnTop = [...shown.getClientRects()].some((box) => {

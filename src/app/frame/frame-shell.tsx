@@ -30,7 +30,7 @@ export function FrameShell() {
         id="content"
         tabIndex={autoHeight ? -1 : 0}
         className={clsx(
-          'outline-none in-data-by-key:focus-visible:focus-ring-inset',
+          'outline-none in-data-by-key:not-data-quiet:focus-visible:focus-ring-inset',
           autoHeight ? 'overflow-x-auto' : 'min-h-0 flex-1 overflow-y-auto',
         )}
       >

@@ -66,7 +66,7 @@ export function ConsoleShell() {
         <main
           id="content"
           tabIndex={0}
-          className="min-h-0 flex-1 overflow-y-auto outline-none in-data-by-key:focus-visible:focus-ring-inset"
+          className="min-h-0 flex-1 overflow-y-auto outline-none in-data-by-key:not-data-quiet:focus-visible:focus-ring-inset"
         >
           <Content />
         </main>

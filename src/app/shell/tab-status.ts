@@ -58,6 +58,9 @@ export function useRouteAnnouncer(): void {
     announcer.textContent = document.title;
     const tab = main?.querySelector<HTMLAnchorElement>('nav a:focus');
     if (isByKey() && tab?.href === location.href) return;
+    // Only Tab draws a ring around the whole page.
+    main?.setAttribute('data-quiet', '');
+    main?.addEventListener('blur', () => main.removeAttribute('data-quiet'), { once: true });
     offerFocus(main, { preventScroll: true });
     main?.scrollTo({ top: 0 });
   }, [pathname]);
