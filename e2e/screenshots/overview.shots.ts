@@ -19,14 +19,14 @@ test('the cluster over time', async ({ page }) => {
   const traffic = await startTraffic(world.cluster, { varies: true });
   const verdict = page.getByTestId('overview-sentence');
   const recorded = async (minutes: number) => {
-    const since = Number(await page.getByTestId('recording-since').getAttribute('data-since'));
+    const since = Number(await page.getByTestId('recording-since').first().getAttribute('data-since'));
     await expect.poll(() => Date.now() - since, { timeout: 0, intervals: [1000] }).toBeGreaterThan(minutes * 60_000);
   };
   try {
     await page.goto((await startService(world.serviceOptions('admin'))).address);
     await waitForHealthy(page);
     await goTo(page, 'overview?range=minutes');
-    await expect(page.getByTestId('recording-since')).toContainText('since');
+    await expect(page.getByTestId('recording-since').first()).toContainText('since');
 
     await recorded(3.5);
     await world.cluster.stop('n5');
