@@ -62,14 +62,14 @@ test('the frame', async ({ page, context }) => {
     await other.close();
 
     await page.goto(host.address);
-    await expect(frame.getByTestId('recording-since')).toContainText('since');
-    const since = Number(await frame.getByTestId('recording-since').getAttribute('data-since'));
+    await expect(frame.getByTestId('recording-since').first()).toContainText('since');
+    const since = Number(await frame.getByTestId('recording-since').first().getAttribute('data-since'));
     await expect.poll(() => Date.now() - since, { timeout: 0, intervals: [1000] }).toBeGreaterThan(90_000);
     await inBothThemes('overview');
     await page.getByRole('link', { name: 'Streams' }).click();
     await frame.getByRole('link', { name: 'ORDERS', exact: true }).click();
     await expect(frame.getByTestId('stream-title')).toBeVisible();
-    await expect(frame.getByTestId('recording-since')).toContainText('since');
+    await expect(frame.getByTestId('recording-since').first()).toContainText('since');
     await inBothThemes('stream');
     await chooseAction(frame, 'Delete…');
     await expect(frame.getByRole('dialog').getByRole('textbox')).toBeVisible();

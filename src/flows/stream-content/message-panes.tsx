@@ -1,8 +1,9 @@
-import type { ReactNode, UIEvent } from 'react';
+import { useEffect, useRef, type ReactNode, type UIEvent } from 'react';
 import type { StreamFacts } from '../../domain/account/queries/messages';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { offerFocus } from '../../ui/offer-focus';
 import { MessageReader } from './message-reader';
 import type { MessageListRow } from './message-rows';
 import { MessageTable } from './message-table';
@@ -33,9 +34,17 @@ export function MessagePanes(props: MessagePanesProps) {
   const scrolled = (event: UIEvent) => {
     if (event.target instanceof HTMLElement) onScroll?.(event.target.scrollTop);
   };
+  const list = useRef<HTMLDivElement>(null);
+  const reader = useRef<HTMLDivElement>(null);
+  const isOpen = selected !== null;
+  // Where the message takes the place of the list, it also takes the focus.
+  useEffect(() => {
+    if (isOpen && list.current?.offsetParent === null) offerFocus(reader.current);
+  }, [isOpen]);
   return (
     <div className="flex min-h-0 flex-1 gap-4">
       <div
+        ref={list}
         onScrollCapture={scrolled}
         className={
           selected === null
@@ -48,6 +57,7 @@ export function MessagePanes(props: MessagePanesProps) {
       </div>
       {selected !== null && (
         <MessageReader
+          ref={reader}
           stream={stream}
           seq={selected}
           rows={rows}

@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
-import { useCallback, useEffect, useRef } from 'react';
+import { useCallback, useEffect, useRef, type Ref } from 'react';
 import type { StreamMessage as StoredMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
@@ -26,6 +26,8 @@ import { AccountQueryErrorNotice } from './account-query-error';
 import type { MessageListRow } from './message-rows';
 
 interface MessageReaderProps {
+  /** The part that scrolls, which can take the focus. */
+  readonly ref: Ref<HTMLDivElement>;
   readonly stream: StreamKey;
   readonly seq: Count;
   /** The adjacent list, which the keyboard shortcuts step through. */
@@ -38,7 +40,7 @@ interface MessageReaderProps {
 }
 
 /** Shows one full message: its subject, timestamp, headers and body. */
-export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
+export function MessageReader({ ref, stream, seq, rows, onSelect, onChanged, onEnd }: MessageReaderProps) {
   const { t } = useTranslation();
   const answer = useAccountQuery('message', { stream, at: { kind: 'sequence', seq } }, { keep: false });
   const { previous, next, isLast } = neighbours(rows, seq);
@@ -48,7 +50,7 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
   }, [isLast, onEnd]);
   return (
     <Panel
-      className="min-h-0 flex-[4] overflow-hidden"
+      className="min-h-60 flex-[4] overflow-hidden"
       title={t('messages:message')}
       meta={formatCount(seq)}
       padding="none"
@@ -74,7 +76,13 @@ export function MessageReader({ stream, seq, rows, onSelect, onChanged, onEnd }:
         </>
       }
     >
-      <div className="flex min-h-0 flex-1 flex-col gap-4 overflow-y-auto p-3" data-testid="reader" aria-live="polite">
+      <div
+        ref={ref}
+        tabIndex={-1}
+        className="flex min-h-0 flex-1 flex-col gap-4 overflow-y-auto p-3 focus-visible:focus-ring-inset"
+        data-testid="reader"
+        aria-live="polite"
+      >
         <MessageContent stream={stream} seq={seq} answer={answer} />
         <div className="flex shrink-0 flex-wrap justify-end gap-2">
           {answer?.ok === true && answer.value !== null && <RepublishLink stream={stream} seq={seq} size="small" />}

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 
 import { FormProvider } from 'react-hook-form';
 import type { ConfigFields } from '../../domain/config/schema/field';
 import { Button } from '../../ui/button';
+import { isByKey } from '../../ui/keep-focus';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
 import { offerFocus } from '../../ui/offer-focus';
@@ -57,7 +58,7 @@ export function WizardPage(props: WizardPageProps) {
   // A new asset starts with its name.
   useEffect(() => {
     const first = form.current?.querySelector<HTMLInputElement>('[data-step="essentials"] [data-field]');
-    if (first?.value === '') offerFocus(first, { preventScroll: true });
+    if (first?.value === '') offerFocus(first, { preventScroll: !isByKey() });
   }, []);
   const drawn = useRef(step);
   useEffect(() => {
