@@ -1,6 +1,4 @@
 import { useEffect, useEffectEvent } from 'react';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Command } from '../../../domain/actions/commands/command';
 import { subjectOf } from '../../../domain/actions/commands/subject';
 import { deepEqual } from '../../../domain/base/equality';
@@ -8,14 +6,10 @@ import { localMs } from '../../../domain/base/time';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../../domain/cluster/diagnosis/incident';
 import type { Repair } from '../../../domain/cluster/diagnosis/repair-effect';
-import { onHolderChange } from '../../../lib/storage';
+import { setLatestRepair, useLatestRepair } from '../../../state/latest-repairs';
 import { watchOwnActions, type ActionWatcher } from '../../../state/own-actions';
 import { currentTime } from '../../../ui/use-now';
 import { guides } from '../../../widgets/findings/guides/guides';
-
-/** By cluster and incident. They outlast the guide, which may be closed before a repair ends. */
-const repairs = createStore<Readonly<Record<string, Repair | undefined>>>(() => ({}));
-onHolderChange(() => repairs.setState({}, true));
 
 /** The latest repair that this page has carried out, of those that an incident's guides offer. */
 export function useRepair(cluster: string, incident: Incident): Repair | undefined {
@@ -24,15 +18,15 @@ export function useRepair(cluster: string, incident: Incident): Repair | undefin
   const onAction = useEffectEvent<ActionWatcher>((command, ending) => {
     const finding = incident.findings.find((one) => offers(one, command));
     if (finding === undefined) return;
-    repairs.setState({ [key]: undefined });
+    setLatestRepair(key, undefined);
     void ending.then((result) => {
       // The action panel says why anything else was not carried out.
       if (result.ok && (result.value.kind === 'verified' || result.value.kind === 'notVerified'))
-        repairs.setState({ [key]: { finding, endedAt: localMs(currentTime()) } });
+        setLatestRepair(key, { finding, endedAt: localMs(currentTime()) });
     });
   });
   useEffect(() => watchOwnActions((...action) => onAction(...action)), []);
-  return useStore(repairs, (all) => all[key]);
+  return useLatestRepair(key);
 }
 
 /** The action panel may have changed the command's options, such as the new leader. */
