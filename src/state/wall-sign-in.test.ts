@@ -36,3 +36,22 @@ it('keeps a stored observer when the servers do not name the system account at a
   expect(await start(true)).toMatchObject({ phase: 'kept', isStored: true });
   expect(preferences.get(storageKey)).not.toBeNull();
 });
+
+it('stays signed out when it is asked to while its sign-in is being completed', async () => {
+  await start(false);
+  const state = createStore<object>(() => ({ health: 'answering', status: null }));
+  const live = () => ({ status: { link: 'live', identity: { role: 'observer' } } });
+  const respond = new Map<string, (result: object) => void>();
+  const request = (operation: string) => new Promise((resolve) => respond.set(operation, resolve));
+  const client = { state, request, resume: () => request('resume') };
+  const signIn = new WallSignIn(client as unknown as EngineClient, 'test');
+  signIn.start();
+  state.setState(live());
+  void signIn.forget();
+  respond.get('resume')?.({ ok: true });
+  await vi.advanceTimersByTimeAsync(0);
+  // The engine has not disconnected yet.
+  state.setState(live());
+  expect(signIn.state.getState().phase).toBe('asking');
+  expect([...respond.keys()]).toEqual(['resume', 'disconnect']);
+});

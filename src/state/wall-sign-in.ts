@@ -32,7 +32,8 @@ export class WallSignIn {
   #sealed: SealedCredentials | null;
   /** What was typed, for as long as it could not be sealed. */
   #typed: ConnectRequest | null = null;
-  #isBusy = false;
+  /** A sign-out does not wait for a sign-in to end, so there can be two. */
+  #running = 0;
   #pause: ReturnType<typeof setTimeout> | null = null;
 
   /** Each `name` has a sign-in of its own, so that one browser can show several clusters. */
@@ -65,7 +66,7 @@ export class WallSignIn {
   }
 
   #check(): void {
-    if (this.#isBusy) return;
+    if (this.#running > 0) return;
     const { health, status, sessionLost } = this.#client.state.getState();
     const { phase } = this.state.getState();
     const identity = sessionLost || status?.link === 'refused' ? null : status?.identity;
@@ -114,9 +115,9 @@ export class WallSignIn {
   }
 
   async #alone(work: () => Promise<unknown>): Promise<void> {
-    this.#isBusy = true;
+    this.#running += 1;
     await work();
-    this.#isBusy = false;
+    this.#running -= 1;
     this.#after(() => undefined);
   }
 
