@@ -153,7 +153,8 @@ async function fetchAndAcknowledge(page: Page, count: number): Promise<readonly 
   }).toPass({ timeout: 40_000 });
   const sequences = await open.evaluateAll((rows) => rows.map((row) => Number(row.getAttribute('data-sequence'))));
   await page.getByTestId('acknowledge-all').click();
-  await expect(open).toHaveCount(0, { timeout: 15_000 });
+  // Not "none is open": an acknowledgement that is still on its way is lost if the window closes.
+  await expect(page.locator('[data-testid="delivery"][data-state="acknowledge"]')).toHaveCount(count);
   return sequences;
 }
 
