@@ -1,4 +1,4 @@
-import { lazyComponent } from './lazy-component';
+import { lazyComponent } from '../ui/lazy-component';
 
 /** The screens' controls. They load lazily because sign-in needs none of them. */
 export const AccountActions = lazyComponent(async () => (await import('./account-actions')).AccountActions);

@@ -28,9 +28,9 @@ import {
   UnpinAction,
   WebhookTest,
 } from '../../flows/controls';
-import { lazyComponent } from '../../flows/lazy-component';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import type { Flows } from '../../state/flows';
+import { lazyComponent } from '../../ui/lazy-component';
 import { loadPageMessages, loadWizardMessages } from '../i18n/start';
 
 /** Lazily loads a wizard together with its translations. */

@@ -1,16 +1,17 @@
 import { IncidentBanner } from '../../pages/overview/incidents/incident-banner';
+import { useCluster } from '../../state/use-rows';
 import { concernOf } from './concern-of';
-import type { RouteInfo } from './route-info';
+import { useRouteInfo } from './route-info';
 
 export { IncidentGuide } from '../../pages/overview/incidents/incident-guide';
 
 interface RouteBannerProps {
-  readonly route: RouteInfo;
   readonly domain: string;
   readonly selected: string;
 }
 
-export function RouteBanner({ route, domain, selected }: RouteBannerProps) {
-  const concern = concernOf(route, domain);
-  return concern && <IncidentBanner concern={concern} selected={selected} />;
+export function RouteBanner({ domain, selected }: RouteBannerProps) {
+  const concern = concernOf(useRouteInfo(), domain);
+  const hasProblems = (useCluster()?.problems?.count ?? 0) > 0;
+  return hasProblems && concern && <IncidentBanner concern={concern} selected={selected} />;
 }

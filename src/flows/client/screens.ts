@@ -1,5 +1,5 @@
 import type { ConsumerKey, StreamKey } from '../../domain/base/ids';
-import { lazyComponent } from '../lazy-component';
+import { lazyComponent } from '../../ui/lazy-component';
 
 interface OfStream {
   readonly stream: StreamKey;

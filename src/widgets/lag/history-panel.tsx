@@ -1,9 +1,10 @@
-import { lazy, Suspense, useMemo, useRef, type ReactNode } from 'react';
+import { useMemo, useRef, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import { gapsOf } from '../../domain/cluster/lag/gaps';
 import type { LagSeries } from '../../domain/cluster/lag/lag-model';
 import { peakAndLatest, sampleSeries, stepsOf } from '../../domain/cluster/lag/sample';
 import { EmptyState } from '../../ui/empty-state';
+import { lazyComponent } from '../../ui/lazy-component';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
@@ -19,7 +20,12 @@ import { SeriesLegend } from './series-legend';
 import { seriesStyles } from './series-style';
 
 /** The chart library loads only when a chart is shown. */
-const LagChart = lazy(async () => ({ default: (await import('./lag-chart')).LagChart }));
+const LagChart = lazyComponent(async () => (await import('./lag-chart')).LagChart, <ChartPlaceholder />);
+
+function ChartPlaceholder() {
+  const { t } = useTranslation();
+  return <Skeleton label={t('model:loading')} lines={5} />;
+}
 
 export interface HistoryPanelProps {
   readonly title: string;
@@ -122,11 +128,9 @@ function Drawing(props: HistoryPanelProps) {
   return (
     <div data-testid="lag-chart" className="relative grid gap-x-2 px-3 pt-2 pb-1 @3xl:grid-cols-[minmax(0,1fr)_13rem]">
       <div ref={frame} className="min-w-0" style={{ minHeight: chartHeight }}>
-        <Suspense fallback={<Skeleton label={t('model:loading')} lines={5} />}>
-          {width > 0 && (
-            <LagChart rows={rows} lines={lines} window={window} ticks={ticksOf(span, window)} top={top} width={width} />
-          )}
-        </Suspense>
+        {width > 0 && (
+          <LagChart rows={rows} lines={lines} window={window} ticks={ticksOf(span, window)} top={top} width={width} />
+        )}
         <GapStrips strips={strips} window={window} label={t('lag:history.unknownShort')} />
       </div>
       <SeriesLegend lines={lines} top={top} />

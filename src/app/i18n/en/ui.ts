@@ -4,6 +4,7 @@ export default {
   copy: 'Copy',
   copied: 'Copied',
   loading: 'Loading',
+  notLoaded: 'Not loaded. Reload once Conclave’s web server responds.',
   retry: 'Try again',
   table: {
     select: { row: 'Select row', all: 'Select all matching rows' },

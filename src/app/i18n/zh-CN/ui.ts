@@ -3,6 +3,7 @@ export default {
   copy: '复制',
   copied: '已复制',
   loading: '加载中',
+  notLoaded: '未能加载。请在 Conclave 的 Web 服务器响应后重新加载。',
   retry: '重试',
   table: {
     select: { row: '选择此行', all: '选择所有匹配的行' },
