@@ -269,6 +269,7 @@ test(
     const rows = page.getByTestId('lag-row');
     await expect(rows.first()).toHaveAttribute('data-server', follower, { timeout: 10_000 });
     await expect(rows.first()).toHaveAttribute('data-store', 'atMost');
+    await expect(rows.first().locator('[data-column=messages]')).toHaveText(/^up to [\d,]+ messages behind$/);
     await expect(page.getByTestId('lag-sentence')).toContainText(`${stream} on ${follower}`);
     await expect(page.getByTestId('lag-chart')).toBeVisible();
     await expectNoAxeProblem(page);

@@ -60,7 +60,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'stream',
       header: t('lag:board.stream'),
-      width: 'minmax(10.5rem, 2fr)',
+      width: 'minmax(8rem, 3fr)',
       compare: (a, b) => compareNames(a.name, b.name),
       value: { stream: ({ name }) => name, account: ({ accountName }) => accountName, domain: ({ domain }) => domain },
       cell: ({ name, accountName }) => (
@@ -73,7 +73,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
     {
       id: 'server',
       header: t('lag:board.server'),
-      width: 'minmax(5rem, 0.8fr)',
+      width: 'minmax(5rem, 1fr)',
       compare: (a, b) => compareNames(a.server, b.server),
       value: {
         server: ({ server }) => server,
@@ -95,20 +95,20 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       first: 'descending',
       compare: (a, b) => sizeOf(a) - sizeOf(b),
       value: storeLagFields,
-      cell: ({ store, presence }) =>
-        store.kind === 'leader' ? (
-          <Status mark="ok" word={t('lag:leader')} />
-        ) : (
-          <StreamDataIndicator replica={{ store, presence, state: null }} />
-        ),
+      cell: (row) => <StreamData {...row} />,
     },
     {
       id: 'entries',
       header: t('lag:board.entries'),
-      width: 'minmax(10rem, 3fr)',
+      width: 'minmax(12.5rem, 3fr)',
       priority: 3,
       value: { entries_behind: ({ log }) => exportedLogLag(log) },
-      cell: ({ log }) => <RaftLogIndicator status={log} />,
+      cell: ({ log }) =>
+        log.kind === 'unknown' && log.lastEntries !== null ? (
+          <Status mark="unknown" word={t('lag:board.lastEntries', { count: log.lastEntries })} />
+        ) : (
+          <RaftLogIndicator status={log} />
+        ),
     },
     {
       id: 'since',
@@ -137,13 +137,20 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       header: t('lag:board.asOf'),
       width: '5rem',
       align: 'end',
-      priority: 3,
       value: ({ asOf }) => exportedTime(asOf),
       cell: ({ asOf, presence }) => (
         <span className={presenceTextClass(presence)}>{asOf === null ? unknownText : <Age at={asOf} />}</span>
       ),
     },
   ];
+}
+
+/** Leaves out the time of the last report, which has a column of its own. */
+function StreamData({ store, presence }: Pick<LagRow, 'store' | 'presence'>) {
+  const { t } = useTranslation();
+  if (store.kind === 'leader') return <Status mark="ok" word={t('lag:leader')} />;
+  if (store.kind === 'atMost') return <Status mark="unknown" word={t('lag:board.atMost', { count: store.messages })} />;
+  return <StreamDataIndicator replica={{ store, presence, state: null }} />;
 }
 
 function Peak({ peak, kept }: Pick<LagRow, 'peak' | 'kept'>) {

@@ -97,6 +97,10 @@ export default {
     unknown: 'catch-up rate still unknown',
   },
   board: {
+    atMost_one: 'up to {{count}} message behind',
+    atMost_other: 'up to {{count}} messages behind',
+    lastEntries_one: 'was {{count}} entry behind',
+    lastEntries_other: 'was {{count}} entries behind',
     title: 'Replica lag',
     link: 'Lag of all streams',
     behindNow: 'Behind now',

@@ -76,6 +76,8 @@ export default {
     unknown: '追赶速率尚未测得',
   },
   board: {
+    atMost_other: '最多滞后 {{count}} 条消息',
+    lastEntries_other: '此前滞后 {{count}} 个条目',
     title: '副本滞后',
     link: '所有流的滞后',
     behindNow: '当前滞后',
