@@ -6,7 +6,7 @@ import { streamRow } from '../../support/console';
 import { holderOf } from '../../support/monitoring';
 import { heal, type World, type WorldOptions } from '../../support/world';
 import type { Facts } from './facts';
-import { byStreams } from './watch';
+import { byConfiguration, byStreams } from './watch';
 
 /** The context passed to a scenario. */
 export interface Stage {
@@ -183,7 +183,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'refuses-sealed',
-    floor: byStreams,
+    floor: byConfiguration,
     async prepare({ cluster }) {
       await createStream(cluster, { name: 'CLOSED', subjects: ['closed'] });
     },
@@ -192,7 +192,7 @@ export const scenarios: readonly Scenario[] = [
       await expect(row).toHaveAttribute('data-intake', 'open');
       const { config } = await askApp(world.cluster, 'STREAM.INFO.CLOSED');
       await askApp(world.cluster, 'STREAM.UPDATE.CLOSED', { ...(config as object), sealed: true });
-      await expect(row).toHaveAttribute('data-intake', 'sealed', { timeout: byStreams });
+      await expect(row).toHaveAttribute('data-intake', 'sealed', { timeout: byConfiguration });
       await expect(row).toContainText('sealed');
       await look(10);
     },

@@ -40,6 +40,8 @@ const consumers = '[data-testid="consumer-row"]';
 
 /** Time until a stream poll reflects changes in message flow (ms). */
 export const byStreams = 9_000;
+/** Time until a poll reflects another client's change to a configuration (ms). */
+export const byConfiguration = byStreams + 10_000;
 
 /** Opens the cluster's pages and records all that they show. `consumersOf` (`ACCOUNT/STREAM`) adds that stream's consumers. */
 export async function watchPages(browser: Browser, world: World, consumersOf: string | null): Promise<Watched> {
