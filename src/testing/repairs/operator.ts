@@ -59,20 +59,22 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
   }
 
   /** Plans, confirms and verifies. On its own, for an action on a page to which a step sends the reader. */
-  async function performs(command: Command): Promise<void> {
+  async function performs(command: Command, { mayKeepLeader = false } = {}): Promise<void> {
     const outcome = await run(page, await confirmed(command));
+    // The stream still has a leader, but the same one: the guide says to continue.
+    if (mayKeepLeader && outcome.kind === 'notVerified' && outcome.reason === 'timeout') return;
     expect(outcome.kind, JSON.stringify(outcome)).toBe('verified');
   }
 
   const aidsOf = (finding: Finding) => (guides[finding.code]?.(finding) ?? []).flatMap((aids) => aids ?? []);
 
   /** Presses each button for this action in the guide of a finding. */
-  async function presses(finding: Finding, kind: CommandKind): Promise<void> {
+  async function presses(finding: Finding, kind: CommandKind, allowed?: { mayKeepLeader: boolean }): Promise<void> {
     const offered = aidsOf(finding).flatMap((aid) =>
       aid.kind === 'repair' && aid.command.kind === kind ? aid.command : [],
     );
     expect(offered, `the guide of ${finding.code} offers ${kind}`).not.toEqual([]);
-    for (const command of offered) await performs(command);
+    for (const command of offered) await performs(command, allowed);
   }
 
   /** Presses the guide's Repair button, and takes both steps of its dialog. */

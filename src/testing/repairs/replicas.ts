@@ -44,19 +44,17 @@ export const replicaRehearsals: readonly Rehearsal[] = [
     path: 'fix the server, restart it',
     lines: bothLines,
     async play(stage, operator) {
-      const { cluster, lab, options } = stage;
+      const { cluster, options } = stage;
       const { binary } = options;
       await cluster.stop('n3');
-      await stage.publish(50);
-      // After this restart the log no longer has what n3 lacks, so it must ask the leader for the messages.
-      await lab.lead('S', 'n2');
-      await Promise.all(['n1', 'n2'].map((name) => cluster.restart(name)));
+      // The Raft log is compacted above 8 MiB. It then lacks what n3 needs, so n3 must ask the leader for the messages.
+      await stage.publish(160, { padding: 60_000 });
       const launcher = new Launcher(join(cluster.dir, 'launcher'), binary);
       launcher.set('n3', `sed -i 's/^cluster {/& permissions { export: { deny: "$JSC.SYNC.>" } }/' "$config"`);
       options.binary = launcher.binary;
       await cluster.start('n3');
       const finding = await operator.sees('catchUpStuck');
-      await operator.presses(finding, 'streamStepDown');
+      await operator.presses(finding, 'streamStepDown', { mayKeepLeader: true });
       options.binary = binary;
       await operator.runs(finding, 'restart');
     },

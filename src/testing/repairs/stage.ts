@@ -1,4 +1,5 @@
-import type { NatsConnection } from 'nats.ws';
+import { randomBytes } from 'node:crypto';
+import { headers, type NatsConnection } from 'nats.ws';
 import { expect } from 'vitest';
 import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
@@ -10,6 +11,12 @@ import { ReplicaLab } from '../findings/replica-lab';
 
 /** Each message can be told from its sequence alone. */
 const bodyOf = (sequence: number) => String(sequence).padEnd(1000, '.');
+
+interface Sending {
+  readonly client?: NatsConnection;
+  /** The size of an extra header, in bytes. It is random, because the Raft log is compressed. */
+  readonly padding?: number;
+}
 
 /** The servers of one rehearsal, with the stream `S` of the account `APP`. Clients use `n1`, which is never lost. */
 export class Stage {
@@ -34,9 +41,9 @@ export class Stage {
     return new Stage(line, cluster, options, await connectAs(cluster, 'app', [cluster.server('n1')]));
   }
 
-  async publish(count: number, client = this.client): Promise<void> {
+  async publish(count: number, sending: Sending = {}): Promise<void> {
     for (let sent = 0; sent < count; sent += 1)
-      await waitFor(() => this.publishOnce(client), {
+      await waitFor(() => this.publishOnce(sending), {
         what: 'a message is stored',
         intervalMs: 250,
         timeoutMs: 60_000,
@@ -44,9 +51,11 @@ export class Stage {
   }
 
   /** Can be repeated: the message has an ID. */
-  async publishOnce(client = this.client): Promise<number> {
+  async publishOnce({ client = this.client, padding }: Sending = {}): Promise<number> {
     const sequence = this.published + 1;
-    await client.jetstream().publish('S.x', bodyOf(sequence), { msgID: String(sequence) });
+    const options = { msgID: String(sequence), headers: headers() };
+    if (padding !== undefined) options.headers.set('Padding', randomBytes(padding / 2).toString('hex'));
+    await client.jetstream().publish('S.x', bodyOf(sequence), options);
     return (this.published = sequence);
   }
 

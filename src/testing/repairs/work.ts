@@ -37,7 +37,7 @@ function reloadAccounts({ cluster, line }: Stage, importsDeliveries: boolean): v
 
 async function publishUpstream(stage: Stage, count: number): Promise<void> {
   const client = await connectAs(stage.cluster, 'orders');
-  await stage.publish(count, client).finally(() => client.close());
+  await stage.publish(count, { client }).finally(() => client.close());
 }
 
 const limit = (bytes: number) => `max_file_store: ${bytes}`;

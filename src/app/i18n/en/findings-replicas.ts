@@ -144,7 +144,7 @@ export default {
       'The replica of {{first}} stores nothing, although it is behind. Lag: {{lag}}. Streams among them that allow direct gets: {{direct}}.',
     risk: 'The missing messages have one replica less. Direct gets, which KV buckets use, may return old values from it.',
     steps:
-      'Check the log and the disk of {{server}}.\nStep down the stream’s leader, so that another replica sends the missing messages.\nRepair what the log shows, such as the disk or the permissions of its routes, and restart {{server}}.\nIf it is still stuck, back up the stream and rebuild its replicas from the leader’s.',
+      'Check the log and the disk of {{server}}.\nStep down the stream’s leader, so that another replica sends the missing messages. From 2.11 on, choose one that is in sync. If the same leader is elected again, continue with the next step.\nRepair what the log shows, such as the disk or the permissions of its routes, and restart {{server}}.\nIf it is still stuck, back up the stream and rebuild its replicas from the leader’s.',
     avoid: 'Do not make {{server}} the leader, and do not stop another server.',
   },
   reconfigurationStuck: {
