@@ -36,17 +36,18 @@ interface ServerJsz {
 
 test('a cluster is administered entirely in the browser', { tag: '@full' }, async ({ page }) => {
   test.setTimeout(300_000);
-  const world = await startWorld({ fill: false });
+  const world = await test.step('the servers start', () => startWorld({ fill: false }));
   try {
     await page.setViewportSize({ width: 1920, height: 1000 });
     await openHealthy(page, world);
-    await test.step('stream ORDERS and its consumer NEW are created', () => create(page, world));
+    await test.step('stream ORDERS and its consumer NEW are created', () => create(page));
+    await test.step('a client adds streams and messages', () => fill(world));
     await test.step('the stream report matches the servers', () => streamReport(page, world));
     await test.step('leaders step down', () => stepDowns(page, world));
     await test.step('the server report and the meta group match the servers', () => serverReport(page, world));
     await test.step('a server is removed permanently', () => oneGoes(page, world));
   } finally {
-    await world.dispose();
+    await test.step('the servers stop', () => world.dispose());
   }
 });
 
@@ -160,7 +161,7 @@ async function oneGoes(page: Page, world: World) {
   await chooseAction(page, 'Remove peer…');
   // The dialog preselects the first replica that is not responding.
   await page.getByRole('dialog').getByLabel('Replica on').selectOption(gone);
-  await confirm(page, `Remove peer ${gone}`, 60_000);
+  await confirm(page, `Remove peer ${gone}`, { typed: gone, timeout: 60_000 });
   await expect(copyRow(page, gone)).toHaveCount(0);
   await expect(page.getByTestId('copy-row')).toHaveCount(3);
   // A new replica is placed and in sync, according to its own server.
@@ -179,26 +180,27 @@ async function oneGoes(page: Page, world: World) {
   await goTo(page, 'meta');
   await page.getByRole('button', { name: 'Remove server…' }).click();
   await page.getByRole('dialog').getByLabel('Server', { exact: true }).selectOption(gone);
-  await confirm(page, `Remove ${gone}`);
+  await confirm(page, `Remove ${gone}`, { typed: gone });
   const { meta_cluster: group } = await jszOf(world, await world.cluster.waitForMetaLeader());
   expect(group?.cluster_size).toBe(4);
   await expect(page.getByTestId('peer-row')).toHaveCount(4);
 }
 
-/** Types any required confirmation, presses the button, waits until the outcome is verified and closes the dialog. */
-async function confirm(page: Page, button: string, timeout = 30_000) {
+/**
+ * Types the confirmation, presses the button, waits until the outcome is verified and closes the dialog. The dialog
+ * cannot tell at once whether to type: while a plan is refused, it has the button but not the field.
+ */
+async function confirm(page: Page, button: string, { typed = '', timeout = 30_000 } = {}) {
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('button', { name: button })).toBeVisible();
-  const [, typed] = /Type (.*) to confirm/.exec(await dialog.innerText()) ?? [];
-  if (typed !== undefined) await dialog.getByLabel('Confirmation').fill(typed);
+  if (typed !== '') await dialog.getByLabel('Confirmation').fill(typed);
   await dialog.getByRole('button', { name: button }).click();
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout });
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
 }
 
-/** Creates the stream and its consumer in the wizards, then the other streams and the messages as a client would. */
-async function create(page: Page, world: World) {
+/** Creates the stream and its consumer in the wizards. */
+async function create(page: Page) {
   const field = (name: string) => page.getByTestId('wizard-step').getByRole('textbox', { name, exact: true });
   await goTo(page, 'create/stream?account=ORDERS');
   await field('Name').fill('ORDERS');
@@ -221,7 +223,10 @@ async function create(page: Page, world: World) {
   await page.getByRole('button', { name: 'Create NEW' }).click();
   await expect(page).toHaveURL(/\/NEW\/fetch$/, { timeout: 30_000 });
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
+}
 
+/** Creates the other streams and the messages as a client would. */
+async function fill(world: World) {
   const connection = await connectAs(world.cluster, 'orders');
   try {
     const manager = await connection.jetstreamManager({ timeout: 10_000 });
