@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { isRunning, signalProcess } from './process.mjs';
 import { readState, stateFile } from './state.mjs';
-import { waitFor } from './wait.mjs';
+import { waitFor, within } from './wait.mjs';
 
 const program = fileURLToPath(new URL('./guard.mjs', import.meta.url));
 
@@ -18,19 +18,18 @@ export function startGuardian(folder, onEnd) {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });
+  const exited = once(guard, 'exit');
   guard.stdin.on('error', () => {}); // the guardian has already exited
   guard.unref();
   /** @type {import('node:net').Socket} */ (/** @type {unknown} */ (guard.stdin)).unref();
   return {
+    pid: guard.pid,
     /** @param {import('./process.mjs').ProcessIdentity[]} processes the processes to terminate */
     watch: (processes) => void guard.stdin.write(`${JSON.stringify(processes)}\n`),
     /** Has the guardian kill any remaining servers, then waits for it to exit. */
     async end() {
-      if (guard.exitCode !== null) return;
-      const ended = once(guard, 'exit');
-      guard.ref();
       guard.stdin.destroy();
-      await ended;
+      await within(exited, { what: `the guardian of ${folder} has exited` });
     },
   };
 }

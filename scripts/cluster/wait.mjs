@@ -30,3 +30,21 @@ export async function waitFor(check, { what, timeoutMs = 30_000, intervalMs = 50
     await delay(intervalMs);
   }
 }
+
+/**
+ * Limits a wait that has no timeout of its own. The work itself is not stopped.
+ * @template T
+ * @param {Promise<T>} work
+ * @param {object} options
+ * @param {string} options.what the expected outcome, for the error message
+ * @param {number} [options.timeoutMs] defaults to 60,000
+ * @returns {Promise<T>}
+ */
+export function within(work, { what, timeoutMs = 60_000 }) {
+  // Created here, so that its stack shows the caller.
+  const late = new Error(`timed out after ${timeoutMs / 1000} s waiting for: ${what}`);
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(reject, timeoutMs, late);
+    work.finally(() => clearTimeout(timer)).then(resolve, reject);
+  });
+}

@@ -2,6 +2,7 @@
 /** The client for the demo and tests. It runs after `npm ci`, so it may import packages. */
 import * as nats from 'nats.ws';
 import { WebSocket } from 'ws';
+import { within } from '../cluster/wait.mjs';
 import { ClientPortSocket } from './client-port.mjs';
 
 /** @typedef {import('../cluster/cluster.mjs').Cluster} Cluster */
@@ -33,7 +34,7 @@ const transport = ({ hasWebSocket, clientTls }) => ({
  */
 export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf'), name) {
   const { user, password, inboxPrefix, jwt, seed } = cluster.logins[login];
-  return nats.connect({
+  const connecting = nats.connect({
     ...transport(cluster),
     servers: servers.map((server) => (cluster.hasWebSocket ? server.wsUrl : `nats://127.0.0.1:${server.clientPort}`)),
     ...(jwt === undefined
@@ -47,4 +48,5 @@ export function connectAs(cluster, login, servers = cluster.servers.filter(({ ki
     waitOnFirstConnect: true,
     timeout: 3_000,
   });
+  return within(connecting, { what: `a server accepts a connection of ${login}` });
 }
