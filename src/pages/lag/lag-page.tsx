@@ -80,11 +80,16 @@ function Board({ board }: { readonly board: LagBoard }) {
     () => [board.rows.filter((row) => messageLagOf(row) !== 0), board.rows.filter((row) => messageLagOf(row) === 0)],
     [board.rows],
   );
+  const hasUnknown = board.unknown > 0;
   return (
     <>
       <Panel
-        title={t('lag:board.behindNow')}
-        meta={formatCount(board.behind)}
+        title={t(hasUnknown ? 'lag:board.behindOrUnknown' : 'lag:board.behindNow')}
+        meta={
+          hasUnknown
+            ? t('lag:board.counts', { behind: formatCount(board.behind), unknown: formatCount(board.unknown) })
+            : formatCount(board.behind)
+        }
         right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
         padding="none"
       >
@@ -92,7 +97,7 @@ function Board({ board }: { readonly board: LagBoard }) {
           rows={behind}
           empty={
             filter === '' || behind.length === 0 ? (
-              <EmptyState title={t(board.unknown > 0 ? 'lag:board.noneKnown' : 'lag:board.none')} />
+              <EmptyState title={t(hasUnknown ? 'lag:board.noneKnown' : 'lag:board.none')} />
             ) : (
               <EmptyState
                 title={t('lag:board.noneFiltered')}

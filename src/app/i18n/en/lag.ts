@@ -104,6 +104,8 @@ export default {
     title: 'Replica lag',
     link: 'Lag of all streams',
     behindNow: 'Behind now',
+    behindOrUnknown: 'Behind or unknown',
+    counts: '{{behind}} known to be behind, {{unknown}} unknown',
     recovered: 'Caught up in the last hour',
     replica: '{{stream}} on {{server}}',
     filter: 'Filter replicas',

@@ -62,7 +62,7 @@ describe('the lag board', () => {
     const board = boardAfter(start, frozen, frozen);
     expect(named(board.rows)).toEqual(['A n3', 'B n2', 'B n3', 'IDLE n3']);
     expect(board.rows[0]?.store).toMatchObject({ kind: 'atMost', messages: 500 });
-    expect(board.rows[3]).toMatchObject({ store: { kind: 'unknown' }, since: at(21) });
+    expect(board.rows[3]).toMatchObject({ store: { kind: 'unknown' }, since: null });
     expect(board).toMatchObject({ behind: 2, unknown: 2 });
   });
 
@@ -110,7 +110,12 @@ it('a board that is no longer updated keeps its rows but marks their state unkno
   expect(named(unseen.rows)).toEqual(named(board.rows));
   expect(unseen).toMatchObject({ behind: 0, unknown: 6, use: board.use });
   for (const row of unseen.rows)
-    expect(row).toMatchObject({ presence: { kind: 'unknown' }, mark: 'unknown', store: { kind: 'unknown' } });
+    expect(row).toMatchObject({
+      presence: { kind: 'unknown' },
+      mark: 'unknown',
+      store: { kind: 'unknown' },
+      since: null,
+    });
   expect(unseen.rows.find(({ server }) => server === 'n2')?.log).toEqual({ kind: 'unknown', lastEntries: 5 });
   expect(unseen.rows.find(({ server }) => server === 'n3')?.log.kind).toBe('unknown');
 });

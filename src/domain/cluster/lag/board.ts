@@ -91,7 +91,7 @@ function rowOf(history: LagHistory, stream: StreamModel, replica: ReplicaModel, 
     store,
     log,
     peak: peak && { messages: peak.value, at: localMs(peak.at) },
-    since: series?.since == null ? null : localMs(series.since),
+    since: series?.since == null || store.kind === 'unknown' ? null : localMs(series.since),
     kept: series !== null,
     asOf,
   };

@@ -36,7 +36,7 @@ export interface LagRow {
   readonly log: LogStatus;
   /** The largest known lag in the history; `null` if it never lagged or has no history. */
   readonly peak: { readonly messages: number; readonly at: LocalMs } | null;
-  /** Since when it has been continuously lagging or unknown; `null` while in sync or without a history. */
+  /** Since when it has not been seen in sync; `null` while in sync, while its lag is unknown, or without a history. */
   readonly since: LocalMs | null;
   /** False if its history was evicted in favour of worse replicas. */
   readonly kept: boolean;

@@ -14,5 +14,6 @@ function toStaleRow(row: LagRow): LagRow {
     mark: 'unknown',
     store: { kind: 'unknown' },
     log: { kind: 'unknown', lastEntries: entries },
+    since: null,
   };
 }
