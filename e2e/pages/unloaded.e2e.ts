@@ -9,9 +9,13 @@ test('a page that fails to load shows an error and does not affect other pages',
   await goTo(page, 'servers/n1');
   await expect(page.getByText('This page could not be loaded')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Reload' })).toBeVisible();
+  await page.route('**/assets/publish-screen-*.js', (route) => route.fulfill({ status: 404 }));
   await goTo(page, 'servers');
   await expect(serverRow(page, 'n1')).toBeVisible();
   await expect(page.getByText('This page could not be loaded')).toHaveCount(0);
+  // The content of this page loads separately from the page itself.
+  await goTo(page, 'streams/ORDERS/ORDERS/publish');
+  await expect(page.getByRole('button', { name: 'Reload' })).toBeVisible();
 });
 
 test('an open page shows a new problem and its guide although no more files can be loaded', async ({ page, start }) => {
