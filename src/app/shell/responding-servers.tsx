@@ -40,7 +40,8 @@ export function RespondingServers() {
         data-state={tone}
         data-unread={unread.length}
         data-as-of={round.endedAt}
-        className="inline-flex"
+        // The narrowest header has no room for both, and the connection's state already says that nothing is known.
+        className={staleness === null ? 'inline-flex' : 'inline-flex max-[24rem]:hidden'}
       >
         <Chip tone={tone}>
           <span className="text-text-2">
