@@ -105,7 +105,7 @@ export default {
     link: 'Lag of all streams',
     behindNow: 'Behind now',
     behindOrUnknown: 'Behind or unknown',
-    counts: '{{behind}} known to be behind, {{unknown}} unknown',
+    counts: '{{behind}} behind, {{unknown}} unknown',
     recovered: 'Caught up in the last hour',
     replica: '{{stream}} on {{server}}',
     filter: 'Filter replicas',

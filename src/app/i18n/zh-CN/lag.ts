@@ -82,7 +82,7 @@ export default {
     link: '所有流的滞后',
     behindNow: '当前滞后',
     behindOrUnknown: '滞后或未知',
-    counts: '已知滞后 {{behind}} 个，未知 {{unknown}} 个',
+    counts: '滞后 {{behind}} 个，未知 {{unknown}} 个',
     recovered: '最近一小时内已追平',
     replica: '{{server}} 上的 {{stream}}',
     filter: '筛选副本',
