@@ -51,7 +51,12 @@ describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams created on 2.12 a
     const connected = await page.call('connect', { ...login, inboxPrefix: null, accountPrefix: '{account}.$JS.API' });
     expect(connected).toMatchObject({ ok: true });
     const streams = page.watch('streams');
-    await streams.until((rows) => rows.some(({ offline }) => offline !== null), 'a stream that is not run', 30_000);
+    // After the restart, the other stream may still be electing its leader.
+    await streams.until(
+      (rows) => rows.some(({ offline }) => offline !== null) && rows.some(({ health }) => health === 'healthy'),
+      'one stream that is not run, and one that is',
+      30_000,
+    );
     expect(streams.rows().map(({ name, health, offline }) => [name, health, offline])).toEqual(
       expect.arrayContaining([
         ['COUNTER', 'unreachable', 'unsupported - config error: unknown field "allow_msg_counter"'],
