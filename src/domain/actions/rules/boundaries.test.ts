@@ -236,3 +236,23 @@ describe.each(every)('$command.kind', ({ command, looked: preflight }) => {
     },
   );
 });
+
+describe('a server that has missed a single poll', () => {
+  const whole = aCluster()
+    .withServers(...namesOf(3))
+    .withStream('S', namesOf(3), { config: true });
+  const single = whole.withStream('S', ['n2'], { config: true });
+  const cases: readonly (readonly [string, TestCluster, Command, string])[] = [
+    ['the preferred stream leader', whole, { kind: 'streamStepDown', stream, preferred }, 'preferredUnfit'],
+    ['the preferred meta leader', whole, { kind: 'metaStepDown', domain, preferred }, 'preferredUnfit'],
+    ['the server of an R1 stream to move', single, { kind: 'streamMove', stream, from: preferred }, 'notReported'],
+    ['the server of an R1 stream to scale', single, { kind: 'streamScale', stream, replicas: 3 }, 'notReported'],
+  ];
+
+  it.each(cases)('is waited for as %s, and refused after a second', (_, cluster, command, reason) => {
+    const left = cluster.kill('n2');
+    const once = modelOf([live(), ...cluster.poll(0), ...left.poll(100)], 200);
+    expect(permit(once, command)).toEqual(refused('dataTooOld'));
+    expect(permit(after(cluster, left), command)).toEqual(refused(reason));
+  });
+});
