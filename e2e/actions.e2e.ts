@@ -68,7 +68,8 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
-    const before = [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
+    const holders = async () => [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
+    const before = await holders();
     await chooseAction(page, 'Move replica…');
     const dialog = page.getByRole('dialog');
     const from = before.at(-1)!;
@@ -76,9 +77,10 @@ test(
     await dialog.getByRole('button', { name: `Move replica off ${from}` }).click();
     await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 35_000 });
     await page.keyboard.press('Escape');
-    const after = [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
+    // A server that is slow to respond may still list its replica.
+    await expect.poll(holders).not.toContain(from);
+    const after = await holders();
     expect(after).toHaveLength(before.length);
-    expect(after).not.toContain(from);
     await expect(copyRow(page, from)).toHaveCount(0);
     for (const name of after) await expect(copyRow(page, name)).toHaveCount(1);
   },

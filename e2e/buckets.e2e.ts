@@ -76,13 +76,14 @@ test(
     await expect(dialog).toHaveCount(0, { timeout: 15_000 });
     await expect(page.getByTestId('key-body')).toContainText('from here');
     await expect(page.getByTestId('key-revision')).toHaveCount(3);
-    expect((await keys.get('key.123'))?.string()).toBe('from here');
+    // A follower may answer before it has applied the change.
+    await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
 
     await page.getByRole('button', { name: 'Purge…' }).click();
     await dialog.getByRole('button', { name: 'Purge key' }).click();
     await expect(dialog).toHaveCount(0, { timeout: 15_000 });
     await expect(state).toHaveAttribute('data-count', '299');
-    expect((await keys.get('key.123'))?.operation).toBe('PURGE');
+    await expect.poll(async () => (await keys.get('key.123'))?.operation).toBe('PURGE');
     await outside.close();
   },
 );

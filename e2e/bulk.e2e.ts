@@ -28,6 +28,16 @@ async function selectAll(page: Page, count: number) {
   await page.getByRole('checkbox', { name: 'Select all matching rows' }).press('Space');
 }
 
+/** Streams that were refused when the run was planned, as after a missed poll, stay out until they are checked again. */
+async function expectSteps(page: Page, count: number) {
+  const again = dialog(page).getByRole('button', { name: 'Check again' });
+  const steps = page.getByTestId('bulk-step');
+  await expect(async () => {
+    if ((await again.isVisible()) && (await steps.count()) !== count) await again.click({ timeout: 1_000 });
+    await expect(steps).toHaveCount(count, { timeout: 3_000 });
+  }).toPass(patient);
+}
+
 async function confirm(page: Page, button: string, typed?: string) {
   const start = dialog(page).getByRole('button', { name: button });
   if (typed !== undefined) {
@@ -46,11 +56,12 @@ test(
     await create(['SINGLE'], 1);
     await selectAll(page, 3);
     await chooseAction(page, 'Step down leaders…');
+    await expectSteps(page, 2);
     await expect(page.getByTestId('bulk-left-out')).toContainText('SINGLE');
-    await expect(page.getByTestId('bulk-step')).toHaveCount(2);
     await page.keyboard.press('Escape');
 
     await chooseAction(page, 'Purge…');
+    await expectSteps(page, 3);
     await expect(dialog(page)).toContainText('6 messages are lost');
     await askApp(world.cluster, 'STREAM.DELETE.SINGLE');
     await create(['SINGLE'], 1);
@@ -61,6 +72,7 @@ test(
     expect(await messages('SINGLE')).toMatchObject({ messages: 2 });
 
     await pressEnter(dialog(page).getByRole('button', { name: 'Retry 1 stream…' }));
+    await expectSteps(page, 1);
     await confirm(page, 'Purge 1 stream', 'purge 1');
     await expect(dialog(page)).toContainText('Finished: 1 of 1 done.', { timeout: 30_000 });
     expect(await messages('SINGLE')).toMatchObject({ messages: 0 });
@@ -80,11 +92,7 @@ test('a dead server’s peer is removed from 13 streams in one run', { tag: '@ma
   await world.cluster.kill('n3');
   await chooseAction(page, 'Remove peer n3…', patient);
   // A peer can be removed only once its stream has a leader that has lost contact with it.
-  await expect(async () => {
-    const again = dialog(page).getByRole('button', { name: 'Check again' });
-    if (await again.isVisible()) await again.click();
-    await expect(page.getByTestId('bulk-step')).toHaveCount(13, { timeout: 3_000 });
-  }).toPass(patient);
+  await expectSteps(page, 13);
   await expect(dialog(page)).toContainText('The servers create 13 new replicas');
   await expectClean(page);
   await confirm(page, 'Remove from 13 streams', 'n3 13');

@@ -20,11 +20,6 @@ test.describe('checklists', { tag: '@full' }, () => {
   });
   test.afterEach(() => world.dispose());
 
-  /** Waits until a step is open or done, and returns which. */
-  async function settled(page: Page, id: string) {
-    await expect(step(page, id)).toHaveAttribute('data-state', /done|open/, { timeout: 30_000 });
-    return step(page, id).getAttribute('data-state');
-  }
   const list = (page: Page) => page.getByTestId('check-list');
 
   test('a server is decommissioned with the checklist, which keeps its progress after a reload', async ({ page }) => {
@@ -37,12 +32,16 @@ test.describe('checklists', { tag: '@full' }, () => {
     await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
     await expectClean(page);
 
-    // The server may or may not have leaders. If it does, they move first.
-    if ((await settled(page, 'leaders')) === 'open') {
-      await pressEnter(page.getByRole('button', { name: /^Move \d+ leaders?$/ }));
-      await expect(step(page, 'leaders')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
-    }
-    if ((await settled(page, 'copies')) === 'open') {
+    // The server may or may not have replicas and leaders. Its leaders move first.
+    const hasReplicas = ((await world.cluster.monitor(server, '/jsz')) as Jsz).streams > 0;
+    const move = page.getByRole('button', { name: /^(Move \d+ leaders?$|Retry: )/ });
+    await expect(async () => {
+      const soon = { timeout: 2000 };
+      if (await move.isVisible()) await move.press('Enter', soon);
+      await expect(step(page, 'leaders')).toHaveAttribute('data-state', 'done', soon);
+      await expect(step(page, 'copies')).toHaveAttribute('data-state', hasReplicas ? 'open' : 'done', soon);
+    }).toPass({ timeout: 90_000, intervals: [100] });
+    if (hasReplicas) {
       await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
       await expect(page).toHaveURL(/open=evacuation/);
       // The plan and the running evacuation both have their own URL.

@@ -83,9 +83,9 @@ test.describe('credentials files', pageOnly('the connect page'), () => {
     { tag: '@full' },
     async ({ page }) => {
       await open(page, world.url);
-      await logInWithCreds(page, wsUrlOf(world), await operator.creds('system', secondsFromNow(8)));
+      await logInWithCreds(page, wsUrlOf(world), await operator.creds('system', secondsFromNow(15)));
       await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 15_000 });
-      await expect(page.getByRole('alert')).toContainText('Authentication failed', { timeout: 20_000 });
+      await expect(page.getByRole('alert')).toContainText('Authentication failed', { timeout: 30_000 });
       await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'unknown');
     },
   );

@@ -1,5 +1,7 @@
 import { demoAccounts } from '../scripts/cluster/accounts.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { serverName } from '../src/domain/base/ids';
+import { peerIdOf } from '../src/domain/cluster/raft/peer-id';
 import { createStream, publishAsApp } from './support/account';
 import { goTo, openDemo, pressEnter } from './support/console';
 import { sampleServers } from './support/monitoring';
@@ -47,6 +49,8 @@ test('removing a dead server known only by its ID requires accepting the loss of
   await goTo(page, 'meta');
   await pressEnter(page.getByRole('button', { name: 'Remove server…' }));
   const dialog = page.getByRole('dialog');
+  // A server that has just restarted can miss a poll and be listed first.
+  await dialog.getByLabel('Server', { exact: true }).selectOption(peerIdOf(serverName(dead)));
   const lost = dialog.getByRole('listitem');
   await expect(lost).toHaveCount(1, { timeout: 30_000 });
   await expect(lost).toContainText('ONLY');

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { copyRow, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console';
+import { copyRow, expectMetaLeader, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console';
 import { after, recordMarks } from './support/marks';
 import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
@@ -58,10 +58,7 @@ test(
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
     await expectSilentAndBack(page, leader);
-    await expect(page.getByTestId('meta-leader')).toHaveAttribute(
-      'data-leader',
-      await world.cluster.waitForMetaLeader(),
-    );
+    await expectMetaLeader(world.cluster, page.getByTestId('meta-leader'));
   },
 );
 

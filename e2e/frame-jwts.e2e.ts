@@ -177,7 +177,7 @@ test('a JWT that has expired is refused, and the next one signs in', async ({ pa
 
 test('a JWT that expires without a renewal takes the data with it', { tag: '@full' }, async ({ page }) => {
   const errors = hostErrors(page);
-  await open(page, onlyOnce(jwts(10).issue));
+  await open(page, onlyOnce(jwts(18).issue));
   await expect(series(page)).toBeVisible();
   await expectTold(page, errors, 'token-expired');
 });

@@ -228,7 +228,7 @@ test(
     const heardAt = Number(await lane(page, follower).getAttribute('data-as-of'));
     await cluster.freeze(follower);
     const frozenAt = Date.now();
-    await expect(lane(page, follower)).toHaveAttribute('data-messages', 'atMost', { timeout: 8_000 });
+    await expect(lane(page, follower)).toHaveAttribute('data-messages', 'atMost');
     const silentAt = Date.now();
     await expect(lane(page, follower)).toContainText(/up to [\d,]+ messages? behind \(last reported \d\d:\d\d:\d\d\)/);
     await expect(lane(page, follower)).toContainText(/not responding/);

@@ -53,7 +53,7 @@ test(
     await expect(title).toHaveAttribute('data-health', 'healthy', { timeout: 60_000 });
     await goTo(page, 'streams/APP/LED/messages');
     await expect(async () => {
-      if (await again.isVisible()) await again.click();
+      if (await again.isVisible()) await again.click({ timeout: 1_000 });
       // The new leader may have stored the unacknowledged message, so there can be more than three.
       await expect(page.getByTestId('message-row').nth(2)).toBeVisible({ timeout: 2_000 });
     }).toPass({ timeout: 30_000 });

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { goTo, openDemo, openHealthy } from './support/console';
+import { expectMetaLeader, goTo, openDemo, openHealthy } from './support/console';
 import { after, recordMarks } from './support/marks';
 import { expect, test } from './support/test';
 import { hearAdvisories, startWorld, type Cluster, type World } from './support/world';
@@ -64,12 +64,13 @@ test.describe('five real servers', () => {
       ({ values }) => values['data-server'] === next,
     );
 
-    // A poll may have caught a moment without a leader between the two.
+    // There may be a gap before the new leader's term, and another within it if the leader has missed a poll.
     const reigns = page.locator('[data-testid="leadership"][data-kind="reign"]');
-    const [reign, ended] = [reigns.nth(0), reigns.nth(1)];
+    await expect(reigns.first()).toHaveAttribute('data-leader', next);
+    await expect(reigns.first()).toHaveAttribute('data-to', '');
+    const reign = reigns.and(page.locator('[data-begin="elected"]')).first();
     await expect(reign).toHaveAttribute('data-leader', next);
-    await expect(reign).toHaveAttribute('data-begin', 'elected');
-    await expect(reign).toHaveAttribute('data-to', '');
+    const ended = reign.locator('xpath=following::*[@data-testid="leadership"][@data-kind="reign"][1]');
     const from = Number(await reign.getAttribute('data-from'));
     // The page may receive the advisory well before this test does.
     expect(from).toBeGreaterThanOrEqual(asked);
@@ -112,9 +113,7 @@ test.describe('five real servers', () => {
       await expect(ended).toHaveAttribute('data-to', String(from));
 
       for (const name of lost) await world.cluster.start(name);
-      const next = await world.cluster.waitForMetaLeader(settleTimeout);
-      const reign = page.locator(`[data-testid="leadership"][data-leader="${next}"][data-to=""]`);
-      await expect(reign).toBeVisible({ timeout: settleTimeout });
+      await expectMetaLeader(world.cluster, page.locator('[data-testid="leadership"][data-kind="reign"][data-to=""]'));
       await expect(page.getByTestId('meta-vacant')).toHaveCount(0);
       const gapThen = page.locator(`[data-testid="leadership"][data-kind="gap"][data-from="${String(from)}"]`);
       expect(Number(await gapThen.getAttribute('data-to'))).toBeGreaterThan(from);

@@ -170,9 +170,10 @@ test(
     await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'answering');
     await expect(incidents(page)).toHaveCount(0);
     await expect(switchOf(other)).toContainText('Others: healthy');
-    const { body } = await ask(service, 'GET', '/metrics', await signIn(service, service.address));
-    expect(body).toContain('conclave_server_up{context="eu",server="n3"} 1');
-    expect(body).toContain('conclave_server_up{context="us",server="n3"} 0');
+    const session = await signIn(service, service.address);
+    const metrics = async () => (await ask(service, 'GET', '/metrics', session)).body.split('\n');
+    const up = ['conclave_server_up{context="eu",server="n3"} 1', 'conclave_server_up{context="us",server="n3"} 0'];
+    await expect.poll(metrics).toEqual(expect.arrayContaining(up));
     await incidents(other).getByRole('link').click();
     await other.getByRole('button', { name: 'Acknowledge' }).click();
     await expect(incidents(other)).toContainText('Acknowledged');

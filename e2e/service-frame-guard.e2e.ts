@@ -1,6 +1,7 @@
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import type { ConfirmRequest, EmbedScope } from '../src/sdk/protocol';
 import { chooseAction, offeredActions } from './support/action-menu';
+import { pressEnter } from './support/console';
 import { askApp, createStream, publishAsApp } from './support/account';
 import { startFrameService, type FrameService } from './support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host } from './support/host';
@@ -247,7 +248,7 @@ test('in a frame that is taller than the window, a dialog opens where the user i
   const { y, height } = (await frame.getByRole('dialog').boundingBox())!;
   expect(await page.evaluate(() => scrollY)).toBeGreaterThan(200);
   expect([Math.round(y), Math.round(height)]).toEqual([0, 500]);
-  await button.press('Enter');
+  await pressEnter(button);
   await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
   expect(await askApp(world.cluster, `CONSUMER.INFO.${name}.c`)).toMatchObject({ paused: true });
 });

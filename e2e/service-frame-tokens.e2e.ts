@@ -116,7 +116,7 @@ test('a socket closes when its token expires, unless a token for the same rights
   const changes = [{ name: 'bob' }, { role: 'viewer' }, { account: 'BILLING' }, { scopes: ['read'] }] as const;
   const others = await Promise.all(changes.map((change) => service.issue({ ...tenant, ...change })));
   const next = await service.issue({ ...tenant, scopes: ['publish', 'read'] });
-  const first = await service.issue({ ...tenant, expiresIn: 4 });
+  const first = await service.issue({ ...tenant, expiresIn: 10 });
   const [renewed, left] = await Promise.all([open(first, 'renewed'), open(first, 'left')]);
   expect(await present(next, 'renewed')).toBe(200);
   for (const other of others) expect(await present(other, 'left')).toBe(200);

@@ -13,7 +13,6 @@ import type { ObjectList } from '../src/domain/account/queries/buckets';
 import type { FetchResult } from '../src/domain/account/queries/consume';
 import type { ActivityRow } from '../src/domain/actions/audit/activity';
 import type { AuditEntry } from '../src/domain/actions/audit/entry';
-import type { Plan } from '../src/domain/actions/commands/command';
 import type { Incident } from '../src/domain/cluster/diagnosis/incident';
 import type { Person, Role } from '../src/domain/session/access/roles';
 import { Codec } from '../src/engine/codec';
@@ -26,6 +25,7 @@ import { addressFor, signInAs } from './support/people';
 import { clientUrl } from './support/service';
 import { ask, knock, openSocket, signIn } from './support/service-client';
 import { expect, test } from './support/test';
+import { allowedPlan } from './support/two-accounts';
 import { createWall } from './support/walls';
 
 const names = { wall: 'wall', viewer: 'Vera', operator: 'Otto', administrator: 'Ada' };
@@ -114,7 +114,7 @@ async function prepare(role: Person['role']): Promise<Targets> {
   return {
     ...{ stream, consumer, store, incident, bucket: keyOf('KV_keys'), reply: deliveries[0]!.reply! },
     object: objects.find((object) => object.name === role)!.entry,
-    plan: await witness.value<Plan>('planCommand', command),
+    plan: await allowedPlan(witness, command),
     download: await backUp(witness, stream),
     login: { account: 'ORDERS', ...cluster.logins.orders },
   };

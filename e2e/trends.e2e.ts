@@ -1,6 +1,8 @@
 import type { Page } from '@playwright/test';
+import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { readBatch } from '../scripts/demo/read.mjs';
+import { askAs } from './support/account';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openHealthy, serverRow, streamRow } from './support/console';
 import { holderOf } from './support/monitoring';
@@ -66,7 +68,7 @@ test('a known rate and the backlog that it leaves show in the charts and lists',
   await expect(page.getByTestId('consumer-row').first()).toHaveAttribute('data-stream', 'ORDERS');
   await expect(consumerRow(page, 'audit')).toHaveAttribute('data-drain', 'growing', settled);
   await expect(consumerRow(page, 'print')).toHaveAttribute('data-drain', /empty|idle/);
-  await readBatch(orders, 'ORDERS', 'billing', 10);
+  await waitFor(async () => (await readBatch(orders, 'ORDERS', 'billing', 10)).last > 0, { what: 'billing delivers' });
   await expect(consumerRow(page, 'billing')).toContainText(/\d+\ss ago/, settled);
   await consumerRow(page, 'audit').click();
   await expect(layer(page, 'rate', 'delivered')).toHaveAttribute('data-value', '0');
@@ -74,21 +76,21 @@ test('a known rate and the backlog that it leaves show in the charts and lists',
 });
 
 test('a stalled consumer stands out in the list and replaces the tiles', { tag: '@full' }, async ({ page }) => {
-  const manager = await orders.jetstreamManager();
   const metadata = { 'io.nats.monitor.stalled-after': '5s' };
   const config = { durable_name: 'stuck', ack_policy: 'explicit', max_ack_pending: 1, ack_wait: 5e9, metadata };
-  await orders.request('$JS.API.CONSUMER.CREATE.ORDERS.stuck', JSON.stringify({ stream_name: 'ORDERS', config }));
-  await (await orders.jetstream().consumers.get('ORDERS', 'stuck')).next();
+  await askAs(world.cluster, 'orders', 'CONSUMER.CREATE.ORDERS.stuck', { stream_name: 'ORDERS', config });
+  const next = async () => (await orders.jetstream().consumers.get('ORDERS', 'stuck')).next({ expires: 5_000 });
+  await waitFor(next, { what: 'stuck delivers a message' });
   await goTo(page, 'consumers');
   await page.getByRole('link', { name: '1 stalled' }).click(settled);
   await expect(page.getByTestId('consumer-row')).toHaveText([/stuck.*stalled.*1 of 1/]);
   await expectCleanInBothThemes(page);
 
   await goTo(page, 'overview');
-  await expect(page.getByTestId('finding')).toContainText('stuck is stalled', settled);
+  await expect(page.getByTestId('finding').filter({ hasText: 'stuck is stalled' })).toHaveCount(1, settled);
   await expect(page.getByTestId('overview-sentence')).toHaveText('Degraded');
   await expect(page.getByTestId('tile')).toHaveCount(0);
-  await manager.consumers.delete('ORDERS', 'stuck');
+  await askAs(world.cluster, 'orders', 'CONSUMER.DELETE.ORDERS.stuck');
   await expect(page.getByTestId('tile')).toHaveCount(4, settled);
 });
 

@@ -181,7 +181,8 @@ test("the servers' export and totals match what the servers report", async ({ pa
   );
   await expect(page.getByTestId('totals-row').locator('[data-column="leads"]')).toHaveText(String(demoStreams));
   await expect(page.getByTestId('totals-row').locator('[data-column="connections"]')).toHaveText(/^[1-9]\d*$/u);
-  const { rows } = await exportJson(page);
-  expect(rows).toMatchObject(reported);
-  for (const row of rows) expect(row['response_time_ms']).toEqual(expect.any(Number));
+  // A server that has just missed a poll has no response time.
+  await expect
+    .poll(async () => (await exportJson(page)).rows, { timeout: 30_000 })
+    .toMatchObject(reported.map((row) => ({ ...row, response_time_ms: expect.any(Number) })));
 });

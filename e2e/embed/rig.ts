@@ -1,6 +1,6 @@
 import type { FrameLocator, Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
 import type { ErrorCode } from '../../src/sdk/protocol';
+import { createStream } from '../support/account';
 import { chooseAction } from '../support/action-menu';
 import { startFrameService, type FrameService, type WantedToken } from '../support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host, type HostVariant } from '../support/host';
@@ -60,9 +60,7 @@ export function useRig(): (variant: HostVariant) => Stage {
 }
 
 export async function addStream({ cluster }: World, user: 'orders' | 'app', name: string): Promise<void> {
-  const client = await connectAs(cluster, user);
-  await (await client.jetstreamManager()).streams.add({ name, subjects: [name.toLowerCase()], num_replicas: 3 });
-  await client.close();
+  await createStream(cluster, { name, subjects: [name.toLowerCase()], num_replicas: 3 }, user);
 }
 
 export const streamLink = (frame: FrameLocator, name = 'NEW') => frame.getByRole('link', { name, exact: true });

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 import { isServiceMode } from './mode';
 import { sharedService, type TestServiceOptions } from './service';
 
@@ -52,6 +53,13 @@ export async function goTo(page: Page, path: string, cluster = 'C1') {
 export async function pressEnter(button: Locator) {
   await expect(button).not.toHaveAttribute('aria-disabled', 'true', { timeout: 30_000 });
   await button.press('Enter');
+}
+
+/** Waits until `shown` names the meta leader. The servers are asked each time: after a restart they may elect another. */
+export async function expectMetaLeader(cluster: Cluster, shown: Locator) {
+  await expect(async () => {
+    await expect(shown).toHaveAttribute('data-leader', await cluster.waitForMetaLeader(), { timeout: 3_000 });
+  }).toPass({ timeout: 90_000 });
 }
 
 export const serverRow = (page: Page, name: string): Locator =>

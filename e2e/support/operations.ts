@@ -119,6 +119,12 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
       const text = inspect(response.value, { depth: 6, breakLength: Infinity, compact: true });
       return text.includes(expected) && !text.startsWith('{ ok: false') ? 'allowed' : text;
     };
+  /** A plan is refused for a moment when a server misses a poll. A role's refusal comes instead of a plan. */
+  const planned = async () => {
+    const answer = await request('planCommand', plan.command, "kind: 'allowed'")();
+    if (answer.includes("kind: 'refused'")) throw new Error(answer);
+    return answer;
+  };
   const query = (name: string, args: unknown, expected = '') => request('accountQuery', { name, args }, expected);
   const route = (method: string, path: string, sent?: object) => async () => {
     const { status = 0, body } = await page.http(method, path, sent && JSON.stringify(sent));
@@ -155,7 +161,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     webhookStatus: route('GET', '/webhook'),
     // It is for programs, and asks for a token instead of a role.
     metrics: async () => ((await page.http('GET', '/metrics')).status === 200 ? 'allowed' : 'needs viewer'),
-    planCommand: request('planCommand', plan.command, "kind: 'allowed'"),
+    planCommand: () => waitFor(planned, { what: 'a plan that is not refused', intervalMs: 200 }),
     runCommand: request('runCommand', plan, "kind: 'verified'"),
     evacuate: request('evacuate', { kind: 'cancel', server: 'n3', domain: '' }, 'null'),
     triage: request('triage', { incident: targets.incident, decision: { kind: 'acknowledged' } }),
