@@ -63,7 +63,10 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       page.watch('streams'),
       page.watch('evacuation'),
     ] as const;
-    await servers.until((rows) => rows.length === 5 && rows.every(({ totals }) => totals !== null), 'five servers');
+    await servers.until(
+      (rows) => rows.length === 5 && rows.every(({ totals, started }) => totals !== null && started !== null),
+      'five servers',
+    );
     await streams.until((rows) => rows.length === 3 && rows.every(({ health }) => health === 'healthy'), 'streams');
     await whole.until(([one]) => one?.metas[0]?.leadership.kind === 'led', 'a meta leader');
     const picture = (): EvacuationCluster => {
@@ -83,18 +86,25 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
     const since = newestStart(picture(), hub);
     const list = () => rollingRestart(picture(), hub, since, isReached);
     const state = (id: ChecklistStep['id']) => list().steps.find((one) => one.id === id)?.state;
-    const until = (what: () => boolean, text: string) =>
-      waitFor(() => Promise.resolve(what()), { what: text, timeoutMs: 60_000 });
-    await until(() => state('whole') === 'done', 'that everything is whole');
-    const first = list().current!;
+    // By name: the order of the list changes with the meta leader.
+    const stateOfServer = (name: ServerName | null) => list().servers.find(({ server }) => server === name)?.state;
+    const until = (what: () => boolean, text: string) => {
+      const check = () => {
+        if (what()) return list();
+        throw new Error(JSON.stringify(list()));
+      };
+      return waitFor(check, { what: text, timeoutMs: 60_000 });
+    };
+    const isWhole = () => state('whole') === 'done' && stateOfServer(list().current) === 'current';
+    const first = (await until(isWhole, 'that everything is whole')).current!;
     await cluster.stop(first);
     await until(() => list().current === first && state('start') === 'open', 'that it is off');
-    expect(list().servers.find(({ server }) => server === first)?.state).toBe('down');
+    expect(stateOfServer(first)).toBe('down');
     await cluster.start(first);
-    await until(() => list().servers[0]?.state === 'restarted', 'its new run');
-    await until(() => state('whole') === 'done', 'that everything is whole again');
-    expect(list().current).not.toBe(first);
-    expect(list().ended).toBe(false);
+    await until(() => stateOfServer(first) === 'restarted', 'its new run');
+    const next = await until(isWhole, 'that everything is whole again');
+    expect(next.current).not.toBe(first);
+    expect(next.ended).toBe(false);
   }, 120_000);
 
   it('a server is decommissioned, with each step unlocked once the cluster shows the previous one as done', async () => {
@@ -110,11 +120,10 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       const plan = planLeadersOff({ ...picture(), consumers: [], rateOf: () => null, isReached }, server);
       const steps = plan.moves.map((move) => stepOf(move, isAtLeast(line, 2, 11)));
       await runSteps(steps, sequencePort(page), () => undefined);
-      return stateOf(server, 'leaders') === 'done';
+      // While a server misses a poll, this step can count as done, but the next one is locked.
+      return stateOf(server, 'leaders') === 'done' && stateOf(server, 'copies') === 'open';
     };
     await waitFor(leadersAreGone, { what: 'that it leads nothing', timeoutMs: 60_000 });
-    // The step locks again whenever a server misses a poll.
-    await becomes(server, 'copies', 'open');
     expect(listOf(server).steps.find(({ id }) => id === 'copies')).toMatchObject({
       state: 'open',
       verdict: { kind: 'left', singleReplicas: 1 },

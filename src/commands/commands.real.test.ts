@@ -178,11 +178,12 @@ describeLines(...inMatrix('2.10'), '2.9')('on five %s servers', (line) => {
     async () => {
       const { page, streams } = await connected();
       const healthy = (rows: readonly StreamModel[]) => rows.every(({ health }) => health === 'healthy');
-      await streams.until(healthy, 'healthy streams');
       const servers = page.watch('servers');
       await servers.until((rows) => rows.every(({ version: known }) => known !== null), 'servers');
       const consumers = page.watch('consumers');
-      const [consumer] = await consumers.until(([one]) => leaderOf(one) !== null, 'consumers, of whatever stream');
+      const isReady = () => healthy(streams.rows()) && leaderOf(consumers.rows()[0]) !== null;
+      await waitFor(isReady, { what: 'healthy streams, and a consumer with a leader' });
+      const [consumer] = consumers.rows();
       const from = leaderOf(consumer)!;
       const plan = planLeadersOff(
         {

@@ -192,7 +192,12 @@ describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', 
     const server = await fullest();
     const second = await connected();
     await first.begun(start(server));
-    expect(await second.ask(start(server))).toEqual({ kind: 'anotherRunning' });
+    // A server that misses a poll is reported before the lock is.
+    const isDecided = async () => {
+      const refusal = await second.ask(start(server));
+      return refusal === null || refusal.kind === 'anotherRunning' ? { refusal } : null;
+    };
+    expect(await waitFor(isDecided, { what: 'a decision' })).toEqual({ refusal: { kind: 'anotherRunning' } });
     const isMoving = ({ rows }: Evacuation) => rows.some(({ phase }) => phase.kind === 'moves');
     await second.until(server, isMoving, 'a move that the other page began');
     first.page.close();
@@ -213,11 +218,15 @@ describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', 
     await ended('cancelled');
     expect(seen(server).rows.filter(({ phase }) => phase.kind === 'moves')).toEqual([]);
     expect(await verdictOn(server)).toBe('left');
-    const after = await holders();
+    // A server keeps listing a dropped replica for a moment.
+    const settled = async () => {
+      const held = await holders();
+      return streams.every(({ name, replicas }) => held.get(name)?.length === replicas) ? held : null;
+    };
+    const after = await waitFor(settled, { what: 'the configured number of replicas of each stream' });
     // At most two moves were started, and they may have been too far along to cancel.
     const changed = streams.filter(({ name }) => after.get(name)?.join() !== before.get(name)?.join());
     expect(changed.length).toBeLessThanOrEqual(2);
-    for (const { name, replicas } of streams) expect([name, after.get(name)?.length]).toEqual([name, replicas]);
     prove(line, 'streamCancelMove', 'moves under way taken back');
   }, 200_000);
 

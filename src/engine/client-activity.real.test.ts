@@ -72,6 +72,8 @@ describeLines('2.10', '2.9')('who did what, on %s', (line) => {
       );
       return;
     }
+    // Up to 2.10, a stream can be confirmed before the meta leader knows of it.
+    await waitFor(async () => (await streams.names().next()).includes('S'), { what: 'the meta leader knows S' });
     await streams.update('S', { max_age: 3600e9 });
     await consumers.add('S', { durable_name: 'C' });
     await consumers.update('S', 'C', { description: 'new' });

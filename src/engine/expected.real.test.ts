@@ -7,6 +7,7 @@ import { createCommands } from '../commands/create-commands';
 import type { Command } from '../domain/actions/commands/command';
 import { createConsumerAgain, createStreamAgain } from '../domain/actions/expected/create-again';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
+import { operate } from '../testing/engine/operate';
 import { watchFindings } from '../testing/findings/prove';
 
 const streams = [
@@ -45,6 +46,8 @@ beforeAll(async () => {
   await cluster.waitUntilHealthy();
 });
 afterAll(() => cluster.dispose());
+const commands = () => Promise.resolve(createCommands);
+const { run } = operate(newestLine, () => cluster, commands);
 
 const reported = async () => {
   const asked = [
@@ -67,14 +70,16 @@ it('streams and consumers come back with the configuration that they had', { tim
       config: { durable_name: 'c', ...config },
     });
   const before = await reported();
-  const { page } = await watchFindings(cluster, {}, { commands: () => Promise.resolve(createCommands) });
+  const { page } = await watchFindings(cluster, {}, { commands });
   const assets = page.watch('expectedAssets');
   const allAre = (wanted: string) =>
     assets.until((rows) => rows.length === 6 && rows.every(({ state }) => state === wanted), wanted, 60_000);
   await page.watch('expectedStatus').until((rows) => rows.length === 1, 'the store');
   await page.watch('streams').until((rows) => rows.filter(({ config }) => config).length === 3, 'the streams');
   await page.watch('advisoryCoverage').until((rows) => rows.some(({ state }) => state === 'received'), 'advisories');
-  expect(await page.call('editExpected', { kind: 'save' })).toEqual({ ok: true, value: null });
+  // Saving is refused until every configuration is read, and while a server misses a poll.
+  const save = () => page.call('editExpected', { kind: 'save' });
+  await expect.poll(save, { timeout: 30_000 }).toEqual({ ok: true, value: null });
   await allAre('matching');
 
   for (const { name } of streams) await askApp(cluster, `STREAM.DELETE.${name}`);
@@ -82,9 +87,7 @@ it('streams and consumers come back with the configuration that they had', { tim
   for (const { key } of missing.toSorted((a, b) => a.key.length - b.key.length)) {
     const isReady = ({ saved }: ExpectedAsset) => saved?.kind === 'stream' || saved?.start.kind !== 'streamMissing';
     const rows = await assets.until((all) => all.some((row) => row.key === key && isReady(row)), key);
-    const plan = await page.call('planCommand', commandFor(rows.find((row) => row.key === key)!));
-    expect(plan, key).toMatchObject({ value: { permit: { kind: 'allowed' } } });
-    expect(plan.ok && (await page.call('runCommand', plan.value)), key).toMatchObject({ value: { kind: 'verified' } });
+    expect(await run(page, commandFor(rows.find((row) => row.key === key)!)), key).toMatchObject({ kind: 'verified' });
   }
   expect(await reported()).toEqual(before);
   await allAre('matching');

@@ -82,7 +82,8 @@ describe('a server in lame duck mode that keeps responding', () => {
     await late.servers.until(isReported, 'the word of its peers, after the announcement');
     expect(stateOf(late.listOf(since), 'stop')).toBe(`${first} busy`);
     await gone;
-    expect([...turns]).toEqual([`${first} busy`, `${first} done`]);
+    // Nothing is known while the page's own server misses a poll.
+    expect([...turns].filter((turn) => !turn.endsWith('unknown'))).toEqual([`${first} busy`, `${first} done`]);
     // The process exits right after its last message, long after the announcement.
     await waitFor(() => cluster.server(first).state === 'stopped', {
       what: 'the end of its process',

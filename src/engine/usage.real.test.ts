@@ -51,7 +51,8 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
   const api = (subject: string, body?: object) =>
     request(cluster.server('n1').clientPort, cluster.logins.orders, subject, body) as Promise<Record<string, unknown>>;
   const list = (query: Partial<ClientQuery> = {}) => readClients(admin, { ...allOpenConnections, ...query });
-  const names = async (query: Partial<ClientQuery>) => (await list(query)).clients.map(({ name }) => name).sort();
+  const names = async (query: Partial<ClientQuery>) =>
+    (await complete(() => list(query))).clients.map(({ name }) => name).sort();
 
   beforeAll(async () => {
     const { path, version } = await ensureNatsServer({ line });
@@ -61,7 +62,8 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
     const config = { name: 'S', subjects: ['stored'], num_replicas: 3, max_bytes: 100_000 };
     await waitFor(async () => !('error' in (await api('$JS.API.STREAM.CREATE.S', config))), { what: 'the stream' });
     const consumer = { stream_name: 'S', config: { durable_name: 'C', ack_policy: 'explicit' } };
-    await api('$JS.API.CONSUMER.DURABLE.CREATE.S.C', consumer);
+    const createConsumer = () => api('$JS.API.CONSUMER.DURABLE.CREATE.S.C', consumer);
+    await waitFor(async () => !('error' in (await createConsumer())), { what: 'the consumer' });
     await api('stored', { some: 'body' });
     await client('n1', as('app', 'shop@a'), 'SUB orders.* 1\r\nPUB unheard 5\r\nhello\r\n');
     await client('n2', as('app', 'shop@b'), 'SUB other 1\r\n');
@@ -140,12 +142,12 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
     (await client('n1', as('app', 'stuck'), 'SUB flood 1\r\n')).pause();
     await client('n1', as('app', 'flood'), `PUB flood 1000000\r\n${'x'.repeat(1_000_000)}\r\n`.repeat(20));
     // The server disconnects it after ten seconds.
-    const clients = [...(await list()).clients, ...(await list({ state: 'closed' })).clients];
+    const clients = [...(await complete(list)).clients, ...(await complete(() => list({ state: 'closed' }))).clients];
     expect(new Set(clients.filter(isSlow).map(({ name }) => name))).toEqual(new Set(['stuck']));
   });
 
   it('names a server that does not respond', async () => {
-    const victim = (await list()).clients.find(({ isOwn }) => isOwn)?.server === 'n3' ? 'n2' : 'n3';
+    const victim = (await complete(list)).clients.find(({ isOwn }) => isOwn)?.server === 'n3' ? 'n2' : 'n3';
     await cluster.kill(victim);
     expect((await list()).unresponsive).toContain(victim);
     expect((await readAccounts(admin)).unresponsive).toContain(victim);
