@@ -91,7 +91,7 @@ const clickThrough = { ...layer, opacity: '0.01', pointerEvents: 'none' };
 for (const variant of ['sandboxed', 'same-site'] as const) {
   test(
     `nothing is deleted through an overlay, and the button works once it is gone (${variant})`,
-    variant === 'sandboxed' ? {} : full,
+    { tag: variant === 'sandboxed' ? [] : '@matrix' },
     async ({ page }) => {
       const opened = await open(page, { variant });
       const { frame, box, name, audits } = opened;

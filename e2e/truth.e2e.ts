@@ -75,44 +75,48 @@ function placesOf({ streams }: Sample) {
     .sort();
 }
 
-test('under traffic, each number falls between what the servers report before and after its poll', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 1600 });
-  await goTo(page, 'streams');
-  await expect(page.locator('[data-testid="stream-row"]')).toHaveCount(demoStreams);
-  const sampling = keepSampling(world.cluster);
-  const samples = () => sampling.samples.filter(isLed);
-  // A poll can take 1 s, so a sample counts as "before" only if it ended a second before the responses arrived.
-  await expect
-    .poll(() => (samples().at(-1)?.to ?? 0) - (samples()[0]?.from ?? 0), { timeout: 20_000 })
-    .toBeGreaterThan(1_500);
-  let rows: readonly Row[] = [];
-  await expect
-    .poll(
-      async () => {
-        rows = await readRows(page);
-        const [first] = samples();
-        return rows.every((row) => row.asOf - 1_000 > first!.to && isKnown(row));
-      },
-      { timeout: 30_000 },
-    )
-    .toBe(true);
-  const read = Date.now();
-  await expect.poll(() => samples().at(-1)!.from, { timeout: 20_000 }).toBeGreaterThan(read);
-  await sampling.stop();
+test(
+  'under traffic, each number falls between what the servers report before and after its poll',
+  { tag: '@matrix' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 1600 });
+    await goTo(page, 'streams');
+    await expect(page.locator('[data-testid="stream-row"]')).toHaveCount(demoStreams);
+    const sampling = keepSampling(world.cluster);
+    const samples = () => sampling.samples.filter(isLed);
+    // A poll can take 1 s, so a sample counts as "before" only if it ended a second before the responses arrived.
+    await expect
+      .poll(() => (samples().at(-1)?.to ?? 0) - (samples()[0]?.from ?? 0), { timeout: 20_000 })
+      .toBeGreaterThan(1_500);
+    let rows: readonly Row[] = [];
+    await expect
+      .poll(
+        async () => {
+          rows = await readRows(page);
+          const [first] = samples();
+          return rows.every((row) => row.asOf - 1_000 > first!.to && isKnown(row));
+        },
+        { timeout: 30_000 },
+      )
+      .toBe(true);
+    const read = Date.now();
+    await expect.poll(() => samples().at(-1)!.from, { timeout: 20_000 }).toBeGreaterThan(read);
+    await sampling.stop();
 
-  expect(rows).toHaveLength(demoStreams);
-  for (const row of rows) {
-    const before = samples().findLast((sample) => sample.to <= row.asOf - 1_000)!;
-    const after = samples().find((sample) => sample.from >= row.asOf)!;
-    const [low, high] = [before.streams.get(row.stream)!, after.streams.get(row.stream)!];
-    expect([low.leader, high.leader], `${row.stream} leader`).toContain(row.leader);
-    for (const [what, [least, most]] of Object.entries(boundsOf(low, high))) {
-      const said = Number(row[what as keyof Bounds]);
-      expect(said, `${row.stream} ${what}`).toBeGreaterThanOrEqual(least);
-      expect(said, `${row.stream} ${what}`).toBeLessThanOrEqual(most);
+    expect(rows).toHaveLength(demoStreams);
+    for (const row of rows) {
+      const before = samples().findLast((sample) => sample.to <= row.asOf - 1_000)!;
+      const after = samples().find((sample) => sample.from >= row.asOf)!;
+      const [low, high] = [before.streams.get(row.stream)!, after.streams.get(row.stream)!];
+      expect([low.leader, high.leader], `${row.stream} leader`).toContain(row.leader);
+      for (const [what, [least, most]] of Object.entries(boundsOf(low, high))) {
+        const said = Number(row[what as keyof Bounds]);
+        expect(said, `${row.stream} ${what}`).toBeGreaterThanOrEqual(least);
+        expect(said, `${row.stream} ${what}`).toBeLessThanOrEqual(most);
+      }
     }
-  }
-});
+  },
+);
 
 test(
   'replica and leader counts match what each server reports, and so does the stream total',
@@ -132,7 +136,7 @@ test(
   },
 );
 
-test('with traffic paused, every number matches what the servers report', { tag: '@full' }, async ({ page }) => {
+test('with traffic paused, every number matches what the servers report', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 1600 });
   await goTo(page, 'streams');
   await world.traffic!.pause();

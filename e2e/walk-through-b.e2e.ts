@@ -34,7 +34,7 @@ interface ServerJsz {
   }[];
 }
 
-test('a cluster is administered entirely in the browser', { tag: '@full' }, async ({ page }) => {
+test('a cluster is administered entirely in the browser', { tag: '@matrix' }, async ({ page }) => {
   test.setTimeout(300_000);
   const world = await test.step('the servers start', () => startWorld({ fill: false }));
   try {

@@ -19,7 +19,7 @@ const hostileAccount = '"><svg onload="window.conclaveHurt=1">';
 const hostileServer = '<b onmouseover="window.conclaveHurt=1">n4</b>';
 
 for (const width of [1440, 390]) {
-  const seldom = { tag: width === 390 ? '@full' : [] };
+  const seldom = { tag: width === 390 ? '@matrix' : [] };
   test(`hostile names are rendered as text, at ${width} px`, seldom, async ({ page, start }) => {
     const cluster = generateCluster({
       servers: ['n1', 'n2', 'n3', hostileServer],
