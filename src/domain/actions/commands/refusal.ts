@@ -137,6 +137,20 @@ const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'consumerUnread',
 ]);
 
+/** Refusals that count a server as absent. They are final only once no server has just missed a single poll. */
+const absenceReasons: ReadonlySet<RefusalReason> = new Set([
+  'notReported',
+  'noOtherMember',
+  'preferredUnfit',
+  'nobodyThere',
+  'noRoomElsewhere',
+  'tooFewServers',
+]);
+
+export function restsOnAbsence(reason: RefusalReason): boolean {
+  return absenceReasons.has(reason);
+}
+
 /** Whether it is worth retrying shortly. */
 export function isTransientRefusal(reason: RefusalReason): boolean {
   return transientReasons.has(reason);

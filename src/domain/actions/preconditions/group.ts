@@ -1,6 +1,6 @@
 import type { ServerName } from '../../base/ids';
-import type { ClusterModel, Presence, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isConfirmedDown, isInService } from '../../cluster/model/presence';
+import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
 import { isTooOld, type PermitContext, type Verification } from '../commands/action';
 import type { PlanBasis, VerifiedResult } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
@@ -38,16 +38,6 @@ export function successors({ replicas }: ReplicatedAsset): readonly ServerName[]
   });
 }
 
-/** One missed poll does not show that a server is gone, so the refusal that it would cause waits for the next. */
-export function unlessSlow(reason: RefusalReason, ...servers: readonly (Presence | undefined)[]): RefusalReason {
-  return servers.some((presence) => presence?.kind === 'silent' && !isConfirmedDown(presence)) ? 'dataTooOld' : reason;
-}
-
-/** The refusal for a stream that no responding server reports. */
-export function unreportedRefusal(stream: StreamModel | undefined): RefusalReason {
-  return unlessSlow('notReported', ...(stream?.replicas ?? []).map(({ presence }) => presence));
-}
-
 /** Why a group cannot be changed at all, or `null`. */
 export function groupRefusal(
   model: ClusterModel,
@@ -67,8 +57,7 @@ export function stepDownRefusal(group: ReplicatedAsset, preferred: ServerName | 
   if (of < 2) return 'oneCopy';
   const others = successors(group);
   if (others.length === 0) return 'noOtherMember';
-  if (preferred !== null && !others.includes(preferred))
-    return unlessSlow('preferredUnfit', group.replicas.find(({ server }) => server === preferred)?.presence);
+  if (preferred !== null && !others.includes(preferred)) return 'preferredUnfit';
   return have !== null && (have > need || have === of) ? null : 'noSpareVote';
 }
 

@@ -3,7 +3,7 @@ import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { commonRefusal, type PermitContext } from '../commands/action';
 import type { Command, Effect, Plan, PlanBasis } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { groupRefusal, unreportedRefusal } from '../preconditions/group';
+import { groupRefusal } from '../preconditions/group';
 import { administrationRefusal } from './administration';
 
 /** The parts of a plan for a stream or consumer. */
@@ -39,7 +39,7 @@ export function streamRefusal(model: ClusterModel, key: StreamKey, context: Perm
   const common = commonRefusal(model, context);
   if (common !== null) return common;
   const stream = model.streams.get(key);
-  if (!stream || stream.source !== 'reported') return unreportedRefusal(stream);
+  if (!stream || stream.source !== 'reported') return 'notReported';
   if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
   return groupRefusal(model, stream, context);
 }

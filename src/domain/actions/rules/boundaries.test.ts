@@ -247,6 +247,18 @@ describe('a server that has missed a single poll', () => {
     ['the preferred meta leader', whole, { kind: 'metaStepDown', domain, preferred }, 'preferredUnfit'],
     ['the server of an R1 stream to move', single, { kind: 'streamMove', stream, from: preferred }, 'notReported'],
     ['the server of an R1 stream to scale', single, { kind: 'streamScale', stream, replicas: 3 }, 'notReported'],
+    [
+      'the only successor of a leader',
+      whole.changeStream('S', { rows: { n3: { active: 20_000 } } }),
+      { kind: 'streamStepDown', stream, preferred: null },
+      'noOtherMember',
+    ],
+    [
+      'the only server that could take a replica',
+      whole.withStream('S', ['n1', 'n3'], { config: true }),
+      { kind: 'streamMove', stream, from: serverName('n3') },
+      'noRoomElsewhere',
+    ],
   ];
 
   it.each(cases)('is waited for as %s, and refused after a second', (_, cluster, command, reason) => {

@@ -111,8 +111,7 @@ describe('a preferred leader', () => {
     const old = modelOf([live(), ...three.changeServer('n3', { version: '2.10.27' }).poll(0)], 200);
     expect(permitMetaStepDown(old, prefer('n2'), context)).toEqual(refused('versionTooOld'));
     expect(permitMetaStepDown(model, prefer('n1'), context)).toEqual(refused('preferredUnfit'));
-    const left = three.kill('n2');
-    const dead = modelOf([live(), ...three.poll(0), ...left.rounds(50, 1), ...left.poll(100)], 200);
+    const dead = modelOf([live(), ...three.poll(0), ...three.kill('n2').poll(100)], 200);
     expect(permitMetaStepDown(dead, prefer('n2'), context)).toEqual(refused('preferredUnfit'));
   });
 

@@ -13,7 +13,6 @@ import {
 } from '../commands/action';
 import type { Command, LeaderPlacement, Permit, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { unlessSlow } from '../preconditions/group';
 import { preferredSince } from '../preconditions/min-versions';
 
 type MetaStepDownCommand = Extract<Command, { kind: 'metaStepDown' }>;
@@ -74,8 +73,7 @@ function refusal(model: ClusterModel, command: MetaStepDownCommand, context: Per
   const others = candidates(model, meta);
   if (others.length === 0) return 'noOtherMember';
   if (!others.some((name) => isWithin(model, name, within))) return 'nobodyThere';
-  if (preferred === null || others.includes(preferred)) return null;
-  return unlessSlow('preferredUnfit', model.servers.get(preferred)?.presence);
+  return command.preferred === null || others.includes(command.preferred) ? null : 'preferredUnfit';
 }
 
 function isLeaderNotResponding(model: ClusterModel, { leadership }: MetaGroup): boolean {

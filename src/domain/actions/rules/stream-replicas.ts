@@ -12,16 +12,7 @@ import { quorumOf } from '../../cluster/raft/quorum';
 import { allServersSupport, cliWithFallback, commonRefusal, type Action, type PermitContext } from '../commands/action';
 import type { Command, Effect, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import {
-  basisOf,
-  groupRefusal,
-  isChanging,
-  isInSync,
-  leaderOf,
-  peersOf,
-  unreportedRefusal,
-  verifyReplicas,
-} from '../preconditions/group';
+import { basisOf, groupRefusal, isChanging, isInSync, leaderOf, peersOf, verifyReplicas } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
@@ -173,7 +164,7 @@ function metaRefusal(
 ): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common !== null) return common;
-  if (!stream || stream.source !== 'reported') return unreportedRefusal(stream);
+  if (!stream || stream.source !== 'reported') return 'notReported';
   const isLed = model.metas.get(stream.domain)?.leadership.kind === 'led';
   return isLed || isMetaHidden(model, stream.domain) ? null : 'noMetaLeader';
 }

@@ -80,8 +80,11 @@ describe('changing the replica count', () => {
 
   it('is refused when fewer servers could hold a replica than requested', () => {
     const four = three.kill('n5');
-    expect(planned([...three.poll(0), ...four.poll(100)], 5).permit).toEqual(refused('tooFewServers'));
-    expect(planned([...three.poll(0), ...four.poll(100)], 4).permit).toEqual({ kind: 'allowed' });
+    const dead = [...three.poll(0), ...four.rounds(50, 1), ...four.poll(100)];
+    expect(planned(dead, 5).permit).toEqual(refused('tooFewServers'));
+    expect(planned(dead, 4).permit).toEqual({ kind: 'allowed' });
+    // One missed poll is inconclusive.
+    expect(planned([...three.poll(0), ...four.poll(100)], 5).permit).toEqual(refused('dataTooOld'));
   });
 
   it('is refused when the candidates share a value of the unique tag', () => {

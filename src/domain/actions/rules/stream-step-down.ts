@@ -10,7 +10,6 @@ import {
   isChanging,
   stepDownRefusal,
   successors,
-  unreportedRefusal,
   verifyStepDown,
   type ReplicatedAsset,
 } from '../preconditions/group';
@@ -95,7 +94,7 @@ function refusal(
 ): RefusalReason | null {
   const common = commonRefusal(model, context);
   if (common !== null) return common;
-  if (!stream || !group || stream.source !== 'reported') return unreportedRefusal(stream);
+  if (!stream || !group || stream.source !== 'reported') return 'notReported';
   if (context.apiPrefix(stream.account, stream.domain) === null) return 'noAccess';
   if (group.group.quorum.of < 2) return 'oneCopy';
   const state = groupRefusal(model, group, context);
