@@ -119,4 +119,7 @@ it('a question is withdrawn after two minutes of silence, and when its button is
   rerender(button('first', 'The connection is down.'));
   await pass(0);
   expect([asked.map(({ signal }) => signal.aborted), onConfirm.mock.calls]).toEqual([[true, true], []]);
+  // The refusal may pass before the user has read it.
+  rerender(button('first'));
+  expect(note()).toBe('withdrawn');
 });

@@ -81,7 +81,7 @@ function ByHost({
     setState(answer);
     if (answer === 'confirmed') onConfirm();
   };
-  const isTold = state !== null && state !== 'confirmed' && state !== 'withdrawn';
+  const isTold = state !== null && state !== 'confirmed';
   const waiting = state === 'asking' ? t('guard:refused.asking') : undefined;
   return (
     <>

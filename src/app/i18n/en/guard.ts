@@ -11,6 +11,7 @@ export default {
     asking: 'Waiting for your confirmation in the page around this frame…',
     declined: 'The page around this frame did not confirm. Nothing was changed.',
     unanswered: 'The page around this frame did not respond. Nothing was changed.',
+    withdrawn: 'The action became unavailable before it was confirmed. Nothing was changed.',
   },
   key: 'To confirm, type any character',
   command: {

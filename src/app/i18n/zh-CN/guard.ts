@@ -10,6 +10,7 @@ export default {
     asking: '正在等待你在宿主页面中确认…',
     declined: '宿主页面未确认。未做任何变更。',
     unanswered: '宿主页面没有响应。未做任何变更。',
+    withdrawn: '该操作在确认之前已变为不可用。未做任何变更。',
   },
   key: '输入任意字符以确认',
   command: {
