@@ -14,6 +14,7 @@ export default defineConfig({
     // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
     testTimeout: 60_000,
     hookTimeout: 120_000,
+    expect: { poll: { timeout: 30_000 } },
     setupFiles: ['scripts/test/vitest-file.mjs'],
     projects: [
       {

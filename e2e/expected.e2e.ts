@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { askApp, createStream, publishAsApp } from './support/account';
 import { expectCleanAtRest } from './support/axe';
-import { goTo, openDemo } from './support/console';
+import { goTo, openDemo, saveExpected } from './support/console';
 import { actorName } from './support/mode';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
@@ -44,7 +44,7 @@ test('what an application deletes is named, and comes back where it was', { tag:
   await goTo(page, 'streams');
   await expect(page.getByTestId('stream-row')).toHaveCount(2);
   await page.getByRole('link', { name: 'Expected assets' }).click();
-  await page.getByRole('button', { name: 'Save what exists now' }).click();
+  await saveExpected(page);
   await expect(page.getByTestId('expected-saved')).toContainText(new RegExp(`Saved at .* by ${actorName()}\\.`));
   await expect(page.locator('[data-testid="expected-row"][data-state="matching"]')).toHaveCount(3);
 

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { request } from '../scripts/cluster/request.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { createStream } from './support/account';
-import { goTo, openHealthy } from './support/console';
+import { goTo, openHealthy, pressChord } from './support/console';
 import { exportJson } from './support/export';
 import { after, recordMarks, type MarkEntry } from './support/marks';
 import { sampleServers } from './support/monitoring';
@@ -264,8 +264,7 @@ test(
     expect(Math.abs(last - behind - stood)).toBeLessThanOrEqual(2_000);
 
     // It is first on the replica lag page, which has a keyboard shortcut.
-    await page.keyboard.press('g');
-    await page.keyboard.press('r');
+    await pressChord(page, 'r');
     const rows = page.getByTestId('lag-row');
     await expect(rows.first()).toHaveAttribute('data-server', follower, { timeout: 10_000 });
     await expect(rows.first()).toHaveAttribute('data-store', 'atMost');

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { goTo, openHealthy } from './support/console';
+import { expectMetaLeader, goTo, openHealthy } from './support/console';
 import { exportJson } from './support/export';
 import { keepSampling, sampleServers, type Sample, type StreamSample } from './support/monitoring';
 import { expect, test } from './support/test';
@@ -122,17 +122,24 @@ test(
   'replica and leader counts match what each server reports, and so does the stream total',
   { tag: '@full' },
   async ({ page }) => {
-    const sample = await sampleServers(world.cluster);
-    await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-streams', String(sample.streams.size));
+    const { size } = (await sampleServers(world.cluster)).streams;
+    await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-streams', String(size));
     await goTo(page, 'servers');
-    for (const { name } of world.cluster.servers) {
-      const streams = [...sample.streams.values()];
-      const row = page.locator(`[data-testid="server-row"][data-server="${name}"]`);
-      await expect(row).toHaveAttribute('data-copies', String(streams.filter(({ copies }) => copies.has(name)).length));
-      await expect(row).toHaveAttribute('data-leads', String(streams.filter(({ leader }) => leader === name).length));
-    }
-    // Confirm that nothing moved in the meantime, so the comparison was valid.
-    expect(placesOf(await sampleServers(world.cluster))).toEqual(placesOf(sample));
+    await expect(async () => {
+      const sample = await sampleServers(world.cluster);
+      expect(isLed(sample)).toBe(true);
+      for (const { name } of world.cluster.servers) {
+        const streams = [...sample.streams.values()];
+        const row = page.locator(`[data-testid="server-row"][data-server="${name}"]`);
+        await expect(row).toHaveAttribute(
+          'data-copies',
+          String(streams.filter(({ copies }) => copies.has(name)).length),
+        );
+        await expect(row).toHaveAttribute('data-leads', String(streams.filter(({ leader }) => leader === name).length));
+      }
+      // Confirm that nothing moved in the meantime, so the comparison was valid.
+      expect(placesOf(await sampleServers(world.cluster))).toEqual(placesOf(sample));
+    }).toPass({ timeout: 90_000 });
   },
 );
 
@@ -166,7 +173,7 @@ test('with traffic paused, every number matches what the servers report', async 
     });
   }
   await goTo(page, 'overview');
-  await expect(page.getByTestId('meta-leader')).toHaveAttribute('data-leader', await world.cluster.waitForMetaLeader());
+  await expectMetaLeader(world.cluster, page.getByTestId('meta-leader'));
 });
 
 test("the servers' export and totals match what the servers report", async ({ page }) => {

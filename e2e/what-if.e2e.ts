@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { goTo, openHealthy } from './support/console';
+import { goTo, openHealthy, pressChord } from './support/console';
 import { exportJson } from './support/export';
 import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
@@ -46,8 +46,7 @@ test(
 test('keyboard only: an R1 consumer stops with its server while its stream keeps working', async ({ page }) => {
   const leader = async () => (await leadersOf(world.cluster, 'ORDERS', 'audit'))[0];
   const holder = await waitFor(leader, { what: 'a leader of audit' });
-  await page.keyboard.press('g');
-  await page.keyboard.press('w');
+  await pressChord(page, 'w');
   const box = page.locator(`[data-testid="what-if-server"][data-server="${holder}"] input`);
   await box.focus();
   await page.keyboard.press(' ');

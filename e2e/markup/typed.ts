@@ -1,4 +1,5 @@
 import { recordedBackup } from '../../src/testing/backups';
+import { saveExpected } from '../support/console';
 import { createWall } from '../support/walls';
 import type { Visit } from './visit';
 import { attributesOf, marked, textsOf } from './witness';
@@ -11,7 +12,7 @@ export async function showTyped(visit: Visit) {
 
 async function showKept({ witness, texts, service, main, go }: Visit) {
   await go(['expected']);
-  await main.getByRole('button', { name: 'Save what exists now' }).click();
+  await saveExpected(main);
   const saved = textsOf(main.getByTestId('expected-row'));
   await witness.readsAll(texts, 'expectedAsset', saved, (text) => marked(text, 'stream'));
 

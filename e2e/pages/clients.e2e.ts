@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
 import { expectCleanInBothThemes } from '../support/axe';
-import { goTo, openDemo, openHealthy } from '../support/console';
+import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
 import { pageOnly } from '../support/mode';
 import { demoCluster } from './demo';
 import { expect, test } from './test';
@@ -78,7 +78,7 @@ test('an account at its limit comes first, and account access is a tab with its 
   await expect(names(page)).toHaveText(['zebra <b>slow</b>']);
   await expectCleanInBothThemes(page);
 
-  await page.keyboard.type('gc');
+  await pressChord(page, 'c');
   await expect(tab(page, 'Account access')).toHaveAttribute('aria-current', 'page');
   await expect(page.getByTestId('access-row')).toHaveCount(2);
 });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { nodeOf } from '../../src/testing/scripted-server/cluster';
 import { expectClean } from '../support/axe';
-import { openHealthy, serverRow } from '../support/console';
+import { openHealthy, pressChord, serverRow } from '../support/console';
 import { expect, test } from './test';
 
 const palette = (page: Page) => page.getByRole('dialog').getByRole('option');
@@ -18,7 +18,7 @@ async function jump(page: Page, query: string, first: RegExp) {
 test('a list is entered, filtered, sorted and saved as a view with the keyboard alone', async ({ page, start }) => {
   await openHealthy(page, await start());
   const rows = page.getByTestId('stream-row');
-  await page.keyboard.type('gt');
+  await pressChord(page, 't');
   await expect(rows.first()).toBeVisible();
   await page.keyboard.press('j');
   await expect(rows.first()).toBeFocused();
@@ -72,7 +72,7 @@ test('a text-only page can be focused and scrolled with the keyboard', async ({ 
   await openHealthy(page, world);
   nodeOf(world.server.cluster, 'n3').up = false;
   await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
-  await page.keyboard.type('ga');
+  await pressChord(page, 'a');
   await expect(page.getByRole('heading', { level: 1, name: 'Activity' })).toBeVisible();
   const content = page.locator('#content');
   const outline = () => content.evaluate((element) => getComputedStyle(element).outlineStyle);

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
-import { goTo, openDemo, openHealthy } from '../support/console';
+import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
 import { demoCluster } from './demo';
 import { expect, test } from './test';
 
@@ -14,8 +14,7 @@ test('cells can be reached, explained and linked with the keyboard alone, includ
 }) => {
   const world = await start();
   await openHealthy(page, world);
-  await page.keyboard.press('g');
-  await page.keyboard.press('p');
+  await pressChord(page, 'p');
   await expect(page).toHaveURL(/#\/c\/C1\/placement/);
   const grid = page.getByTestId('placement-matrix');
   await expect(grid).toBeVisible();

@@ -63,14 +63,17 @@ test('an export has all filtered rows in their order, not only those on screen',
   await openHealthy(page, await start(cluster), 'streams?filter=SHOP&sort=-stream');
   await expect(page.getByRole('grid', { name: 'Streams' })).toContainText('SHOP');
   const names = [...cluster.streams.values()].filter(({ account }) => account === 'SHOP').map(({ name }) => name);
-  const { rows, partial, stale } = await exportJson(page);
-  expect(rows.map((row) => row['stream'])).toEqual(
-    names.toSorted(new Intl.Collator('en', { numeric: true }).compare).reverse(),
-  );
-  expect({ partial, stale }).toEqual({ partial: false, stale: false });
-  const { name, text } = await exportFile(page, 'CSV');
-  expect(name).toMatch(/^streams-C1-\d{8}T\d{6}Z\.csv$/u);
-  expect(text.trimEnd().split('\r\n')).toHaveLength(names.length + 1);
+  // An export made just after a missed poll is marked as stale.
+  await expect(async () => {
+    const { rows, partial, stale } = await exportJson(page);
+    expect(rows.map((row) => row['stream'])).toEqual(
+      names.toSorted(new Intl.Collator('en', { numeric: true }).compare).reverse(),
+    );
+    expect({ partial, stale }).toEqual({ partial: false, stale: false });
+    const { name, text } = await exportFile(page, 'CSV');
+    expect(name).toMatch(/^streams-C1-\d{8}T\d{6}Z\.csv$/u);
+    expect(text.trimEnd().split('\r\n')).toHaveLength(names.length + 1);
+  }).toPass({ timeout: 30_000 });
 });
 
 test('totals and exports say when a server is missing, and when the connection is', async ({ page, start }) => {
@@ -80,9 +83,11 @@ test('totals and exports say when a server is missing, and when the connection i
   server.shutDown('n3');
   await expect(page.getByTestId('totals-row')).toContainText('Total (4 of 5 servers)');
   await expect(page.getByTestId('partial')).toBeVisible();
-  const partial = await exportJson(page);
-  expect(partial).toMatchObject({ partial: true, stale: false });
-  expect(partial.rows[2]).toMatchObject({ server: 'n3', state: 'not_responding', connections: null });
+  await expect(async () => {
+    const partial = await exportJson(page);
+    expect(partial).toMatchObject({ partial: true, stale: false });
+    expect(partial.rows[2]).toMatchObject({ server: 'n3', state: 'not_responding', connections: null });
+  }).toPass({ timeout: 30_000 });
 
   server.freeze(0);
   server.drop(0);

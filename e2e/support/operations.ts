@@ -87,6 +87,19 @@ export async function backUp(page: Visitor, stream: string): Promise<string> {
 
 type Attempts = Readonly<Record<Exclude<Operation, `watch:${string}`>, () => Promise<Answer>>>;
 
+/** What an answer says when a server has missed a poll. A role's refusal says none of this. */
+const missedPoll = /kind: 'refused'|unresponsive: \[ '|'noResponse'|reason: '(serverAway|reading|unread)'/;
+
+const whenAllRespond = (attempt: () => Promise<Answer>) => () =>
+  waitFor(
+    async () => {
+      const answer = await attempt();
+      if (missedPoll.test(answer)) throw new Error(answer);
+      return answer;
+    },
+    { what: 'an answer for which no server was missing', intervalMs: 200 },
+  );
+
 export async function attemptWatch(page: Visitor, topic: TopicName, { stream }: Targets): Promise<Answer> {
   const isOfStream = topic === 'raftLog' || topic === 'failedMessages' || topic === 'consumers';
   const first = await page.watch(
@@ -119,12 +132,6 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
       const text = inspect(response.value, { depth: 6, breakLength: Infinity, compact: true });
       return text.includes(expected) && !text.startsWith('{ ok: false') ? 'allowed' : text;
     };
-  /** A plan is refused for a moment when a server misses a poll. A role's refusal comes instead of a plan. */
-  const planned = async () => {
-    const answer = await request('planCommand', plan.command, "kind: 'allowed'")();
-    if (answer.includes("kind: 'refused'")) throw new Error(answer);
-    return answer;
-  };
   const query = (name: string, args: unknown, expected = '') => request('accountQuery', { name, args }, expected);
   const route = (method: string, path: string, sent?: object) => async () => {
     const { status = 0, body } = await page.http(method, path, sent && JSON.stringify(sent));
@@ -154,18 +161,18 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
   return {
     refresh: request('refresh'),
     accountAccess: request('accountAccess', null, account),
-    clients: request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1'),
-    accounts: request('accounts', null, account),
+    clients: whenAllRespond(request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1')),
+    accounts: whenAllRespond(request('accounts', null, account)),
     'query:consumerDetail': query('consumerDetail', { consumer }),
     listClusters: route('GET', '/clusters'),
     webhookStatus: route('GET', '/webhook'),
     // It is for programs, and asks for a token instead of a role.
     metrics: async () => ((await page.http('GET', '/metrics')).status === 200 ? 'allowed' : 'needs viewer'),
-    planCommand: () => waitFor(planned, { what: 'a plan that is not refused', intervalMs: 200 }),
+    planCommand: whenAllRespond(request('planCommand', plan.command, "kind: 'allowed'")),
     runCommand: request('runCommand', plan, "kind: 'verified'"),
     evacuate: request('evacuate', { kind: 'cancel', server: 'n3', domain: '' }, 'null'),
     triage: request('triage', { incident: targets.incident, decision: { kind: 'acknowledged' } }),
-    editExpected: request('editExpected', { kind: 'save' }, 'null'),
+    editExpected: whenAllRespond(request('editExpected', { kind: 'save' }, 'null')),
     testWebhook: route('POST', '/webhook'),
     'query:streamConfig': query('streamConfig', { stream }),
     'query:streamConsumers': query('streamConsumers', { stream }, 'reader'),

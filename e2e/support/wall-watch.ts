@@ -22,7 +22,7 @@ function reportGreenWhileNotLive(): void {
 
 export const healthy = /^live verdict \| Healthy/;
 export const notLive = (reason: string) =>
-  new RegExp(`^stale stale \\| NOT LIVE since \\d\\d:\\d\\d:\\d\\d.*${reason}`);
+  new RegExp(`^stale stale \\| NOT LIVE since (\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d:\\d\\d.*${reason}`);
 export const notResponding = (server: string) =>
   new RegExp(`^live incident \\|.*${server} is (not responding|stopped)`);
 

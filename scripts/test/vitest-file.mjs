@@ -9,6 +9,9 @@ import { cpuSeconds } from './cpu-time.mjs';
 
 const before = cpuSeconds();
 
+// A busy machine can stall for longer than the default of 1 s.
+if ('document' in globalThis) (await import('@testing-library/react')).configure({ asyncUtilTimeout: 30_000 });
+
 afterAll(async ({}, file) => {
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();

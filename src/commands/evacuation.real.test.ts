@@ -223,7 +223,10 @@ describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', 
       const held = await holders();
       return streams.every(({ name, replicas }) => held.get(name)?.length === replicas) ? held : null;
     };
-    const after = await waitFor(settled, { what: 'the configured number of replicas of each stream' });
+    const after = await waitFor(settled, {
+      what: 'the configured number of replicas of each stream',
+      timeoutMs: 10_000,
+    });
     // At most two moves were started, and they may have been too far along to cancel.
     const changed = streams.filter(({ name }) => after.get(name)?.join() !== before.get(name)?.join());
     expect(changed.length).toBeLessThanOrEqual(2);

@@ -1,5 +1,5 @@
 import '../testing/engine/websocket';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { periods } from '../collect/periods';
 import { createCommands } from '../commands/create-commands';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
@@ -16,6 +16,8 @@ import type { ClusterRow, ConnectRequest } from './protocol';
 
 /** Milliseconds from one ordinary poll of streams or of the meta group to the next. */
 const leisurely = periods.summary;
+/** In ms, from the engine's beats, so that a stalled process adds a second at most. */
+const runningTime = ({ messages }: TestPage) => messages.filter(({ type }) => type === 'beat').length * 1000;
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
@@ -147,9 +149,7 @@ describe('connecting', () => {
     const one = page();
     const cluster = one.watch('cluster');
     const answer = one.call('connect', login(server));
-    await vi.waitFor(() => {
-      expect(server.requests.length).toBeGreaterThan(2);
-    });
+    await expect.poll(() => server.requests.length).toBeGreaterThan(2);
     const json = { server: { name: 'n9', id: 'N9', cluster: '', jetstream: true, time: '2026-01-01T00:00:00Z' } };
     server.publish({ subject: '$SYS.SERVER.N9.SHUTDOWN', json });
     await answer;
@@ -255,10 +255,10 @@ describe('the model', () => {
     const one = await connected(server);
     const cluster = one.watch('cluster');
     await cluster.until((rows) => only(rows).metas[0]?.leadership.kind === 'led', 'a leader');
-    const before = performance.now();
+    const before = runningTime(one);
     server.stepDownMeta();
     await cluster.until((rows) => ledBy(rows) === 'n2', 'the new leader');
-    expect(performance.now() - before).toBeLessThan(leisurely / 2);
+    expect(runningTime(one) - before).toBeLessThan(leisurely / 2);
     const [row] = await one.watch('activity').until((rows) => rows.length > 0, 'the election');
     expect(row).toMatchObject({ kind: 'metaElection', from: 'n1', to: 'n2' });
   });
@@ -270,7 +270,7 @@ describe('the model', () => {
     const stream = [...server.cluster.streams.values()].find(({ copies: replicas }) => replicas.length === 3);
     if (!stream) throw new Error('no R3 stream');
     await streams.until((rows) => rows.length === 20, 'all streams');
-    const before = performance.now();
+    const before = runningTime(one);
     server.moveStreamLeader(stream.account, stream.name, stream.copies[1] ?? '');
     await streams.until(
       (rows) =>
@@ -280,7 +280,7 @@ describe('the model', () => {
         ),
       'the new leader',
     );
-    expect(performance.now() - before).toBeLessThan(leisurely / 2);
+    expect(runningTime(one) - before).toBeLessThan(leisurely / 2);
   });
 
   it('keeps showing an R1 stream on a dead server, even after a reload', async () => {

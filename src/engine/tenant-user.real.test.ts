@@ -145,7 +145,9 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
     ];
     for (const action of actions) expect(await run(page, action), action.kind).toMatchObject({ kind: 'verified' });
     expect(await refusalOf(page, { kind: 'serverReload', server: serverName('n1') })).toBe('notPermitted');
-    const { clients } = await readClients(page, allOpenConnections);
+    const ofAll = () =>
+      readClients(page, allOpenConnections).then((list) => (list.unresponsive.length === 0 ? list : null));
+    const { clients } = await waitFor(ofAll, { what: 'the clients of all servers' });
     expect(clients.filter(({ isOwn }) => isOwn)).toHaveLength(1);
     expect(new Set(clients.map((client) => client.account))).toEqual(new Set([account]));
   });

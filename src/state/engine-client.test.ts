@@ -11,6 +11,8 @@ import {
 import { EngineClient } from './engine-client';
 import type { EngineListener, SpawnEngine } from './engine-port';
 
+const until = <Value>(check: () => Value) => vi.waitFor(check, { timeout: 30_000 });
+
 const identity: Identity = {
   user: 'admin',
   account: '$SYS',
@@ -72,7 +74,7 @@ class Engine {
 
   /** Waits for a message of the given type and returns the latest one. */
   async waitFor<Type extends ToEngine['type']>(type: Type, count = 1) {
-    return vi.waitFor(() => {
+    return until(() => {
       const found = this.heard.filter((message): message is Extract<ToEngine, { type: Type }> => message.type === type);
       expect(found.length).toBeGreaterThanOrEqual(count);
       return found.at(-1)!;
@@ -80,7 +82,7 @@ class Engine {
   }
 
   async answer(op: string, value: unknown, count = 1): Promise<void> {
-    const id = await vi.waitFor(() => {
+    const id = await until(() => {
       const found = this.heard.filter((message) => message.type === 'req' && message.op === op);
       expect(found.length).toBeGreaterThanOrEqual(count);
       return (found.at(-1) as Extract<ToEngine, { type: 'req' }>).id;
@@ -206,13 +208,13 @@ describe('rows', () => {
     const { id } = await engine.waitFor('watch');
     engine.say(patch(id, { rows: rowsOf('a'), last: false }));
     engine.say(patch(id, { seq: 2, rows: rowsOf('b') }));
-    await vi.waitFor(() => {
+    await until(() => {
       expect(namesIn(client)).toEqual(['a', 'b']);
     });
     expect(shown).toHaveBeenCalledTimes(1);
     const [a] = client.rows('servers').listing.getState().rows;
     engine.say(patch(id, { seq: 3, rows: rowsOf('c'), gone: ['b'.charCodeAt(0)] }));
-    await vi.waitFor(() => {
+    await until(() => {
       expect(namesIn(client)).toEqual(['a', 'c']);
     });
     expect(client.rows('servers').listing.getState().rows[0]).toBe(a);
@@ -242,7 +244,7 @@ describe('rows', () => {
     expect(namesIn(client)).toEqual(['a']);
     engine.say(patch(again.id, { epoch: 2, seq: 7, rows: rowsOf('c'), last: false }));
     engine.say(patch(again.id, { epoch: 2, seq: 8, rows: rowsOf('d') }));
-    await vi.waitFor(() => {
+    await until(() => {
       expect(namesIn(client)).toEqual(['c', 'd']);
     });
   });
@@ -254,13 +256,13 @@ describe('a new session', () => {
     client.subscribe('servers', {}, () => undefined);
     const { id } = await engine.waitFor('watch');
     engine.say(patch(id, { rows: rowsOf('a') }));
-    await vi.waitFor(() => {
+    await until(() => {
       expect(namesIn(client)).toEqual(['a']);
     });
     void client.request('connect', login);
     expect(client.rows('servers').listing.getState()).toEqual({ rows: [], loaded: false });
     engine.say(patch(id, { epoch: 2, rows: rowsOf('b') }));
-    await vi.waitFor(() => {
+    await until(() => {
       expect(namesIn(client)).toEqual(['b']);
     });
   });
@@ -341,7 +343,7 @@ describe('the engine', () => {
   it('is ignored if it is from another build', async () => {
     const { client, engine } = begin();
     engine.hello('older');
-    await vi.waitFor(() => {
+    await until(() => {
       expect(client.state.getState().wrongBuild).toBe(true);
     });
   });
@@ -356,7 +358,7 @@ describe('after a crash', () => {
     await engine.answer('seal', sealed);
     expect((await outcome).ok).toBe(true);
     engine.say({ type: 'status', status: status('live') });
-    await vi.waitFor(() => {
+    await until(() => {
       expect(client.state.getState().status?.link).toBe('live');
     });
     client.subscribe('servers', {}, () => undefined);
@@ -376,7 +378,7 @@ describe('after a crash', () => {
     await next.answer('reconnectSealed', identity);
     await next.waitFor('watch');
     next.say({ type: 'status', status: status('live') });
-    await vi.waitFor(() => {
+    await until(() => {
       expect(client.state.getState().status?.link).toBe('live');
     });
     expect(next.heard.find((message) => message.type === 'req')).toMatchObject({ args: sealed });
@@ -385,7 +387,7 @@ describe('after a crash', () => {
 
   it('the user is asked to sign in if no credentials could be saved, and the data stays visible', async () => {
     const { client, next } = await connected(null);
-    await vi.waitFor(() => {
+    await until(() => {
       expect(client.state.getState().sessionLost).toBe(true);
     });
     expect(client.state.getState().status?.identity).toEqual(identity);

@@ -47,7 +47,7 @@ describe('a bucket operation', () => {
     const { link, transport } = keysWorld();
     const run = vi.fn(() => new Promise<never>(() => undefined));
     const [change, read] = [withKeys(transport, place, 'change', run), withKeys(transport, place, 'read', run)];
-    await vi.waitFor(() => expect(run).toHaveBeenCalledTimes(2));
+    await expect.poll(() => run).toHaveBeenCalledTimes(2);
     link.end();
     expect(await change).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
     expect(await read).toEqual({ ok: false, error: { code: 'interrupted' } });

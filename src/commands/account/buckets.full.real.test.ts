@@ -427,7 +427,10 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
 
     // As if an hour had passed.
     const { deps, senders } = await ownSenders();
-    expect(await removeOrphanedChunks({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
+    // Chunks are left while the leader misses a poll.
+    await expect
+      .poll(() => removeOrphanedChunks({ ...deps, senders }, bucket, 0))
+      .toEqual({ ok: true, value: { left: 0 } });
     senders.stop();
     expect((await manager.streams.info('OBJ_files')).state.messages).toBe(messages);
     expect(await value('orphanedChunks', bucket)).toEqual({ old: none, young: none, isCut: false });

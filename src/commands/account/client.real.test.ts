@@ -228,12 +228,14 @@ describeLines('2.11')('an account client on nats-server %s', (line) => {
     const fetch = (of: string, name: string, wait: number) =>
       ask('fetchNext', { consumer: consumer(of, name), batch: 1, wait, group: null });
     // The consumer has no responders until it has propagated to all servers.
-    const seen = async () => {
-      const fetched = await fetch('FULL', 'EMPTY', 0);
-      return fetched.ok && fetched.value.end === 'nobodyListens' ? null : fetched;
+    const seen = (wait: number) => async () => {
+      const fetched = await fetch('FULL', 'EMPTY', wait);
+      return fetched.ok && ['nobodyListens', 'silent'].includes(fetched.value.end) ? null : fetched;
     };
-    expect(await waitFor(seen, { what: 'an answer' })).toMatchObject({ value: { end: 'empty', deliveries: [] } });
-    expect(await fetch('FULL', 'EMPTY', 300)).toMatchObject({ value: { end: 'expired', deliveries: [] } });
+    expect(await waitFor(seen(0), { what: 'an answer' })).toMatchObject({ value: { end: 'empty', deliveries: [] } });
+    expect(await waitFor(seen(300), { what: 'the expiry' })).toMatchObject({
+      value: { end: 'expired', deliveries: [] },
+    });
     expect(await fetch('FULL', 'NEVER', 300)).toMatchObject({ value: { end: 'nobodyListens' } });
     const waiting = fetch('FULL', 'EMPTY', 20_000);
     await waitFor(async () => (await consumerInfo('FULL', 'EMPTY')).num_waiting === 1, {

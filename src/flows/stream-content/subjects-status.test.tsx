@@ -31,6 +31,6 @@ it('a million subjects are shown as a partial list, and more are loaded on reque
   expect(screen.getByText(/Only the first 100,000 of 1,000,000 subjects/)).toBeDefined();
   expect(request).not.toHaveBeenCalled();
   fireEvent.click(screen.getByRole('button', { name: 'Load more' }));
-  await vi.waitFor(() => expect(onRead).toHaveBeenCalledWith(200_000));
+  await expect.poll(() => onRead).toHaveBeenCalledWith(200_000);
   expect(request.mock.calls[0]?.[1]).toMatchObject({ name: 'subjects', args: { wanted: 100_001 } });
 });

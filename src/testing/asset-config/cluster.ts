@@ -125,9 +125,11 @@ export class ConfigTestbed {
    */
   async remove(account: TestbedAccount, kind: ApiAssetKind, place: string): Promise<void> {
     const port = this.cluster.servers[0]!.clientPort;
-    await request(port, login(account), `$JS.API.${kind}.DELETE.${place}`, undefined, 1_000).catch(() => undefined);
-    const isGone = async () =>
-      [noStream, noConsumer].includes((await this.api(account, `${kind}.INFO.${place}`)).error?.code ?? 0);
+    const isGone = async () => {
+      // Repeated, because a busy cluster may drop or refuse the request.
+      await request(port, login(account), `$JS.API.${kind}.DELETE.${place}`, undefined, 1_000).catch(() => undefined);
+      return [noStream, noConsumer].includes((await this.api(account, `${kind}.INFO.${place}`)).error?.code ?? 0);
+    };
     await waitFor(isGone, { what: `the end of ${place}` });
   }
 

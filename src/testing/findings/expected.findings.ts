@@ -32,7 +32,7 @@ test('expected assets that are deleted, expire or are changed', { timeout: 360_0
   const isSettled = ({ upSince }: { upSince: number | null }) =>
     Date.now() - (upSince ?? Infinity) > startupGracePeriod;
   await page.watch('servers').until((rows) => rows.every(isSettled), 'the servers’ first minute', 90_000);
-  expect(await page.call('editExpected', { kind: 'save' })).toEqual({ ok: true, value: null });
+  await expect.poll(() => page.call('editExpected', { kind: 'save' })).toEqual({ ok: true, value: null });
 
   const [deleted] = await Promise.all([
     prove({

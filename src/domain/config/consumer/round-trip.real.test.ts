@@ -14,9 +14,6 @@ import { consumerConfig, consumerFields, nameOfConsumer, type ConsumerConfig } f
 import { consumerTemplates } from './templates';
 import { consumerRequest, readConsumerConfig } from './wire';
 
-/** The response to an update may arrive before every replica has applied it. */
-const applied = { timeout: 10_000, interval: 50 };
-
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: ConsumerConfig) => readDrafts(consumerFields, draftsOf(consumerFields, config)).config;
 
@@ -64,11 +61,11 @@ describeLines('2.10')('a consumer configuration round-trips through nats-server 
         expect((await reported(name))[field]).toEqual(consumerFields[field].default);
         return;
       }
-      await expect.poll(() => reported(name), applied).toEqual(effective(config));
+      await expect.poll(() => reported(name)).toEqual(effective(config));
       if (edit === null) return;
       const changed = { ...effective(config), ...edit };
       await update(changed);
-      await expect.poll(() => reported(name), applied).toEqual(effective(changed));
+      await expect.poll(() => reported(name)).toEqual(effective(changed));
     } finally {
       await world.remove('APP', 'CONSUMER', `HOME.${name}`);
     }
@@ -77,8 +74,7 @@ describeLines('2.10')('a consumer configuration round-trips through nats-server 
   it.each(Object.entries(consumerTemplates))('the template %s', async (_, template) => {
     const config = template.make('T');
     await create(config);
-    if (supportsRelease(known, template.since))
-      await expect.poll(() => reported('T'), applied).toEqual(effective(config));
+    if (supportsRelease(known, template.since)) await expect.poll(() => reported('T')).toEqual(effective(config));
     await world.remove('APP', 'CONSUMER', 'HOME.T');
   });
 });

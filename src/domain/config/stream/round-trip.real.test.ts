@@ -12,9 +12,6 @@ import { streamConfig, streamFields, type StreamConfig, type StreamField } from 
 import { streamTemplates } from './templates';
 import { readStreamConfig, streamRequest } from './wire';
 
-/** The response to an update may arrive before every replica has applied it. */
-const applied = { timeout: 10_000, interval: 50 };
-
 /** Round-trips a configuration through the form: display it, then parse it back. */
 const typed = (config: StreamConfig) => readDrafts(streamFields, draftsOf(streamFields, config)).config;
 
@@ -63,12 +60,12 @@ describeLines('2.12')('a stream configuration round-trips through nats-server %s
         expect((await reported(name))[field]).toEqual(streamFields[field].default);
         return;
       }
-      await expect.poll(() => reported(name), applied).toEqual(effective(config));
+      await expect.poll(() => reported(name)).toEqual(effective(config));
       if (edit === null) return;
       const changed = { ...effective(config), ...edit };
       const answer = await world.api('APP', `STREAM.UPDATE.${name}`, streamRequest(typed(changed)));
       expect(answer.error === null).toBe(Object.keys(edit).every(mayChange));
-      if (answer.error === null) await expect.poll(() => reported(name), applied).toEqual(effective(changed));
+      if (answer.error === null) await expect.poll(() => reported(name)).toEqual(effective(changed));
     } finally {
       await world.remove('APP', 'STREAM', name);
     }
@@ -83,7 +80,7 @@ describeLines('2.12')('a stream configuration round-trips through nats-server %s
     const config = template.make({ name: 'T', replicas: 3, origins: ['ORIGIN'] });
     await world.make('APP', 'STREAM', config.name, streamRequest(typed(config)));
     const found = () => reported(config.name);
-    if (supportsRelease(known, template.since)) await expect.poll(found, applied).toEqual(effective(config));
+    if (supportsRelease(known, template.since)) await expect.poll(found).toEqual(effective(config));
     else await found();
     await world.remove('APP', 'STREAM', config.name);
   });
