@@ -1,7 +1,7 @@
 import '../testing/engine/websocket';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
@@ -48,56 +48,82 @@ const covered = (account: string, state: string) =>
     .watch('advisoryCoverage')
     .until((rows) => rows.some((row) => row.account === account && row.state === state), `${account} ${state}`, 60_000);
 
-/** The entries of these kinds that are not routine, in the order of the kinds, once there is one of each. */
-async function listed(...kinds: readonly string[]) {
-  const of = (rows: readonly ActivityRow[], kind: string) => rows.filter((row) => row.kind === kind && !isRoutine(row));
-  const hasAll = (rows: readonly ActivityRow[]) => kinds.every((kind) => of(rows, kind).length > 0);
-  const rows = await page.watch('activity').until(hasAll, kinds.join(), 60_000);
-  return kinds.flatMap((kind) => of(rows, kind));
+type Entry = Pick<ActivityRow, 'kind'> & { readonly subject?: string };
+
+/**
+ * Expects that what `act` does to a stream of the given name is listed as one entry each, besides routine ones. A page
+ * whose server stalls connects to another and misses advisories meanwhile. Only then is `act` repeated, with a new name.
+ */
+async function expectListed(act: (name: string) => Promise<unknown>, entriesOf: (name: string) => readonly Entry[]) {
+  const activity = page.watch('activity');
+  await activity.until(() => true, 'the timeline');
+  const linkChanges = () => activity.rows().filter(({ kind }) => kind === 'link').length;
+  const rowsOf = ({ kind, subject: about }: Entry) =>
+    activity.rows().filter((row) => row.kind === kind && (about ?? row.subject) === row.subject && !isRoutine(row));
+  for (let attempt = 1; ; attempt += 1) {
+    const [name, before] = [`S${String(attempt)}`, linkChanges()];
+    const entries = entriesOf(name);
+    await act(name);
+    const missing = () => entries.filter((entry) => rowsOf(entry).length === 0);
+    await expect.poll(() => (linkChanges() === before ? missing() : [])).toEqual([]);
+    if (linkChanges() > before) continue;
+    expect(entries.flatMap(rowsOf)).toMatchObject(entries);
+    return;
+  }
 }
+
+/** Longer than the waits within, which say what is missing. */
+const patient = { timeout: 180_000 };
 
 describeLines('2.10', '2.9')('who did what, on %s', (line) => {
   beforeAll(() => start(line));
   afterAll(stop);
 
-  it('names the client of each change, or on 2.9 says that the advisories are missing', async () => {
-    await covered('APP', line === '2.9' ? 'missing' : 'received');
+  it('names the client of each change, or on 2.9 says that the advisories are missing', patient, async () => {
     const client = await connectAs(cluster, 'app', undefined, 'deployer');
+    onTestFinished(() => client.close());
     const { streams, consumers } = await client.jetstreamManager({ timeout: 20_000 });
-    await askUntilAnswered('the stream', () => streams.add({ name: 'S', subjects: ['s'], num_replicas: 3 }), 120_000);
-    if (line === '2.9') {
-      await client.close();
-      expect(await listed('streamCreated')).toContainEqual(
-        expect.objectContaining({ subject: 'APP/S', isPolled: true }),
-      );
-      return;
-    }
-    // Up to 2.10, a stream can be confirmed before the meta leader knows of it.
-    await waitFor(async () => (await streams.names().next()).includes('S'), { what: 'the meta leader knows S' });
-    await streams.update('S', { max_age: 3600e9 });
-    await consumers.add('S', { durable_name: 'C' });
-    await consumers.update('S', 'C', { description: 'new' });
-    await consumers.delete('S', (await consumers.add('S', {})).name);
-    await streams.purge('S');
-    await streams.delete('S');
-    await client.close();
+    const create = async (name: string) => {
+      await covered('APP', line === '2.9' ? 'missing' : 'received');
+      await askUntilAnswered('the stream', () => streams.add({ name, subjects: [name], num_replicas: 3 }), 120_000);
+    };
+    if (line === '2.9')
+      return expectListed(create, (name) => [{ kind: 'streamCreated', subject: `APP/${name}`, isPolled: true }]);
+    const change = async (name: string) => {
+      await create(name);
+      // Up to 2.10, a stream can be confirmed before the meta leader knows of it.
+      await waitFor(async () => (await streams.names().next()).includes(name), { what: 'the stream’s name' });
+      await streams.update(name, { max_age: 3600e9 });
+      await consumers.add(name, { durable_name: 'C' });
+      await consumers.update(name, 'C', { description: 'new' });
+      await consumers.delete(name, (await consumers.add(name, {})).name);
+      await streams.purge(name);
+      await streams.delete(name);
+    };
     const by = { client: { account: 'APP', name: 'deployer', user: 'app', address: '127.0.0.1' } };
-    const expected = [
-      { kind: 'streamCreated', subject: 'APP/S', ...by },
-      { kind: 'streamChanged', ...by, changes: [{ field: 'max_age', from: 'unlimited', to: '1h' }] },
-      { kind: 'consumerCreated', subject: 'APP/S/C', ...by },
-      { kind: 'consumerChanged', ...by, changes: [{ field: 'description', from: null, to: 'new' }] },
-      { kind: 'streamPurged', ...by },
-      { kind: 'streamDeleted', ...by },
-    ];
-    expect(await listed(...expected.map(({ kind }) => kind))).toMatchObject(expected);
+    await expectListed(change, (name) => {
+      const stream = { subject: `APP/${name}`, ...by };
+      const consumer = { subject: `APP/${name}/C`, ...by };
+      return [
+        { kind: 'streamCreated', ...stream },
+        { kind: 'streamChanged', ...stream, changes: [{ field: 'max_age', from: 'unlimited', to: '1h' }] },
+        { kind: 'consumerCreated', ...consumer },
+        { kind: 'consumerChanged', ...consumer, changes: [{ field: 'description', from: null, to: 'new' }] },
+        { kind: 'streamPurged', ...stream },
+        { kind: 'streamDeleted', ...stream },
+      ];
+    });
   });
 
   it('lists a refused token without keeping it anywhere', async () => {
     const token = 'the-token-of-this-test';
     await page.watch('advisoryCoverage').until((rows) => rows.length > 0, 'the subscriptions');
-    expect(await dial({ kind: 'token', token })).toMatchObject({ ok: false });
-    expect((await listed('loginRefused'))[0]).toMatchObject({
+    const activity = page.watch('activity');
+    const refused = async () => {
+      expect(await dial({ kind: 'token', token })).toMatchObject({ ok: false });
+      return activity.rows().find(({ kind }) => kind === 'loginRefused');
+    };
+    expect(await waitFor(refused, { what: 'a refused login', intervalMs: 1000 })).toMatchObject({
       from: 'Authentication Failure',
       client: { user: null, isUserWithheld: true, address: '127.0.0.1' },
     });
@@ -112,7 +138,7 @@ describeLines()('an account in operator mode that exports no advisories, on %s',
   beforeAll(async () => start(line, (setup = await signedAccounts())));
   afterAll(stop);
 
-  it('is heard once it is signed in to, and a restore names its client', async () => {
+  it('is heard once it is signed in to, and a restore names its client', patient, async () => {
     const account = accountId(setup.ids.ORDERS);
     const dialled = await dial(setup.of.ORDERS);
     if (!dialled.ok) throw new Error(dialled.error.code);
@@ -122,15 +148,21 @@ describeLines()('an account in operator mode that exports no advisories, on %s',
     await page.call('refresh', null);
     await covered(account, 'missing');
     await page.call('connectAccount', { account, urls: [], credentials: setup.of.ORDERS, inboxPrefix: null });
-    await covered(account, 'received');
-    await ask('STREAM.PURGE.S');
-    await ask('STREAM.RESTORE.R', { config: { name: 'R', storage: 'file', num_replicas: 1 }, state: {} });
-    dialled.value.close();
+    const purgeAndRestore = async (name: string) => {
+      await covered(account, 'received');
+      await ask(`STREAM.CREATE.${name}`, { name });
+      await ask(`STREAM.PURGE.${name}`);
+      await ask(`STREAM.RESTORE.R${name}`, {
+        config: { name: `R${name}`, storage: 'file', num_replicas: 1 },
+        state: {},
+      });
+    };
     const by = { client: { account, address: '127.0.0.1', user: expect.stringMatching(/^U/) as string } };
-    expect(await listed('streamPurged', 'restoreBegun')).toMatchObject([
-      { kind: 'streamPurged', subject: 'ORDERS/S', ...by },
-      { kind: 'restoreBegun', subject: 'ORDERS/R', ...by },
+    await expectListed(purgeAndRestore, (name) => [
+      { kind: 'streamPurged', subject: `ORDERS/${name}`, ...by },
+      { kind: 'restoreBegun', subject: `ORDERS/R${name}`, ...by },
     ]);
+    dialled.value.close();
   });
 });
 
