@@ -18,8 +18,9 @@ export function demoCluster(): ScriptedCluster {
       (_, at) => fitting[(index + at) % fitting.length]!,
     );
     addStream(cluster, account.toUpperCase(), config.name, copies, {
-      // Mirrors and sourcing streams have no subjects of their own.
-      config: { subjects: undefined, ...config },
+      // Mirrors and sourcing streams have no subjects of their own. Simulated messages are years old, so with a max age
+      // a consumer would soon be reported as about to lose them.
+      config: { subjects: undefined, ...config, ...(consumers.length > 0 && { max_age: 0 }) },
       consumers: consumers.map(({ durable_name: name }) => name),
       consumerStates: new Map(consumers.map((consumer) => [consumer.durable_name, { config: consumer }])),
     });
