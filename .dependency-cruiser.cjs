@@ -61,6 +61,7 @@ const domainFolders = [
   ...within('config', 'schema stream consumer form'),
   ...within('actions', 'commands preconditions audit evacuation balance rules checklists expected'),
   ...within('account', 'bodies backup queries'),
+  ...within('streaming', 'system move'),
 ].map((folder) => `${root}/domain/${folder}/`);
 
 function within(group, folders) {

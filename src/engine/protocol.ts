@@ -39,6 +39,8 @@ import type { Person } from '../domain/session/access/roles';
 import type { AuditTarget } from '../domain/session/installation/audit-target';
 import type { ClusterTag } from '../domain/session/installation/served-clusters';
 import type { Thresholds } from '../domain/session/installation/thresholds';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../domain/streaming/move/move';
+import type { FoundSystem, StreamingSignIn, StreamingSystem } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
 
 /** Increment on every incompatible change. A page and an engine from different builds must not communicate. */
@@ -277,6 +279,20 @@ export interface Ops {
   readonly editExpected: { readonly args: ListEdit; readonly value: EditRefusal | null };
   /** `null`: success. */
   readonly evacuate: { readonly args: EvacuationRequest; readonly value: EvacuationRefusal | null };
+  /** The NATS Streaming systems that are found in this cluster, and the names of those that are connected. */
+  readonly findStreaming: {
+    readonly args: null;
+    readonly value: { readonly found: readonly FoundSystem[]; readonly connected: readonly string[] };
+  };
+  /** The latest picture of the system with this name, which is polled for as long as this is repeated. */
+  readonly streamingSystem: { readonly args: string; readonly value: StreamingSystem | null };
+  /** Replaces the system of the same name. It is kept in memory until the session ends. */
+  readonly connectStreaming: { readonly args: StreamingSignIn; readonly value: null };
+  readonly disconnectStreaming: { readonly args: string; readonly value: null };
+  readonly planMove: { readonly args: MoveChoices; readonly value: Result<MovePlan, MoveRefusal> };
+  /** `null`: success. */
+  readonly controlMove: { readonly args: MoveRequest; readonly value: MoveRefusal | null };
+  readonly moveRun: { readonly args: null; readonly value: MoveRun | null };
 }
 export type OpName = keyof Ops;
 

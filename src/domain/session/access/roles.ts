@@ -33,6 +33,7 @@ const viewer = [
   ...(['watch:incidentRecords', 'watch:audit', 'watch:evacuation'] as const),
   ...(['refresh', 'accountAccess', 'clients', 'accounts', 'query:consumerDetail'] as const),
   ...(['listClusters', 'webhookStatus', 'metrics'] as const),
+  ...(['findStreaming', 'streamingSystem', 'moveRun'] as const),
 ] as const;
 
 const operator = [
@@ -45,7 +46,7 @@ const operator = [
   ...(['query:objectList', 'query:objectDelete', 'query:orphanedChunks', 'query:removeOwnerless'] as const),
   ...(['query:readBackup', 'query:restoreRemains', 'query:freeRestoredName'] as const),
   ...(['query:startJob', 'query:readJob', 'query:stopJob'] as const),
-  ...(['transferFiles', 'testWebhook'] as const),
+  ...(['transferFiles', 'testWebhook', 'planMove', 'controlMove'] as const),
 ] as const;
 
 const administrator = [
@@ -53,8 +54,11 @@ const administrator = [
   ...(['connectAccount', 'disconnectAccount', 'recording', 'manageWalls', 'issueFrameTokens'] as const),
 ] as const;
 
-/** The service's session with the cluster belongs to the service. */
-const nobody = ['connect', 'reconnectSealed', 'seal', 'disconnect', 'settings', 'frameKey', 'renew'] as const;
+/** The service's connections belong to the service. */
+const nobody = [
+  ...(['connect', 'reconnectSealed', 'seal', 'disconnect', 'settings', 'frameKey', 'renew'] as const),
+  ...(['connectStreaming', 'disconnectStreaming'] as const),
+] as const;
 
 /**
  * What a page can ask of the service: a request, an account query (`query:`), a topic (`watch:`) or an HTTP route. The
@@ -165,6 +169,14 @@ const kept: Readonly<Record<Operation, Kept>> = {
   settings: ofCluster(),
   frameKey: ofCluster(),
   renew: ofCluster(),
+
+  findStreaming: ofCluster(),
+  streamingSystem: ofCluster(),
+  connectStreaming: ofCluster(),
+  disconnectStreaming: ofCluster(),
+  planMove: ofCluster(),
+  controlMove: ofCluster(),
+  moveRun: ofCluster(),
 };
 
 /** The one check of a role, an account and scopes. Which account a request names is checked with its arguments. */

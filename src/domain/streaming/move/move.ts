@@ -1,0 +1,211 @@
+import type { AccountQueryFailure } from '../../account/queries/queries';
+import type { Outcome } from '../../actions/commands/command';
+import type { AccountId, DomainName } from '../../base/ids';
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { ChannelLimits } from '../system/channel';
+
+/** What the operator chooses. A channel that an earlier run has begun keeps its stream. */
+export interface MoveChoices {
+  /** The name of the NATS Streaming system. */
+  readonly system: string;
+  /** Needs its own connection. */
+  readonly account: AccountId;
+  readonly domain: DomainName;
+  readonly replicas: number;
+  /** Put before each stream's name. */
+  readonly prefix: string;
+  /** Channels that stay behind. */
+  readonly skipped: readonly string[];
+}
+
+export type MoveRequest =
+  /** Starts the copy, or continues an earlier one. It follows the channels until it is paused or switched. */
+  | { readonly kind: 'copy'; readonly choices: MoveChoices }
+  | { readonly kind: 'pause' }
+  /** Catches up, proves the copy, moves the durables and opens the streams to applications. Only while copying. */
+  | { readonly kind: 'switch' };
+
+export interface MovePlan {
+  readonly choices: MoveChoices;
+  readonly clusterId: string;
+  readonly madeAt: LocalMs;
+  readonly channels: readonly ChannelPlan[];
+  /** What does not map, as far as it applies to the channels that are moved. */
+  readonly caveats: readonly MoveCaveat[];
+  /** Once every channel that is not skipped has been switched, also by another page or an earlier run. */
+  readonly report: MoveReport | null;
+}
+
+export interface ChannelPlan {
+  readonly channel: string;
+  readonly stream: string;
+  readonly isSkipped: boolean;
+  readonly messages: number;
+  readonly bytes: number;
+  readonly firstSeq: number;
+  readonly lastSeq: number;
+  /** The channel's. */
+  readonly limits: ChannelLimits;
+  /** The stream's byte limit, which allows for the headers that JetStream also counts. 0: none. */
+  readonly maxBytes: number;
+  readonly consumers: readonly ConsumerPlan[];
+  readonly progress:
+    | { readonly kind: 'new' }
+    | { readonly kind: 'begun'; readonly through: number }
+    /** `late`: messages that the channel has received since. They are not in the stream. */
+    | { readonly kind: 'switched'; readonly through: number; readonly late: number };
+  /** No copy starts until it is removed or the channel is skipped. */
+  readonly obstacle: ChannelObstacle | null;
+}
+
+/** A durable subscription or durable queue group, and the pull consumer that it becomes. */
+export interface ConsumerPlan {
+  readonly consumer: string;
+  readonly durable: string;
+  /** `null` for a queue group. */
+  readonly clientId: string | null;
+  readonly queue: string | null;
+  readonly isOnline: boolean;
+  readonly lastSent: number;
+  readonly pending: number;
+  readonly maxAckPending: number;
+  readonly ackWait: DurationMs;
+}
+
+export type ChannelObstacle =
+  /** A stream of that name exists and is no copy of this channel. */
+  | { readonly kind: 'streamExists' }
+  /** Another stream listens on the channel's name. */
+  | { readonly kind: 'subjectTaken'; readonly stream: string }
+  /** Overlapping partitions each have the channel, with sequences of their own. */
+  | { readonly kind: 'servedTwice' }
+  /** Its name is not allowed as a stream's subject. */
+  | { readonly kind: 'badSubject' }
+  /** The stream has later sequences than the channel, whose store must have been replaced. */
+  | { readonly kind: 'streamAhead' };
+
+export type MoveCaveat =
+  /** Always: applications need a JetStream client. */
+  | { readonly kind: 'applications' }
+  /** Always: JetStream stamps each message anew. The original time is in a header. */
+  | { readonly kind: 'timestamps' }
+  /** Always: nothing keeps a second client with the same id out. */
+  | { readonly kind: 'clientIds' }
+  /** `count`: of the channels whose `max_age` starts again. */
+  | { readonly kind: 'maxAge'; readonly count: number }
+  /** `count`: of the channels that would delete themselves, which streams do not. */
+  | { readonly kind: 'maxInactivity'; readonly count: number }
+  /** `count`: of the subscriptions that are not durable, and so have no position to keep. */
+  | { readonly kind: 'notDurable'; readonly count: number }
+  /** `count`: of the durables with unacknowledged messages, whose redelivery counts start again. */
+  | { readonly kind: 'redeliveries'; readonly count: number }
+  /** `count`: of the durable queue groups, whose limit per member becomes one for the whole consumer. */
+  | { readonly kind: 'queueLimit'; readonly count: number }
+  /** Always: publishing no longer creates a channel, so `max_channels` has no equivalent. */
+  | { readonly kind: 'newChannels' };
+
+export type MoveRefusal =
+  /** No system of that name is connected, or nobody serves it. */
+  | { readonly kind: 'notServed' }
+  /** The channels cannot be listed in full without the monitoring port of every active server. */
+  | { readonly kind: 'noChannelList' }
+  /** A stream can begin at any sequence only from 2.10. */
+  | { readonly kind: 'targetTooOld'; readonly server: string; readonly version: string }
+  /** The account's streams cannot be listed, or it has no connection of its own. */
+  | { readonly kind: 'target'; readonly failure: AccountQueryFailure }
+  | { readonly kind: 'badPrefix' }
+  | { readonly kind: 'obstacles' }
+  | { readonly kind: 'nothingToMove' }
+  | { readonly kind: 'alreadyRunning' }
+  | { readonly kind: 'notCopying' };
+
+/** This engine's current or most recent move. */
+export interface MoveRun {
+  readonly choices: MoveChoices;
+  readonly startedAt: LocalMs;
+  readonly at: LocalMs;
+  /** `following`: caught up and proven, and copying what arrives. `failed`: every channel left has failed. */
+  readonly phase: 'copying' | 'following' | 'switching' | 'paused' | 'switched' | 'failed';
+  readonly channels: readonly ChannelProgress[];
+  /** Messages a second, over the last seconds. `null` until it is known. */
+  readonly rate: number | null;
+  /** Until the copy has caught up. `null`: unknown, or it is not gaining on the publishers. */
+  readonly timeLeft: DurationMs | null;
+  /** Why the latest switch was called off. The copy goes on. */
+  readonly hindrances: readonly SwitchHindrance[];
+  readonly report: MoveReport | null;
+}
+
+export interface ChannelProgress {
+  readonly channel: string;
+  readonly stream: string;
+  readonly step: 'queued' | 'copying' | 'proving' | 'caughtUp' | 'movingDurables' | 'switched';
+  /** The last sequences of the stream, of the channel, and of the part that was read back from both and compared. */
+  readonly through: number;
+  readonly lastSeq: number;
+  readonly provenThrough: number;
+  /** By this run. */
+  readonly copied: number;
+  readonly left: number;
+  /** Sequences that the channel's limits removed before this run reached them. */
+  readonly expired: number;
+  /** Sequences that are missing inside the channel. The stream skips them too. */
+  readonly gaps: number;
+  /** `null`: none. */
+  readonly trouble: MoveTrouble | null;
+}
+
+/** The first three are tried again for as long as they last. The others end the channel's copy. */
+export type MoveTrouble =
+  /** NATS Streaming does not respond, as during a failover. `detail`: its error, if it sent one. */
+  | { readonly kind: 'sourceSilent'; readonly detail: string | null }
+  | { readonly kind: 'monitorSilent' }
+  /** The stream or the account's connection does not respond, as during an election. */
+  | { readonly kind: 'targetSilent' }
+  | { readonly kind: 'targetRefused'; readonly failure: AccountQueryFailure }
+  /** Creating or updating the stream or one of its consumers did not succeed. */
+  | { readonly kind: 'actionFailed'; readonly asset: string; readonly outcome: Outcome }
+  | { readonly kind: 'channelGone' }
+  | { readonly kind: 'obstacle'; readonly obstacle: ChannelObstacle }
+  /** Reading both back gave different messages. */
+  | { readonly kind: 'differs' };
+
+export type SwitchHindrance =
+  | { readonly kind: 'stillPublishing'; readonly channel: string }
+  /** Its client is connected, so its position can still change. */
+  | { readonly kind: 'durableOnline'; readonly channel: string; readonly consumer: string }
+  | { readonly kind: 'trouble'; readonly channel: string; readonly trouble: MoveTrouble };
+
+/** Read from the metadata of the streams and consumers, so it can be had again at any time. */
+export interface MoveReport {
+  readonly clusterId: string;
+  readonly account: AccountId;
+  readonly channels: readonly MovedChannel[];
+  readonly skipped: readonly string[];
+}
+
+export interface MovedChannel {
+  readonly channel: string;
+  readonly stream: string;
+  /** RFC 3339. */
+  readonly switchedAt: string;
+  /** Of the messages that were compared. Without any, `firstSeq` is `lastSeq + 1`. */
+  readonly firstSeq: number;
+  readonly lastSeq: number;
+  readonly messages: number;
+  /** SHA-256 in hex, of each message's sequence, time and body. Each was computed from a read of its own. */
+  readonly channelDigest: string;
+  readonly streamDigest: string;
+  readonly consumers: readonly MovedDurable[];
+}
+
+export interface MovedDurable {
+  readonly consumer: string;
+  readonly durable: string;
+  readonly clientId: string | null;
+  readonly queue: string | null;
+  readonly lastSent: number;
+  readonly pending: number;
+  /** The unacknowledged sequences, such as `3, 50, 101-107`. Ends with `…` after 50 ranges. */
+  readonly pendingRanges: string;
+}
