@@ -11,6 +11,7 @@ import type { BucketKind } from '../domain/base/bucket-names';
 import type { AccountReachability } from '../domain/session/access/account-route';
 import type { Lack, Need } from '../domain/session/access/grants';
 import { may, type Operation } from '../domain/session/access/roles';
+import type { StreamingSystem } from '../domain/streaming/system/system';
 import { trust } from './trust';
 import { useIsReadOnly } from './use-engine-state';
 import { useLack, useRights } from './use-person';
@@ -78,6 +79,8 @@ export interface Flows {
   readonly EditStream?: ComponentType<{ readonly stream: StreamKey }>;
   readonly CreateConsumer?: ComponentType<{ readonly stream: StreamKey }>;
   readonly EditConsumer?: ComponentType<{ readonly consumer: ConsumerKey }>;
+  /** Moves a NATS Streaming system to JetStream. */
+  readonly StreamingMove?: ComponentType<{ readonly system: StreamingSystem }>;
   /** Sets up wall monitors. */
   readonly WallsScreen?: ComponentType;
   /** Sends a test message to the service's webhook. */
@@ -132,6 +135,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   EditStream: runs('streamUpdate'),
   CreateConsumer: runs('consumerCreate'),
   EditConsumer: runs('consumerUpdate'),
+  StreamingMove: asks('controlMove'),
   WallsScreen: asks('manageWalls'),
   WebhookTest: asks('testWebhook'),
 };

@@ -30,8 +30,8 @@ import {
 } from '../../flows/controls';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import type { Flows } from '../../state/flows';
-import { lazyComponent } from '../../ui/lazy-component';
-import { loadPageMessages, loadWizardMessages } from '../i18n/start';
+import { lazyComponent, lazyScreen } from '../../ui/lazy-component';
+import { addMessages, loadPageMessages, loadWizardMessages } from '../i18n/start';
 
 /** Lazily loads a wizard together with its translations. */
 function wizard<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
@@ -54,6 +54,14 @@ const WallsScreen = wizard(async () => {
     import('../wall-preview/wall-frame'),
   ]);
   return () => <Screen Frame={WallFrame} />;
+});
+const StreamingMove = lazyScreen(async () => {
+  const [{ StreamingMove: Screen }, { moveMessages }] = await Promise.all([
+    import('../../flows/streaming-move/streaming-move'),
+    import('../i18n/move-messages'),
+  ]);
+  addMessages('en', moveMessages);
+  return Screen;
 });
 
 /** All code that writes. The console starts with it, and a frame loads it only for a scope beyond `read`. */
@@ -87,6 +95,7 @@ export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
     ClientActions,
     StreamActions,
     MaintenanceScreen,
+    StreamingMove,
     StreamPublish,
     StreamMessages,
     StreamSubjects,

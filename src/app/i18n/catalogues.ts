@@ -1,8 +1,16 @@
 import { embedMessages } from './embed-messages';
 import { firstMessages } from './first-messages';
+import { moveMessages } from './move-messages';
 import { pageMessages } from './page-messages';
 import { serviceMessages } from './service-messages';
 import { wizardMessages } from './wizard-messages';
 
 /** English, complete: every other language is checked against it. Keys are used as `t('namespace:key')`. */
-export const english = { ...firstMessages, ...pageMessages, ...serviceMessages, ...wizardMessages, ...embedMessages };
+export const english = {
+  ...firstMessages,
+  ...pageMessages,
+  ...serviceMessages,
+  ...wizardMessages,
+  ...embedMessages,
+  ...moveMessages,
+};

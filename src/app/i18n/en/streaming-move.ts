@@ -1,0 +1,1 @@
+export default { title: 'Move {{system}} to JetStream' };

@@ -1,0 +1,1 @@
+export default { title: '将 {{system}} 迁移到 JetStream' };
