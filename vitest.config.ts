@@ -1,6 +1,7 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 
 const real = '**/*.real.test.{ts,mjs}';
+const streaming = '**/*.streaming.test.{ts,mjs}';
 /** Tests that run only in the full suite (`CI=true`). */
 const seldom = process.env['CONCLAVE_FULL'] ? [] : ['**/*.full.real.test.ts'];
 
@@ -22,7 +23,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs'],
-          exclude: [...configDefaults.exclude, real],
+          exclude: [...configDefaults.exclude, real, streaming],
           // The slowest property takes two minutes on a busy machine, and ten times that in `check:properties`.
           testTimeout: process.env['CONCLAVE_SEARCH'] ? 3_000_000 : 300_000,
           ...shared,
@@ -34,6 +35,8 @@ export default defineConfig({
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: 3 } },
       // `npm run check:repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
+      // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build.
+      { extends: true, test: { name: 'streaming', include: [streaming], maxWorkers: 2, testTimeout: 120_000 } },
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,

@@ -9,12 +9,13 @@ import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
 import { runPackage } from './setup/run.mjs';
+import { ensureStreamingServer } from './streaming/ensure.mjs';
 
 /**
  * @typedef {object} Check
  * @property {readonly string[]} files or other filters of the test runner
  * @property {Record<string, string>} [env]
- * @property {'real' | 'unit' | 'findings' | 'repairs' | 'browser' | 'modes'} [kind] defaults to `real`
+ * @property {'real' | 'unit' | 'findings' | 'repairs' | 'streaming' | 'browser' | 'modes'} [kind] defaults to `real`
  */
 
 const everyVariant = { CONCLAVE_FULL: '1', CONCLAVE_MATRIX: '1' };
@@ -68,6 +69,11 @@ const checks = {
   markup: { files: ['markup.check'], kind: 'browser' },
   // A frame and its host on two origins: every case with a host of the same site, of another, and with a sandbox.
   embed: { files: ['embed.check'], kind: 'browser' },
+  // NATS Streaming and the move to JetStream, on real servers: in Node, then in the browser.
+  streaming: [
+    { files: [], kind: 'streaming' },
+    { files: ['checks/streaming-'], kind: 'browser' },
+  ],
   // The variants of which `npm test` runs one: faults of actions, release lines, themes, states and sizes.
   matrix: [
     { files: ['src/commands/faults', 'src/commands/asset-faults'], env: everyVariant, kind: 'unit' },
@@ -84,6 +90,12 @@ requireNode();
 const parts = [checks[process.argv[2] ?? ''] ?? []].flat();
 if (parts.length === 0) throw new Error(`which check? ${Object.keys(checks).join(', ')}`);
 await ensureDependencies();
+if (parts.some(({ kind }) => kind === 'streaming')) {
+  await ensureStreamingServer(console.log).catch((error) => {
+    console.error(error instanceof Error ? error.message : String(error));
+    process.exit(1);
+  });
+}
 const lines = parts.every(({ kind }) => kind === 'unit') ? {} : await prepareLines();
 for (const part of parts) {
   const code = await runCheck(part);

@@ -1,7 +1,8 @@
 // @ts-check
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { natsToolVersion } from '../nats-server/lines.mjs';
+import { buildWithGo } from '../setup/go.mjs';
 import { cacheDirectory, run } from '../setup/run.mjs';
 
 const cache = `${cacheDirectory}/nats-cli`;
@@ -28,35 +29,20 @@ export async function ensureNatsCli() {
     const version = existsSync(path) ? await versionOf(path) : undefined;
     if (version !== undefined) return { path, version, origin };
   }
-  await build(kept);
-  return { path: kept, version: natsToolVersion, origin: 'Go' };
-}
-
-/**
- * Equivalent to `go install`, using a temporary module that requires only that release.
- * @param {string} target
- */
-async function build(target) {
-  mkdirSync(cache, { recursive: true });
-  const work = mkdtempSync(`${cache}/.new-`);
-  try {
-    writeFileSync(`${work}/go.mod`, `module exports\n\ngo 1.25.0\n\nrequire ${module_} v${natsToolVersion}\n`);
-    const flags = ['-mod=mod', '-trimpath', '-ldflags', `-X main.version=${natsToolVersion}`, '-o', `${work}/nats`];
-    const { code, output } = await run('go', ['-C', work, 'build', ...flags, `${module_}/nats`], {
-      env: { CGO_ENABLED: '0', GOFLAGS: '' },
-    });
-    if (code !== 0) {
-      const reason = code === 127 ? 'Go is not installed.' : (output.trim().split('\n').at(-1) ?? '');
-      throw new Error(
-        `This check needs the nats CLI ${natsToolVersion} (${module_}), or Go to build it. ${reason}\n` +
-          'Install it and set NATS_CLI=/path/to/nats',
-      );
-    }
-    mkdirSync(`${cache}/${natsToolVersion}`, { recursive: true });
-    renameSync(`${work}/nats`, target);
-  } finally {
-    rmSync(work, { recursive: true, force: true });
+  const failure = await buildWithGo(kept, {
+    module: module_,
+    version: natsToolVersion,
+    go: '1.25.0',
+    command: `${module_}/nats`,
+    ldflags: `-X main.version=${natsToolVersion}`,
+  });
+  if (failure !== undefined) {
+    throw new Error(
+      `This check needs the nats CLI ${natsToolVersion} (${module_}), or Go to build it. ${failure}\n` +
+        'Install it and set NATS_CLI=/path/to/nats',
+    );
   }
+  return { path: kept, version: natsToolVersion, origin: 'Go' };
 }
 
 /** @param {string} path */

@@ -1,0 +1,32 @@
+// @ts-check
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { run } from './run.mjs';
+
+/**
+ * Equivalent to `go install`, using a temporary module that requires only that release.
+ * @param {string} target path of the binary
+ * @param {object} release
+ * @param {string} release.module
+ * @param {string} release.version without the `v`
+ * @param {string} release.go the oldest Go that builds it
+ * @param {string} [release.command] the package to build; defaults to the module's root
+ * @param {string} [release.ldflags]
+ * @returns {Promise<string | undefined>} why the build failed, if it did
+ */
+export async function buildWithGo(target, { module, version, go, command = module, ldflags = '' }) {
+  mkdirSync(dirname(target), { recursive: true });
+  const work = mkdtempSync(`${dirname(target)}/.new-`);
+  try {
+    writeFileSync(`${work}/go.mod`, `module build\n\ngo ${go}\n\nrequire ${module} v${version}\n`);
+    const flags = ['-mod=mod', '-trimpath', '-ldflags', ldflags, '-o', `${work}/binary`];
+    const { code, output } = await run('go', ['-C', work, 'build', ...flags, command], {
+      env: { CGO_ENABLED: '0', GOFLAGS: '' },
+    });
+    if (code !== 0) return code === 127 ? 'Go is not installed.' : (output.trim().split('\n').at(-1) ?? '');
+    renameSync(`${work}/binary`, target);
+    return undefined;
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,34 @@
+// @ts-check
+import { buildWithGo } from '../setup/go.mjs';
+import { cacheDirectory, run } from '../setup/run.mjs';
+
+/** The last release. */
+const release = { module: 'github.com/nats-io/nats-streaming-server', version: '0.25.6', go: '1.20' };
+
+/**
+ * Finds nats-streaming-server in `NATS_STREAMING_SERVER` or in the project's cache, or builds it with Go from its
+ * published module.
+ * @param {(line: string) => void} [say] told when a build begins
+ * @returns {Promise<{ path: string, version: string }>} rejects with installation instructions
+ */
+export async function ensureStreamingServer(say) {
+  const asked = process.env['NATS_STREAMING_SERVER'];
+  const path = asked ?? `${cacheDirectory}/nats-streaming-server/${release.version}/nats-streaming-server`;
+  const version = await versionOf(path);
+  if (version !== undefined) return { path, version };
+  if (asked !== undefined) throw new Error(`NATS_STREAMING_SERVER does not point to nats-streaming-server: ${asked}`);
+  if ((await run('go', ['version'])).code === 0) say?.(`Building nats-streaming-server ${release.version} with Go…`);
+  const failure = await buildWithGo(path, release);
+  if (failure === undefined) return { path, version: release.version };
+  throw new Error(
+    `Cannot build nats-streaming-server ${release.version}. ${failure}\n` +
+      `Install Go (https://go.dev/dl), or download the server from https://${release.module}/releases ` +
+      'and set NATS_STREAMING_SERVER=/path/to/nats-streaming-server',
+  );
+}
+
+/** @param {string} path */
+async function versionOf(path) {
+  const { output } = await run(path, ['--version'], { timeoutMs: 10_000 });
+  return /^nats-streaming-server version ([\d.]*\d)/.exec(output)?.[1];
+}
