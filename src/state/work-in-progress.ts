@@ -4,8 +4,17 @@ import type { AccountId } from '../domain/base/ids';
 
 /** Work that is interrupted if the page, its session or the connection it uses ends. */
 export interface WorkInProgress {
-  readonly kind: 'restore' | 'upload' | 'download' | 'backup' | 'publishMany' | 'evacuation' | 'leaders' | 'streams';
-  /** The stream or server concerned. Empty if there is no single one. */
+  readonly kind:
+    | 'restore'
+    | 'upload'
+    | 'download'
+    | 'backup'
+    | 'publishMany'
+    | 'evacuation'
+    | 'leaders'
+    | 'streams'
+    | 'streamingMove';
+  /** The stream, server or NATS Streaming system concerned. Empty if there is no single one. */
   readonly name: string;
   /** The account whose own connection it uses, or `null` for the main connection. */
   readonly account: AccountId | null;

@@ -30,7 +30,7 @@ import {
 } from '../../flows/controls';
 import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import type { Flows } from '../../state/flows';
-import { lazyComponent, lazyScreen } from '../../ui/lazy-component';
+import { lazyComponent } from '../../ui/lazy-component';
 import { addMessages, loadPageMessages, loadWizardMessages } from '../i18n/start';
 
 /** Lazily loads a wizard together with its translations. */
@@ -55,7 +55,7 @@ const WallsScreen = wizard(async () => {
   ]);
   return () => <Screen Frame={WallFrame} />;
 });
-const StreamingMove = lazyScreen(async () => {
+const StreamingMove = wizard(async () => {
   const [{ StreamingMove: Screen }, { moveMessages }] = await Promise.all([
     import('../../flows/streaming-move/streaming-move'),
     import('../i18n/move-messages'),

@@ -1,8 +1,103 @@
+import { useState } from 'react';
+import type { MoveRun } from '../../domain/streaming/move/move';
 import type { StreamingSystem } from '../../domain/streaming/system/system';
+import type { ClusterRow } from '../../engine/protocol';
+import { useOwnConnection } from '../../state/use-access';
+import { isMoving, useMovePlan, useMoveRun } from '../../state/use-move';
+import { useCluster, useStoreKey } from '../../state/use-rows';
+import { Notice } from '../../ui/notice';
+import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
+import { useThrottled } from '../../ui/use-throttled';
+import { describeQueryFailure } from '../client/failure-text';
+import { ConnectionNotice } from '../client/connection-notice';
+import { CopyStep } from './copy-step';
+import { MoveSteps, type MoveStep } from './move-steps';
+import { PlanStep } from './plan-step';
+import { ReportStep } from './report-step';
+import { SwitchStep } from './switch-step';
+import { useMoveChoices } from './use-move-choices';
 
+/** Keeps typing a prefix from planning again with every key (ms). */
+const replanAfter = 400;
+
+/** Moves a NATS Streaming system to JetStream: plan, copy, switch and report. */
 export function StreamingMove({ system }: { readonly system: StreamingSystem }) {
   const { t } = useTranslation();
-  return <h2>{t('streaming-move:title', { system: literal(system.address.name) })}</h2>;
+  const cluster = useCluster();
+  const store = useStoreKey();
+  const polled = useMoveRun();
+  if (cluster === null || store === null || polled === null) return <Skeleton label={t('streaming-move:loading')} />;
+  const place = `${store}.${system.address.name}`;
+  return (
+    <div className="flex min-w-0 flex-col gap-4">
+      {polled.failure !== null && (
+        <Notice tone="unknown" title={t('streaming-move:stale')}>
+          {describeQueryFailure(t, polled.failure)}
+        </Notice>
+      )}
+      <Move key={place} place={place} cluster={cluster} system={system} latest={polled.run} />
+    </div>
+  );
+}
+
+interface MoveProps {
+  /** Tells this cluster and system from all others. */
+  readonly place: string;
+  readonly cluster: ClusterRow;
+  readonly system: StreamingSystem;
+  /** May be the move of another system. */
+  readonly latest: MoveRun | null;
+}
+
+function Move({ place, cluster, system, latest }: MoveProps) {
+  const run = latest?.choices.system === system.address.name ? latest : null;
+  const isRunning = run !== null && isMoving(run);
+  const [isReplanning, setReplanning] = useState(false);
+  if (isRunning && isReplanning) setReplanning(false);
+  const shown = isReplanning ? null : run;
+  const [chosen, choose] = useMoveChoices(place, cluster, system.address.name);
+  const choices = shown?.choices ?? chosen;
+  const { own, name } = useOwnConnection(choices.account);
+  const planned = useThrottled(choices, replanAfter);
+  const isPlanned = own === 'live' && planned.account === choices.account && (shown === null || shown.report !== null);
+  const { answer, isCurrent } = useMovePlan(isPlanned ? planned : null);
+  const plan = { answer, isCurrent: isCurrent && planned === choices };
+  const current = plan.isCurrent && answer?.ok === true ? answer.value : null;
+  const report = isReplanning ? null : (current?.report ?? shown?.report ?? null);
+  const step: MoveStep = report === null ? stepOf(shown) : 'report';
+  const replan = () => {
+    choose(choices);
+    setReplanning(true);
+  };
+  return (
+    <div className="flex min-w-0 flex-col gap-4" data-testid="move" data-step={step}>
+      <MoveSteps current={step} />
+      {choices.account !== '' && step !== 'report' && (
+        <ConnectionNotice account={choices.account} name={name} own={own} />
+      )}
+      {report !== null ? (
+        <ReportStep report={report} plan={current} system={system.address.name} onReplan={replan} />
+      ) : shown !== null ? (
+        <CopyStep run={shown} onReplan={replan}>
+          {isRunning && <SwitchStep run={shown} list={system.channels} />}
+        </CopyStep>
+      ) : (
+        <PlanStep
+          cluster={cluster}
+          choices={choices}
+          onChoose={choose}
+          isConnected={own === 'live'}
+          plan={plan}
+          busyWith={latest !== null && isMoving(latest) ? latest.choices.system : null}
+          onReport={current !== null && current.report !== null ? () => setReplanning(false) : null}
+        />
+      )}
+    </div>
+  );
+}
+
+function stepOf(run: MoveRun | null): MoveStep {
+  if (run === null) return 'plan';
+  return run.phase === 'following' || run.phase === 'switching' ? 'switch' : 'copy';
 }

@@ -1,0 +1,84 @@
+import type { MovedDurable } from '../../domain/streaming/move/move';
+import { compareNames } from '../../lib/compare-names';
+import type { Column } from '../../ui/data-table/column';
+import type { Translate } from '../../ui/translate';
+import { figureColumn } from '../../widgets/figure-column';
+import { Name } from '../../widgets/name';
+import { describeOwner } from './move-text';
+
+export function nameColumn<Row>(
+  t: Translate,
+  id: 'channel' | 'stream' | 'durable' | 'consumer',
+  of: (row: Row) => string,
+): Column<Row> {
+  return {
+    id,
+    header: t(`streaming-move:column.${id}`),
+    width: 'minmax(7rem, 2fr)',
+    value: of,
+    cell: (row) => <Name text={of(row)} />,
+    compare: (a, b) => compareNames(of(a), of(b)),
+  };
+}
+
+interface ChannelAndStream {
+  readonly channel: string;
+  readonly stream: string;
+}
+
+export const channelKey = ({ channel }: ChannelAndStream): string => channel;
+export const channelText = ({ channel, stream }: ChannelAndStream): string => `${channel} ${stream}`;
+
+export function channelColumns<Row extends ChannelAndStream>(t: Translate): readonly Column<Row>[] {
+  return [
+    nameColumn(t, 'channel', ({ channel }) => channel),
+    { ...nameColumn<Row>(t, 'stream', ({ stream }) => stream), priority: 3 },
+  ];
+}
+
+/** What a durable has both in the plan and in the report. */
+type DurableRow = Omit<MovedDurable, 'pendingRanges'> & { readonly channel: string };
+
+export const durableKey = ({ channel, consumer }: DurableRow): string => `${channel} ${consumer}`;
+export const durableText = (row: DurableRow): string =>
+  [row.channel, row.durable, row.consumer, row.clientId, row.queue].join(' ');
+
+export function durableColumns<Row extends DurableRow>(t: Translate): readonly Column<Row>[] {
+  return [
+    nameColumn(t, 'channel', ({ channel }) => channel),
+    { ...nameColumn<Row>(t, 'durable', ({ durable }) => durable), priority: 3 },
+    {
+      id: 'owner',
+      header: t('streaming-move:column.owner'),
+      width: 'minmax(8rem, 2fr)',
+      priority: 3,
+      value: { client_id: ({ clientId }) => clientId, queue: ({ queue }) => queue },
+      cell: (row) => <bdi title={describeOwner(t, row)}>{describeOwner(t, row)}</bdi>,
+    },
+    nameColumn(t, 'consumer', ({ consumer }) => consumer),
+    {
+      id: 'lastSent',
+      header: t('streaming-move:column.lastSent'),
+      width: '6.5rem',
+      priority: 2,
+      ...sequenceColumn<Row>('last_sent', ({ lastSent }) => lastSent),
+    },
+    {
+      id: 'pending',
+      header: t('streaming-move:column.pending'),
+      width: '9rem',
+      priority: 2,
+      ...figureColumn<Row>('pending', ({ pending }) => pending),
+    },
+  ];
+}
+
+/** A figure that has no total. */
+export function sequenceColumn<Row>(field: string, of: (row: Row) => number) {
+  const { total: _total, ...column } = figureColumn(field, of);
+  return column;
+}
+
+export function sumOf<Row>(rows: readonly Row[], of: (row: Row) => number): number {
+  return rows.reduce((sum, row) => sum + of(row), 0);
+}

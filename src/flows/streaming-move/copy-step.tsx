@@ -1,0 +1,143 @@
+import type { ReactNode } from 'react';
+import type { ChannelProgress, MoveRun } from '../../domain/streaming/move/move';
+import { isMoving } from '../../state/use-move';
+import { Bar } from '../../ui/bar';
+import { Button } from '../../ui/button';
+import { StatRow } from '../../ui/key-values';
+import { formatClock } from '../../ui/locale';
+import { Message } from '../../ui/message';
+import { Notice } from '../../ui/notice';
+import { Panel } from '../../ui/panel';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { useSharedFocus } from '../../ui/use-shared-focus';
+import { Age } from '../../widgets/age';
+import { formatAge, formatCount, formatRateParts, joinValueAndUnit, unknownText } from '../../widgets/format';
+import { Status } from '../../widgets/status';
+import { GuardedButton } from '../guard/guarded-button';
+import { nameList } from '../name-list';
+import { sumOf } from './columns';
+import { ChannelNotices, FailureNotice, maxNamesShown } from './move-notices';
+import { describeTrouble, isPassing } from './move-text';
+import { ProgressTable } from './progress-table';
+import { useMoveRequest } from './use-move-request';
+
+interface CopyStepProps {
+  readonly run: MoveRun;
+  readonly onReplan: () => void;
+  /** Shown between the totals and the channels. */
+  readonly children: ReactNode;
+}
+
+const marks = {
+  copying: 'busy',
+  following: 'ok',
+  switching: 'busy',
+  paused: 'unknown',
+  switched: 'ok',
+  failed: 'crit',
+} as const;
+
+/** How far the copy has come, in all and in each channel, and what holds it up. */
+export function CopyStep({ run, onReplan, children }: CopyStepProps) {
+  const { t } = useTranslation();
+  const sharedFocus = useSharedFocus();
+  const { send, waiting, failure } = useMoveRequest();
+  const { phase, channels } = run;
+  const copied = sumOf(channels, (one) => one.copied);
+  const left = sumOf(channels, (one) => one.left);
+  const resume = t('streaming-move:copy.continue');
+  const troubles = channels.flatMap(({ channel: name, trouble }) => {
+    if (trouble === null) return [];
+    const tone = isPassing(trouble) ? ('warn' as const) : ('crit' as const);
+    return [{ name, state: trouble.kind, tone, text: describeTrouble(t, trouble) }];
+  });
+  return (
+    <>
+      <Panel
+        title={t('streaming-move:step.copy')}
+        meta={<Message id="streaming-move:asOf" elements={{ age: <Age at={run.at} /> }} />}
+        right={
+          isMoving(run) ? (
+            <Button
+              {...sharedFocus}
+              refused={phase === 'switching' ? t('streaming-move:phase.switching') : waiting}
+              onClick={() => send({ kind: 'pause' })}
+            >
+              {t('streaming-move:copy.pause')}
+            </Button>
+          ) : (
+            <>
+              <Button onClick={onReplan}>{t('streaming-move:replan')}</Button>
+              <GuardedButton
+                {...sharedFocus}
+                look="primary"
+                refused={waiting}
+                question={() => ({ action: 'controlMove', summary: resume })}
+                onConfirm={() => send({ kind: 'copy', choices: run.choices })}
+              >
+                {resume}
+              </GuardedButton>
+            </>
+          )
+        }
+      >
+        <div
+          className="flex flex-col gap-3"
+          data-testid="move-copy"
+          data-state={phase}
+          data-copied={copied}
+          data-left={left}
+          data-rate={run.rate}
+        >
+          <div role="status" className="type-strong">
+            <Status mark={marks[phase]} word={t(`streaming-move:phase.${phase}`)} />
+          </div>
+          <Bar
+            label={t('streaming-move:copy.counted', { copied, total: copied + left })}
+            used={left === 0 && phase !== 'copying' ? 1 : copied}
+            limit={left === 0 && phase !== 'copying' ? 1 : copied + left}
+          />
+          <StatRow
+            items={[
+              {
+                label: t('streaming-move:copy.since', { time: formatClock(run.startedAt) }),
+                value: formatCount(copied),
+              },
+              { label: t('streaming-move:column.left'), value: formatCount(left) },
+              {
+                label: t('streaming-move:copy.rate'),
+                value: joinValueAndUnit(formatRateParts(isMoving(run) ? run.rate : null)),
+              },
+              { label: t('streaming-move:copy.timeLeft'), value: timeLeftOf(t, run) },
+            ]}
+          />
+          {isMoving(run) && <p className="text-text-2">{t('streaming-move:copy.home')}</p>}
+          {failure !== null && <FailureNotice title={t('streaming-move:copy.refused')} failure={failure} />}
+          <ChannelNotices testId="move-trouble" notes={troubles} />
+          <Expired channels={channels.filter(({ expired }) => expired > 0)} />
+        </div>
+      </Panel>
+      {children}
+      <ProgressTable channels={channels} />
+    </>
+  );
+}
+
+function timeLeftOf(t: Translate, { phase, timeLeft }: MoveRun): string {
+  if (phase === 'following') return t('streaming-move:progress.caughtUp');
+  return phase === 'copying' && timeLeft !== null ? formatAge(timeLeft) : unknownText;
+}
+
+function Expired({ channels }: { readonly channels: readonly ChannelProgress[] }) {
+  const { t } = useTranslation();
+  if (channels.length === 0) return null;
+  const count = sumOf(channels, ({ expired }) => expired);
+  const names = channels.map(({ channel }) => channel);
+  return (
+    <div data-testid="move-expired" className="wrap-anywhere">
+      <Notice tone="warn" title={t('streaming-move:copy.expired', { count })}>
+        {t('streaming-move:copy.expiredBody', { channels: nameList(t, names, maxNamesShown) })}
+      </Notice>
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+import type {
+  ChannelObstacle,
+  ConsumerPlan,
+  MoveCaveat,
+  MoveTrouble,
+  SwitchHindrance,
+} from '../../domain/streaming/move/move';
+import type { ChannelLimits } from '../../domain/streaming/system/channel';
+import type { MoveFailure } from '../../state/use-move';
+import { joinFacts, joinSentences } from '../../ui/locale';
+import type { Translate } from '../../ui/translate';
+import { describeOutcome } from '../../widgets/command-text';
+import { formatBytes, formatDuration } from '../../widgets/format';
+import { literal } from '../../widgets/literal';
+import { describeQueryFailure } from '../client/failure-text';
+
+export function describeMoveFailure(t: Translate, failure: MoveFailure): string {
+  if (!('kind' in failure)) return describeQueryFailure(t, failure);
+  if (failure.kind === 'target')
+    return joinSentences([describeQueryFailure(t, failure.failure), t('streaming-move:refused.target')]);
+  if (failure.kind !== 'targetTooOld') return t(`streaming-move:refused.${failure.kind}`);
+  const { server, version } = failure;
+  return t('streaming-move:refused.targetTooOld', { server: literal(server), version: literal(version) });
+}
+
+export function describeObstacle(t: Translate, obstacle: ChannelObstacle): string {
+  if (obstacle.kind !== 'subjectTaken') return t(`streaming-move:obstacle.${obstacle.kind}`);
+  return t('streaming-move:obstacle.subjectTaken', { stream: literal(obstacle.stream) });
+}
+
+export function describeCaveat(t: Translate, caveat: MoveCaveat): string {
+  return t(`streaming-move:caveat.${caveat.kind}`, 'count' in caveat ? { count: caveat.count } : {});
+}
+
+/** Whether the engine keeps trying. Any other trouble ends the channel's copy. */
+export function isPassing({ kind }: MoveTrouble): boolean {
+  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'targetSilent' || kind === 'channelGone';
+}
+
+export function describeTrouble(t: Translate, trouble: MoveTrouble): string {
+  switch (trouble.kind) {
+    case 'sourceSilent':
+      return joinSentences([
+        t('streaming-move:trouble.sourceSilent'),
+        trouble.detail === null ? '' : t('streaming-move:trouble.detail', { text: literal(trouble.detail) }),
+      ]);
+    case 'targetRefused':
+      return joinSentences([t('streaming-move:trouble.targetRefused'), describeQueryFailure(t, trouble.failure)]);
+    case 'actionFailed':
+      return joinSentences([
+        t('streaming-move:trouble.actionFailed', { asset: literal(trouble.asset) }),
+        describeOutcome(t, trouble.outcome).text,
+      ]);
+    case 'obstacle':
+      return describeObstacle(t, trouble.obstacle);
+    case 'monitorSilent':
+    case 'targetSilent':
+    case 'channelGone':
+    case 'differs':
+      return t(`streaming-move:trouble.${trouble.kind}`);
+  }
+}
+
+export function describeHindrance(t: Translate, hindrance: SwitchHindrance): string {
+  if (hindrance.kind === 'trouble') return describeTrouble(t, hindrance.trouble);
+  return t(`streaming-move:hindrance.${hindrance.kind}`);
+}
+
+/** The limits that a stream takes over. */
+export function describeLimits(t: Translate, { maxMessages, maxAge }: ChannelLimits, maxBytes: number): string {
+  const limits = joinFacts([
+    maxMessages === 0 ? '' : t('streaming-move:limit.messages', { count: maxMessages }),
+    maxBytes === 0 ? '' : formatBytes(maxBytes),
+    maxAge === 0 ? '' : formatDuration(maxAge),
+  ]);
+  return limits === '' ? t('streaming-move:limit.none') : limits;
+}
+
+/** Whose durable it is. `show` makes a name fit for where it is shown. */
+export function describeOwner(
+  t: Translate,
+  { clientId, queue }: Pick<ConsumerPlan, 'clientId' | 'queue'>,
+  show: (name: string) => string = literal,
+): string {
+  if (queue !== null) return t('streaming-move:owner.queue', { name: show(queue) });
+  return t('streaming-move:owner.client', { name: show(clientId ?? '') });
+}

@@ -1,0 +1,91 @@
+import type { MoveChoices, MovePlan } from '../../domain/streaming/move/move';
+import type { ClusterRow } from '../../engine/protocol';
+import type { PolledPlan } from '../../state/use-move';
+import { Button } from '../../ui/button';
+import { Panel } from '../../ui/panel';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { ChannelNotices, FailureNotice } from './move-notices';
+import { describeCaveat, describeObstacle } from './move-text';
+import { PlannedChannels, PlannedDurables } from './plan-tables';
+import { StartPanel } from './start-panel';
+import { TargetFields } from './target-fields';
+
+interface PlanStepProps {
+  readonly cluster: ClusterRow;
+  readonly choices: MoveChoices;
+  readonly onChoose: (choices: MoveChoices) => void;
+  /** Whether the chosen account has its own connection. */
+  readonly isConnected: boolean;
+  readonly plan: PolledPlan;
+  /** The other system that is being moved to this cluster. */
+  readonly busyWith: string | null;
+  /** `null`: there is no report. */
+  readonly onReport: (() => void) | null;
+}
+
+/** Where the channels go, what each becomes, and what does not map. */
+export function PlanStep({ cluster, choices, onChoose, isConnected, plan, busyWith, onReport }: PlanStepProps) {
+  const { t } = useTranslation();
+  const { answer, isCurrent } = plan;
+  const failure = answer?.ok === false ? answer.error : null;
+  const isBadPrefix = failure !== null && 'kind' in failure && failure.kind === 'badPrefix';
+  const onSkip = (skipped: readonly string[]) => onChoose({ ...choices, skipped });
+  return (
+    <>
+      <TargetFields cluster={cluster} choices={choices} onChoose={onChoose} isBadPrefix={isBadPrefix} />
+      {isConnected && answer === null && <Skeleton label={t('streaming-move:loading')} />}
+      {failure !== null && !isBadPrefix && <FailureNotice title={t('streaming-move:plan.refused')} failure={failure} />}
+      {answer?.ok === true && (
+        <>
+          <Obstacles plan={answer.value} skipped={choices.skipped} onSkip={onSkip} />
+          <PlannedChannels plan={answer.value} skipped={choices.skipped} onSkip={onSkip} />
+          <PlannedDurables plan={answer.value} />
+          <Panel title={t('streaming-move:plan.caveats')}>
+            <ul className="flex max-w-[60rem] list-disc flex-col gap-1.5 pl-4 text-text-2">
+              {answer.value.caveats.map((caveat) => (
+                <li key={caveat.kind} data-testid="move-caveat" data-state={caveat.kind}>
+                  {describeCaveat(t, caveat)}
+                </li>
+              ))}
+            </ul>
+          </Panel>
+          <StartPanel
+            plan={answer.value}
+            isCurrent={isCurrent}
+            busyWith={busyWith}
+            onStart={() => onChoose(choices)}
+            onReport={onReport}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+interface ObstaclesProps {
+  readonly plan: MovePlan;
+  readonly skipped: readonly string[];
+  readonly onSkip: (skipped: readonly string[]) => void;
+}
+
+function Obstacles({ plan, skipped, onSkip }: ObstaclesProps) {
+  const { t } = useTranslation();
+  const left = new Set(skipped);
+  const notes = plan.channels.flatMap(({ channel, obstacle }) =>
+    obstacle === null || left.has(channel)
+      ? []
+      : [{ name: channel, state: obstacle.kind, tone: 'warn' as const, text: describeObstacle(t, obstacle) }],
+  );
+  return (
+    <ChannelNotices
+      testId="move-obstacle"
+      notes={notes}
+      actions={(names) => (
+        <Button onClick={() => onSkip([...new Set([...skipped, ...names])])}>
+          {t('streaming-move:plan.leaveOut', { count: names.length })}
+        </Button>
+      )}
+    />
+  );
+}

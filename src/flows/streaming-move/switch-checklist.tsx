@@ -1,0 +1,68 @@
+import type { MoveRun } from '../../domain/streaming/move/move';
+import type { ChannelList } from '../../domain/streaming/system/system';
+import { Mark } from '../../ui/mark';
+import type { Translate } from '../../ui/translate';
+import { useTranslation } from '../../ui/translate';
+import { formatAge } from '../../widgets/format';
+import { nameList } from '../name-list';
+import { maxNamesShown } from './move-notices';
+import { quietAfter, useReceiving } from './use-receiving';
+
+/** Something that must be true at the switch. `open`: what is not so yet; `null` if that is unknown. */
+export interface SwitchCheck {
+  readonly id: 'caughtUp' | 'publishers' | 'durables';
+  readonly open: readonly string[] | null;
+}
+
+/** The conditions of the switch, as this page sees them. The engine checks them again. */
+export function useSwitchChecks(run: MoveRun, list: ChannelList | null): readonly SwitchCheck[] {
+  const moved = run.channels.filter(({ step }) => step !== 'switched');
+  const names = moved.map(({ channel }) => channel);
+  // A channel that is being published to is never caught up for long.
+  const behind = moved.filter(
+    ({ step, trouble }) => trouble !== null || (run.phase === 'copying' && step !== 'caughtUp'),
+  );
+  return [
+    { id: 'caughtUp', open: behind.map(({ channel }) => channel) },
+    { id: 'publishers', open: useReceiving(list, names) },
+    { id: 'durables', open: list?.isComplete === true ? onlineDurables(list, new Set(names)) : null },
+  ];
+}
+
+function onlineDurables({ channels }: ChannelList, moved: ReadonlySet<string>): readonly string[] {
+  const online = channels.flatMap(({ name, subscriptions }) =>
+    subscriptions.flatMap(({ durable, queue, clientId, isOffline }) =>
+      durable === null || isOffline || !moved.has(name) ? [] : [`${name}/${queue ?? clientId}/${durable}`],
+    ),
+  );
+  return [...new Set(online)];
+}
+
+export const isMet = ({ open }: SwitchCheck): boolean => open?.length === 0;
+
+export function describeCheck(t: Translate, { id, open }: SwitchCheck): string {
+  if (open === null) return t('streaming-move:check.unknown');
+  if (open.length === 0) return t(`streaming-move:check.${id}.met`, { duration: formatAge(quietAfter) });
+  return t(`streaming-move:check.${id}.open`, { count: open.length, names: nameList(t, open, maxNamesShown) });
+}
+
+export function SwitchChecklist({ checks }: { readonly checks: readonly SwitchCheck[] }) {
+  const { t } = useTranslation();
+  return (
+    <ol className="flex flex-col gap-3">
+      {checks.map((check) => {
+        const state = check.open === null ? 'unknown' : isMet(check) ? 'ok' : 'warn';
+        return (
+          <li key={check.id} data-testid="move-check" data-check={check.id} data-state={state} className="flex gap-2.5">
+            <Mark tone={state} className="mt-1" />
+            <div className="min-w-0 wrap-anywhere">
+              <p className="type-strong">{t(`streaming-move:check.${check.id}.title`)}</p>
+              {check.id === 'durables' && <p className="text-text-2">{t('streaming-move:check.durables.how')}</p>}
+              <p className={state === 'warn' ? 'text-warn-ink' : 'text-text-2'}>{describeCheck(t, check)}</p>
+            </div>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

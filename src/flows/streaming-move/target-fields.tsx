@@ -1,0 +1,56 @@
+import { accountId, domainName } from '../../domain/base/ids';
+import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
+import type { MoveChoices } from '../../domain/streaming/move/move';
+import type { ClusterRow } from '../../engine/protocol';
+import { Select, TextField } from '../../ui/field';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { AccountChoice } from '../wizard/stream/account-choice';
+
+interface TargetFieldsProps {
+  readonly cluster: ClusterRow;
+  readonly choices: MoveChoices;
+  readonly onChoose: (choices: MoveChoices) => void;
+  readonly isBadPrefix: boolean;
+}
+
+const replicaOptions = Array.from({ length: maxStreamReplicas }, (_, less) => ({
+  value: String(less + 1),
+  label: String(less + 1),
+}));
+
+/** Where the streams are created, and how. */
+export function TargetFields({ cluster, choices, onChoose, isBadPrefix }: TargetFieldsProps) {
+  const { t } = useTranslation();
+  return (
+    <Panel title={t('streaming-move:target.title')}>
+      <div className="flex max-w-[60rem] flex-col gap-4">
+        <p className="text-text-2">{t('streaming-move:target.lead')}</p>
+        <AccountChoice
+          cluster={cluster}
+          account={choices.account}
+          domain={choices.domain}
+          onChoose={({ account, domain }) =>
+            onChoose({ ...choices, account: accountId(account), domain: domainName(domain) })
+          }
+        />
+        <div className="grid gap-4 @xl:grid-cols-2">
+          <Select
+            label={t('streaming-move:target.replicas')}
+            value={String(choices.replicas)}
+            options={replicaOptions}
+            onValue={(value) => onChoose({ ...choices, replicas: Number(value) })}
+          />
+          <TextField
+            label={t('streaming-move:target.prefix')}
+            mono
+            value={choices.prefix}
+            hint={t('streaming-move:target.prefixHint')}
+            error={isBadPrefix ? t('streaming-move:refused.badPrefix') : undefined}
+            onChange={({ target }) => onChoose({ ...choices, prefix: target.value })}
+          />
+        </div>
+      </div>
+    </Panel>
+  );
+}
