@@ -66,7 +66,7 @@ export function reportMarkdown(t: Translate, { report, system, late, exportedAt 
     t('streaming-move:report.digests'),
     ...channels.flatMap((one) => [heading(2, code(one.channel)), bullets(channelLines(t, one, late.get(one.channel)))]),
   ];
-  return `${blocks.join('\n\n')}\n`;
+  return blocks.flatMap((block) => [block, '']).join('\n');
 }
 
 function channelLines(t: Translate, one: MovedChannel, late: number | undefined): readonly string[] {
