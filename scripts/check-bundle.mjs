@@ -24,6 +24,7 @@ const budgets = {
   trends: 14,
   clientActivity: 14,
   clusterStorage: 7,
+  streaming: 24,
   commands: 24,
   evacuation: 4,
   sdk: 5,
@@ -56,6 +57,7 @@ for (const entry of ['full', 'read']) {
 budget('topology, both engines', startingWith('topology-view-'), budgets.topology);
 budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLog);
 budget('clients, accounts, both engines', startingWith('usage-view-'), budgets.usage);
+budget('NATS Streaming, both engines', startingWith('streaming-view-'), budgets.streaming);
 // Loaded right after the first model is built.
 budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
 budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
@@ -152,7 +154,7 @@ function isCommands(file) {
 
 /** Loaded when its view is opened, or after the first model is built. @param {string} file */
 function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|usage|incident|trend|diagnosis)-view|seal|tenant-session|frame-credentials|client-activity|cluster-storage)-/.test(
+  return /(^|\/)((topology|raft-log|lag|usage|incident|trend|diagnosis|streaming)-view|seal|tenant-session|frame-credentials|client-activity|cluster-storage)-/.test(
     file,
   );
 }

@@ -173,6 +173,21 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     evacuate: request('evacuate', { kind: 'cancel', server: 'n3', domain: '' }, 'null'),
     triage: request('triage', { incident: targets.incident, decision: { kind: 'acknowledged' } }),
     editExpected: whenAllRespond(request('editExpected', { kind: 'save' }, 'null')),
+    findStreaming: request('findStreaming', null, 'connected: []'),
+    streamingSystem: request('streamingSystem', 'legacy', 'null'),
+    moveRun: request('moveRun', null, 'null'),
+    // No system is connected, so the refusal is the move's own and not the role's.
+    planMove: async () => {
+      const response = await page.request('planMove', {
+        ...place,
+        system: 'legacy',
+        replicas: 1,
+        prefix: '',
+        skipped: [],
+      });
+      return response.ok ? 'allowed' : refusalText(response.error);
+    },
+    controlMove: request('controlMove', { kind: 'pause' }),
     testWebhook: route('POST', '/webhook'),
     'query:streamConfig': query('streamConfig', { stream }),
     'query:streamConsumers': query('streamConsumers', { stream }, 'reader'),
@@ -225,6 +240,11 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     seal: request('seal'),
     frameKey: request('frameKey'),
     renew: request('renew', credentials),
+    connectStreaming: request('connectStreaming', {
+      ...{ name: 'legacy', clusterId: null, urls: [], monitors: [] },
+      ...{ credentials, inboxPrefix: null },
+    }),
+    disconnectStreaming: request('disconnectStreaming', 'legacy'),
     disconnect: request('disconnect'),
     settings: request('settings', settings),
   };

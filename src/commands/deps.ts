@@ -1,3 +1,4 @@
+import type { StreamingSource } from '../collect/streaming-source';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
@@ -30,6 +31,8 @@ export interface CommandDeps {
   readonly tenant?: AccountId | undefined;
   /** Opens a connection in addition to the main one. */
   readonly dial: (login: AccountSignIn, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
+  /** The NATS Streaming system of this name, after an attempt to connect it. `null`: there is none. */
+  readonly streaming: (name: string) => Promise<StreamingSource | null>;
   /** Where actions are recorded. */
   readonly audit: AuditLog;
   /** Attaches or detaches (`null`) an account's own connection. Resolves once the account has been probed over it. */

@@ -10,7 +10,7 @@ import type { ConnectRequest } from './protocol';
 import type { SessionHistory } from './session-history';
 
 /** The parts of a session that its commands use. */
-export interface CommandSources extends Pick<CommandDeps, 'transport' | 'tenant' | 'exclusively'> {
+export interface CommandSources extends Pick<CommandDeps, 'transport' | 'tenant' | 'exclusively' | 'streaming'> {
   readonly engine: EngineDeps;
   readonly request: ConnectRequest;
   readonly collector: Collector;
@@ -26,7 +26,7 @@ export interface CommandSources extends Pick<CommandDeps, 'transport' | 'tenant'
 export function commandDeps(parts: CommandSources): CommandDeps {
   const { engine, transport, tenant, exclusively, request, collector, host, history, identity } = parts;
   return {
-    ...{ transport, tenant, exclusively, clock: engine.clock },
+    ...{ transport, tenant, exclusively, clock: engine.clock, streaming: parts.streaming },
     permissions: () => identity()?.permissions ?? null,
     account: () => identity()?.account ?? null,
     dial: ({ urls, credentials, inboxPrefix }, signal) =>

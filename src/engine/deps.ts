@@ -8,6 +8,7 @@ import type { AccountId, ServerId } from '../domain/base/ids';
 import type { AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { OpError } from '../domain/session/access/errors';
 import type { AccountSignIn } from '../domain/session/access/identity';
+import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';
@@ -32,6 +33,8 @@ export interface EngineDeps {
     clock: Clock,
     signal: AbortSignal,
   ) => Promise<Result<Transport, LinkProblem>>;
+  /** The NATS Streaming systems that the service has named at its start. */
+  readonly streaming?: readonly StreamingSignIn[];
   readonly clusters: KnownClusterStore;
   readonly inventory: InventoryStore;
   readonly audit: AuditStore;

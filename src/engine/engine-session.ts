@@ -27,6 +27,7 @@ import { ModelHost } from './model-host';
 import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
 import type { RuleSourcesDeps } from './rule-sources';
 import { SessionHistory } from './session-history';
+import type { StreamingView } from './streaming-view';
 import { clusterKey, clusterRow, type EngineView } from './topics';
 import type { TrendView } from './trend-view';
 import type { UsageView } from './usage-view';
@@ -59,6 +60,7 @@ export class EngineSession {
   readonly host: ModelHost;
   #commands: Commands | null = null;
   #usage: UsageView | null = null;
+  #streaming: StreamingView | null = null;
   #stopped = false;
   readonly #exclusively: CommandDeps['exclusively'];
   #audit: Audit | null = null;
@@ -166,6 +168,7 @@ export class EngineSession {
   stop(): void {
     this.#stopped = true;
     this.#commands?.stop();
+    this.#streaming?.stop();
     this.#collector.stop();
     this.host.stop();
     this.#kept?.stop();
@@ -212,6 +215,17 @@ export class EngineSession {
     return polls && (this.#usage ??= createUsageView(polls));
   }
 
+  /** Loaded on first use. `null`: the session has ended. */
+  async streaming(): Promise<StreamingView | null> {
+    const { StreamingView } = await import('./streaming-view');
+    return this.#stopped ? null : (this.#streaming ??= new StreamingView(this.#deps));
+  }
+
+  /** The names of the NATS Streaming systems, without loading their code. */
+  get streamingNames(): readonly string[] {
+    return this.#streaming?.names ?? this.#deps.engine.streaming?.map(({ name }) => name) ?? [];
+  }
+
   #pollDeps(): RuleSourcesDeps['polls'] | null {
     const [model, identity] = [this.host.model, this.#identity];
     if (model === null || identity === null) return null;
@@ -241,6 +255,7 @@ export class EngineSession {
       identity: () => this.#identity,
       clusterName: () => this.#name ?? '',
       audit: () => this.#audit,
+      streaming: async (name) => (await this.streaming())?.source(name) ?? null,
       onAttach: (account, own) => {
         const others = [...this.#ownConnections].filter(([id]) => id !== account);
         this.#ownConnections = new Map(own === null ? others : [...others, [account, own]]);

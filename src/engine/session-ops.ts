@@ -67,6 +67,14 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
       const usage = await holder.session?.usage();
       return usage ? ok(await usage.accounts()) : notAvailable;
     },
+    findStreaming: async () => {
+      const found = await (await holder.session?.usage())?.findStreaming();
+      return found && holder.session ? ok({ found, connected: holder.session.streamingNames }) : notAvailable;
+    },
+    streamingSystem: async (name) => {
+      const streaming = await holder.session?.streaming();
+      return streaming ? ok(await streaming.look(name)) : notAvailable;
+    },
     accountQuery: async (request, signal) => {
       const port = await commands();
       return port ? ok(await port.accountQuery(request, signal, page)) : notAvailable;

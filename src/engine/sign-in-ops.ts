@@ -5,7 +5,15 @@ import type { OpHandlers } from './op-server';
 import type { SessionHolder } from './session-holder';
 import { withStorageTimeout } from './storage-timeout';
 
-export type SignInOp = 'connect' | 'reconnectSealed' | 'seal' | 'disconnect' | 'settings' | FrameOp;
+export type SignInOp =
+  | 'connect'
+  | 'reconnectSealed'
+  | 'seal'
+  | 'disconnect'
+  | 'settings'
+  | 'connectStreaming'
+  | 'disconnectStreaming'
+  | FrameOp;
 
 /** The operations that start, change and end the session. Only for a page that has an engine to itself. */
 export function signInOps(holder: SessionHolder): Pick<OpHandlers, Exclude<SignInOp, FrameOp>> {
@@ -31,6 +39,12 @@ export function signInOps(holder: SessionHolder): Pick<OpHandlers, Exclude<SignI
       holder.disconnect();
       // Sign-out succeeds even if the browser is slow to delete the key, or fails to.
       if (keys) await withStorageTimeout(clock, keys.clear(keyName)).catch(holder.fault);
+      return ok(null);
+    },
+    connectStreaming: async (signIn, signal) =>
+      (await holder.session?.streaming())?.connect(signIn, signal) ?? err({ code: 'notAvailable' }),
+    disconnectStreaming: async (name) => {
+      (await holder.session?.streaming())?.disconnect(name);
       return ok(null);
     },
     settings: (settings) => {

@@ -1,12 +1,14 @@
 import { AccountsPoll, type AccountsPollDeps } from '../collect/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../collect/clients-poll';
-import type { ClientQuery } from '../domain/cluster/model/client-list';
+import { StreamingFinder } from '../collect/streaming/finder';
 
 /** Who uses the cluster: its clients and accounts. Shared by the pages and the rules. */
 export function createUsageView(deps: ClientsPollDeps & AccountsPollDeps) {
   const accounts = new AccountsPoll(deps);
+  const finder = new StreamingFinder((query) => pollClients(deps, query));
   return {
-    clients: (query: ClientQuery) => pollClients(deps, query),
+    clients: finder.clients,
+    findStreaming: () => finder.find(),
     accounts: () => accounts.poll(),
     surveyAccounts: () => accounts.survey(),
   };

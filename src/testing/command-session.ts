@@ -71,6 +71,7 @@ export async function commandSession(
   const draw = () => (picture = advanceModel(picture, facts, clock.now()));
   draw();
   const commands = createCommands({
+    streaming: () => Promise.resolve(null),
     transport,
     clock,
     model: () => draw().model,

@@ -11,11 +11,12 @@ import type { ClientQuery } from '../../domain/cluster/model/client-list';
 import type { Credentials } from '../../domain/session/access/credentials';
 import type { AccountSignIn } from '../../domain/session/access/identity';
 import type { Operation } from '../../domain/session/access/roles';
+import type { MoveChoices, MoveRequest } from '../../domain/streaming/move/move';
 import type { OpName, Ops } from '../../engine/protocol';
 import type { SignInOp } from '../../engine/sign-in-ops';
 import { isRecord } from '../../lib/is-record';
 import { command, confirmedPlan } from './command-reader';
-import { account, byKind, domain, localTime, named, server, shape, stream, text } from './fields';
+import { account, byKind, domain, localTime, named, server, shape, stream, text, upTo } from './fields';
 import { queryRules } from './query-readers';
 import type { Reader } from './reading';
 
@@ -24,10 +25,14 @@ type PlainOp = Exclude<OpName, 'accountQuery'>;
 const secret = v.string();
 const entry = { stream, consumer: v.nullable(named(consumerName)) };
 const setAside = { reason: text, until: localTime };
+const moveChoices = shape<MoveChoices>({
+  ...{ system: text, account, domain, replicas: upTo(5), prefix: text },
+  skipped: v.pipe(v.array(text), v.maxLength(100_000)),
+});
 
 const argsOf: { readonly [Name in PlainOp]: Reader<Name extends SignInOp ? never : Ops[Name]['args']> } = {
   ...{ connect: v.never(), reconnectSealed: v.never(), seal: v.never(), disconnect: v.never(), settings: v.never() },
-  ...{ frameKey: v.never(), renew: v.never() },
+  ...{ frameKey: v.never(), renew: v.never(), connectStreaming: v.never(), disconnectStreaming: v.never() },
   ...{ refresh: v.null(), recording: v.null(), accountAccess: v.null(), accounts: v.null() },
   clients: shape<ClientQuery>({
     ...{ state: v.picklist(['open', 'closed']), server: v.nullable(server) },
@@ -59,9 +64,11 @@ const argsOf: { readonly [Name in PlainOp]: Reader<Name extends SignInOp ? never
     }),
   }),
   disconnectAccount: account,
+  ...{ findStreaming: v.null(), streamingSystem: text, planMove: moveChoices, moveRun: v.null() },
+  controlMove: byKind<MoveRequest>({ copy: { choices: moveChoices }, pause: {}, switch: {} }),
 };
 
-const sharedOps: readonly PlainOp[] = ['clients', 'accounts'];
+const sharedOps: readonly PlainOp[] = ['clients', 'accounts', 'streamingSystem', 'moveRun'];
 
 /** What a request asks for. Its arguments are read only once the role has been checked. */
 export interface AskedRequest {

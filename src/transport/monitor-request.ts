@@ -1,0 +1,75 @@
+import type { Clock } from '../domain/base/clock';
+import type { DurationMs } from '../domain/base/time';
+import type { MonitorFailure } from '../domain/streaming/system/system';
+import { err, ok, type Result } from '../lib/result';
+import { checkUrl, dialEnvironment, parseUrl } from './address';
+import { watchPolicy } from './policy-watch';
+import type { LinkProblem } from './transport';
+
+export interface MonitorRequestOptions {
+  readonly deadlineMs: DurationMs;
+  readonly maxBytes: number;
+  readonly signal: AbortSignal;
+}
+
+/** `null`: status 404. */
+export type MonitorResponse = Result<Uint8Array | null, MonitorFailure>;
+
+/** Returns the origin. A path, a query or credentials are refused, and never repeated in the problem. */
+export function checkMonitorOrigin(text: string): Result<string, LinkProblem> {
+  const url = parseUrl(text.trim());
+  const isHttp = url?.protocol === 'http:' || url?.protocol === 'https:';
+  if (isHttp && url.href === `${url.origin}/`) return ok(url.origin);
+  return err({ code: 'invalidUrl', url: isHttp ? url.origin : null, detail: 'not the origin of a monitoring port' });
+}
+
+/** A GET without cookies that follows no redirect, so it reaches only the origin that was named. */
+export async function requestMonitor(
+  origin: string,
+  path: string,
+  clock: Clock,
+  { deadlineMs, maxBytes, signal }: MonitorRequestOptions,
+): Promise<MonitorResponse> {
+  const asSocket = checkUrl(origin.replace(/^http/, 'ws'), dialEnvironment());
+  if (!asSocket.ok) return err(asSocket.error.code === 'mixedContent' ? 'blocked' : 'unreachable');
+  const ended = new AbortController();
+  const end = () => ended.abort();
+  const cancel = clock.after(deadlineMs, end);
+  signal.addEventListener('abort', end);
+  if (signal.aborted) end();
+  const policy = watchPolicy(origin);
+  try {
+    const response = await fetch(origin + path, {
+      redirect: 'manual',
+      credentials: 'omit',
+      referrerPolicy: 'no-referrer',
+      signal: ended.signal,
+    });
+    if (response.status === 404) return ok(null);
+    const body = response.status === 200 ? await readUpTo(response, maxBytes) : null;
+    return body === null ? err('notStreaming') : ok(body);
+  } catch {
+    if (ended.signal.aborted) return err('silent');
+    // The browser reports a violation of its policy after the request has failed.
+    await new Promise<void>((resolve) => clock.after(20, resolve));
+    return err(policy.blocked ? 'blocked' : 'unreachable');
+  } finally {
+    cancel();
+    policy.stop();
+    signal.removeEventListener('abort', end);
+    end();
+  }
+}
+
+async function readUpTo({ body }: Response, maxBytes: number): Promise<Uint8Array | null> {
+  if (body === null) return null;
+  const reader = body.getReader();
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  let size = 0;
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    size += part.value.byteLength;
+    if (size > maxBytes) return null;
+    chunks.push(part.value);
+  }
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+}
