@@ -2,6 +2,7 @@
 import { createServer } from 'node:http';
 import * as v from 'valibot';
 import { embedSetting } from '../../src/domain/session/installation/embed-setting.mjs';
+import { streamingOrigins, streamingSetting } from '../../src/domain/session/installation/streaming-setting.mjs';
 import { securityHeaders } from '../../src/service/http/headers.mjs';
 import { end, targetOf } from '../../src/service/http/respond.mjs';
 import { readBuild, sendFile } from '../../src/service/http/static-files.mjs';
@@ -19,15 +20,21 @@ import { demoLogins } from './demo-logins.mjs';
  */
 
 const configPath = '/config.json';
-const withEmbed = v.pipe(v.string(), v.trim(), v.parseJson(), v.object({ embed: embedSetting }));
+const policySettings = v.pipe(
+  v.string(),
+  v.trim(),
+  v.parseJson(),
+  v.object({ embed: v.fallback(embedSetting, { origins: [] }), streaming: v.fallback(streamingSetting, []) }),
+);
 
 /**
- * None if the setting has an error, which the console reports.
+ * None for a setting that has an error, which the console reports.
  * @param {Buffer | undefined} config
  */
-function frameOriginsIn(config) {
-  const read = v.safeParse(withEmbed, config?.toString());
-  return read.success ? read.output.embed.origins : [];
+function originsIn(config) {
+  const read = v.safeParse(policySettings, config?.toString());
+  if (!read.success) return {};
+  return { frameOrigins: read.output.embed.origins, streamingOrigins: streamingOrigins(read.output.streaming) };
 }
 
 /**
@@ -60,7 +67,7 @@ export async function servePages(options) {
     const port = /** @type {import('node:net').AddressInfo} */ (server.address()).port;
     const origins = [`127.0.0.1:${port}`, `localhost:${port}`];
     const path = targetOf(request)?.pathname;
-    const headers = securityHeaders({ wsOrigins, frameOrigins: frameOriginsIn(files.get(configPath)) }, path);
+    const headers = securityHeaders({ wsOrigins, ...originsIn(files.get(configPath)) }, path);
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
 
     if (!origins.includes(request.headers.host ?? '')) return end(response, 421, 'This server only serves 127.0.0.1.');

@@ -27,7 +27,14 @@ it('takes only the origin of each server, once', () => {
   expect(text).toContain("connect-src 'self' wss://n1.example;");
 });
 
+it('allows the WebSocket and monitoring ports of NATS Streaming systems', () => {
+  const streaming = [{ name: 'Old', urls: ['wss://n1.example', 'wss://stan/nats'], monitors: ['https://stan:8222/'] }];
+  const text = print('nginx', { ...withUrls('wss://n1.example'), streaming });
+  expect(text).toContain("connect-src 'self' wss://n1.example wss://stan https://stan:8222;");
+});
+
 it.each([
+  { streaming: [{ name: 'Old', urls: ['wss://stan'], monitors: ['https://$host'] }] },
   withUrls('nats://n1.example:4222'),
   withUrls('wss://$host'),
   withUrls('n1.example'),

@@ -1,3 +1,4 @@
+import { streamingOrigins } from '../domain/session/installation/streaming-setting.mjs';
 import { err, ok, type Result } from '../lib/result';
 import type { StartFailure } from './failure';
 import { framePath, sdkPath, securityHeaders } from './http/headers.mjs';
@@ -42,17 +43,27 @@ export function printHeaders(
       problem: `A URL in "servers" of ${file} cannot be put into a policy.`,
       next: 'Write each as wss://HOST:PORT, with a host name or an IPv4 address.',
     });
+  const streaming = streamingOrigins(config.value.streaming);
+  if (!streaming.every(fitsPolicy))
+    return err({
+      problem: `A URL in "streaming" of ${file} cannot be put into a policy.`,
+      next: 'Write each with a host name or an IPv4 address.',
+    });
   if (listed.length === 0) warn(`${file} lists no servers, so the pages may connect to any wss:// address.`);
   const wsOrigins = listed.length === 0 ? ['wss:'] : [...new Set(listed)];
-  const options = { wsOrigins, frameOrigins: config.value.embed.origins };
+  const options = { wsOrigins, streamingOrigins: streaming, frameOrigins: config.value.embed.origins };
   const special = [framePath, sdkPath].map((path) => [path, securityHeaders(options, path)] as const);
-  const title = `# From "conclave headers ${webServer}". Run it again after changing "servers" or "embed" in config.json.`;
+  const title = `# From "conclave headers ${webServer}". Run it again after changing "servers", "streaming" or "embed" in config.json.`;
   return ok([title, ...printers[webServer](securityHeaders(options), special)].join('\n'));
 }
 
 function socketOrigin(url: string): string | null {
   const origin = URL.canParse(url) ? new URL(url).origin : '';
-  return /^wss?:\/\/[a-z\d.-]+(:\d+)?$/.test(origin) ? origin : null;
+  return origin.startsWith('ws') && fitsPolicy(origin) ? origin : null;
+}
+
+function fitsPolicy(origin: string): boolean {
+  return /^[a-z]+:\/\/[a-z\d.-]+(:\d+)?$/.test(origin);
 }
 
 /** A location with an `add_header` of its own inherits none. */

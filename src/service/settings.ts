@@ -32,7 +32,8 @@ export function readSettings(
   if (file === undefined) return ok({ settings: { accountPrefix: defaults.accountPrefix }, frameOrigins: [] });
   const config = readConfigFile(file, warn);
   if (!config.ok) return config;
-  const { accountPrefix, audit, thresholds, embed } = config.value;
+  const { accountPrefix, audit, thresholds, embed, streaming } = config.value;
+  if (streaming.length > 0) warn(`${file}: "streaming" is only for page-only mode. Use --streaming-context.`);
   return ok({ settings: { accountPrefix, audit, thresholds }, frameOrigins: embed.origins });
 }
 

@@ -7,15 +7,17 @@ export const sdkPath = '/conclave-embed.js';
 /**
  * Headers for every response, including errors and especially worker files: a worker does not inherit its page's policy
  * but uses the one it was served with.
- * @param {{ wsOrigins: readonly string[], frameOrigins?: readonly string[] }} options `wsOrigins` such as
- *   `ws://127.0.0.1:8080`; `frameOrigins` from `embed.origins`
+ * @param {object} options
+ * @param {readonly string[]} options.wsOrigins such as `ws://127.0.0.1:8080`
+ * @param {readonly string[]} [options.streamingOrigins] the WebSocket and monitoring ports of `streaming`
+ * @param {readonly string[]} [options.frameOrigins] from `embed.origins`
  * @param {string | null} [path] of the file, from the root of the pages
  * @returns {Record<string, string>}
  */
-export function securityHeaders({ wsOrigins, frameOrigins = [] }, path = null) {
+export function securityHeaders({ wsOrigins, streamingOrigins = [], frameOrigins = [] }, path = null) {
   const frameAncestors = path === framePath ? frameOrigins : [];
   const policy = [
-    ...directives(wsOrigins),
+    ...directives([...new Set([...wsOrigins, ...streamingOrigins])]),
     `frame-ancestors ${frameAncestors.length === 0 ? "'none'" : frameAncestors.join(' ')}`,
   ];
   return {
@@ -37,15 +39,15 @@ export function securityHeaders({ wsOrigins, frameOrigins = [] }, path = null) {
  */
 export const documentPolicy = directives(['ws:', 'wss:']).join('; ');
 
-/** @param {readonly string[]} wsOrigins */
-function directives(wsOrigins) {
+/** @param {readonly string[]} connectOrigins */
+function directives(connectOrigins) {
   return [
     "default-src 'none'",
     "script-src 'self'",
     "style-src 'self'",
     "img-src 'self'",
     "font-src 'self'",
-    `connect-src ${["'self'", ...wsOrigins].join(' ')}`,
+    `connect-src ${["'self'", ...connectOrigins].join(' ')}`,
     "worker-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",

@@ -28,6 +28,8 @@ export default {
     thresholds:
       'A threshold is a number such as 1000, a share such as "90%" or a duration such as "5m", as its default is.',
     allowWriting: 'The value must be true or false, without quotes.',
+    streaming:
+      '"streaming" must be a list such as [{ "name": "Orders", "urls": ["wss://stan.example.com"], "monitors": ["https://stan-0.example.com:8222"] }]. Each name is used once, no address contains credentials, and a monitoring address has no path.',
     embed:
       '"embed" must be an object such as { "origins": ["https://cloud.example.com"] }. Each origin is exact and in lower case, with no wildcard, path, final "/" or default port. Plain HTTP is only for localhost and 127.0.0.1.',
   },

@@ -24,6 +24,8 @@ export default {
       '“audit”必须是对象，例如 { "policy": "required" }。“policy”也可以是 "best-effort" 或 "off"，“subject”为可选项。',
     thresholds: '阈值的形式须与其默认值一致：数字（如 1000）、比例（如 "90%"）或时长（如 "5m"）。',
     allowWriting: '该值必须是 true 或 false，不带引号。',
+    streaming:
+      '“streaming”必须是列表，例如 [{ "name": "Orders", "urls": ["wss://stan.example.com"], "monitors": ["https://stan-0.example.com:8222"] }]。名称不能重复，地址不能包含凭据，监控地址不能带路径。',
     embed:
       '“embed”必须是对象，例如 { "origins": ["https://cloud.example.com"] }。每个源都必须完整且为小写，不含通配符、路径、末尾的“/”或默认端口。只有 localhost 和 127.0.0.1 可以使用 HTTP。',
   },

@@ -8,6 +8,7 @@ const whole: InstallationConfig = {
   allowWriting: true,
   thresholds: {},
   embed: { origins: ['https://cloud.example.com'] },
+  streaming: [{ name: 'Old', clusterId: 'stan', urls: ['wss://stan.example.com'], monitors: ['https://stan-0:8222'] }],
 };
 const json = JSON.stringify(whole, null, 2);
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -46,6 +47,10 @@ describe('config.json', () => {
     [{}, defaults],
     [{ audit: { policy: 'off' } }, { ...defaults, audit: { subject: 'audit.console.{user}', policy: 'off' } }],
     [{ servers: [] }, defaults],
+    [
+      { streaming: [{ name: 'a', urls: ['ws://a'] }] },
+      { ...defaults, streaming: [{ name: 'a', clusterId: null, urls: ['ws://a'], monitors: [] }] },
+    ],
   ])('uses defaults for everything that %j omits', (file, config) => {
     expect(read(file)).toEqual({ config, faults: [] });
   });
@@ -76,6 +81,14 @@ describe('config.json', () => {
     ['audit', {}, 'missing', 'audit.policy'],
     ['audit', { policy: 'Required' }, 'wrong', 'audit.policy'],
     ['allowWriting', 'true', 'wrong', 'allowWriting'],
+    ['streaming', [{ name: 'a' }], 'missing', 'streaming.0.urls'],
+    ['streaming', [{ name: 'a', urls: ['nats://a:4222'] }], 'wrong', 'streaming.0.urls.0'],
+    ['streaming', [{ name: 'a', urls: ['wss://me:secret@a'] }], 'wrong', 'streaming.0.urls.0'],
+    ['streaming', [{ name: 'a', urls: ['wss://a'], clusterId: '>' }], 'wrong', 'streaming.0.clusterId'],
+    ['streaming', [{ name: 'a', urls: ['wss://a'], monitors: ['http://a/varz'] }], 'wrong', 'streaming.0.monitors.0'],
+    ['streaming', [{ name: 'a', urls: ['wss://a'], monitors: ['http://me:x@a'] }], 'wrong', 'streaming.0.monitors.0'],
+    ['streaming', [{ name: 'a', urls: ['wss://a'], monitors: ['http://a:port'] }], 'wrong', 'streaming.0.monitors.0'],
+    ['streaming', [...whole.streaming, ...whole.streaming], 'wrong', 'streaming'],
   ] as const)('with %s: %j keeps the other settings and blocks all changes', (part, value, kind, field) => {
     const reading = read({ ...whole, [part]: value });
     expect(reading).toEqual({ config: { ...whole, [part]: defaults[part] }, faults: [{ kind, field, part }] });
@@ -105,6 +118,7 @@ describe('config.json', () => {
     [{ $schema: 'x', comment: 'a login is required', editor: { theme: 'dark', size: 3 }, off: null }, 4],
     [{ ...whole, Audit: {} }, 1],
     [{ audit: { policy: 'off', contact: 'ops' } }, 1],
+    [{ streaming: [{ ...whole.streaming[0], monitor: 'http://a' }] }, 1],
     [{ servers: [{ ...whole.servers[0], region: 'east' }] }, 1],
   ])('reports unknown fields without blocking changes: %j', (file, count) => {
     const reading = read(file);

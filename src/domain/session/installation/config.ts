@@ -4,6 +4,8 @@ import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
 import { embedSetting } from './embed-setting.mjs';
 import { maybeAudit } from './maybe-audit';
+import type { StreamingAddress } from './streaming-address';
+import { streamingEntry, streamingSetting } from './streaming-setting.mjs';
 import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds';
 
 /** This installation's settings, from the `config.json` next to the page. */
@@ -20,6 +22,8 @@ export interface InstallationConfig {
   readonly thresholds: Thresholds;
   /** `origins`: of the pages that may show `embed.html` in a frame. */
   readonly embed: { readonly origins: readonly string[] };
+  /** NATS Streaming systems offered on their page. */
+  readonly streaming: readonly StreamingAddress[];
 }
 
 /** The parsed file. Invalid settings are treated as absent. */
@@ -35,6 +39,7 @@ export const defaults: InstallationConfig = {
   allowWriting: false,
   thresholds: {},
   embed: { origins: [] },
+  streaming: [],
 };
 
 const server = v.object({ name: v.string(), urls: v.pipe(v.array(v.string()), v.minLength(1)) });
@@ -72,20 +77,20 @@ export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
     return otherwise;
   };
 
-  const listed: readonly unknown[] = Array.isArray(file['servers']) ? file['servers'] : [];
   const config: InstallationConfig = {
     servers: setting(
       'servers',
       v.array(server),
-      listed.filter((one) => v.is(server, one)),
+      itemsOf(file['servers']).filter((one) => v.is(server, one)),
     ),
     accountPrefix: setting('accountPrefix', v.string(), defaults.accountPrefix),
     audit: setting<AuditTarget | null>('audit', audit, defaults.audit),
     allowWriting: setting('allowWriting', v.boolean(), defaults.allowWriting),
     thresholds: Object.hasOwn(file, 'thresholds') ? readThresholds(file['thresholds'], faults) : {},
     embed: setting('embed', embedSetting, defaults.embed),
+    streaming: setting('streaming', streamingSetting, defaults.streaming),
   };
-  return { config, faults: [...faults, ...unknownFields(file, listed)] };
+  return { config, faults: [...faults, ...unknownFields(file)] };
 }
 
 /** Adds a fault for each invalid value. */
@@ -115,13 +120,16 @@ function faultOf(part: keyof InstallationConfig, issue: v.BaseIssue<unknown>): C
   };
 }
 
-function unknownFields(file: JsonFields, servers: readonly unknown[]): readonly ConfigFieldFault[] {
+function unknownFields(file: JsonFields): readonly ConfigFieldFault[] {
+  const items = (part: string, known: object) =>
+    itemsOf(file[part]).map((one, at): [string, unknown, object] => [`${part}.${String(at)}.`, one, known]);
   const parts: readonly [string, unknown, object][] = [
     ['', file, defaults],
     ['thresholds.', file['thresholds'], thresholdTable],
     ['audit.', file['audit'], audit.entries],
     ['embed.', file['embed'], embedSetting.entries],
-    ...servers.map((one, at): [string, unknown, object] => [`servers.${String(at)}.`, one, server.entries]),
+    ...items('servers', server.entries),
+    ...items('streaming', streamingEntry.entries),
   ];
   return parts.flatMap(([path, part, known]) =>
     Object.entries(isRecord(part) ? part : {})
@@ -132,6 +140,10 @@ function unknownFields(file: JsonFields, servers: readonly unknown[]): readonly 
         field: `${path}${name}`,
       })),
   );
+}
+
+function itemsOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
 }
 
 type JsonFields = Readonly<Record<string, unknown>>;
