@@ -34,6 +34,12 @@ With several clusters, each is described by its context alone (docs/service.md):
   --account-context LABEL=NAME  an account of that cluster
   --config LABEL=FILE           a config.json for that cluster only
 
+NATS Streaming, to watch it and move it to JetStream (docs/service.md):
+  --streaming-context NAME       a nats context for its servers, with a user of its account; repeatable.
+                                 With several clusters: LABEL=NAME
+  --streaming-monitor NAME=URLS  the monitoring port of every server, such as http://stan-0:8222, separated by commas
+  --streaming-cluster NAME=ID    its cluster ID, if several are found. With one system, NAME= is optional
+
 Service:
   --port NUMBER           default ${String(defaultPort)}; 0 for any free port
   --state FOLDER          audit log and history; default ~/.local/state/conclave/<context>
@@ -69,6 +75,9 @@ const options = {
   tlsfirst: { type: 'boolean' },
   'inbox-prefix': text,
   'account-context': { ...text, multiple: true },
+  'streaming-context': { ...text, multiple: true },
+  'streaming-monitor': { ...text, multiple: true },
+  'streaming-cluster': { ...text, multiple: true },
   port: text,
   state: text,
   config: { ...text, multiple: true },

@@ -46,7 +46,7 @@ const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noRep
 
 /** Creates everything that belongs to one cluster. Connects to nothing yet. */
 export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promise<OpenCluster> {
-  const { id, target, accounts, settings, frameOrigins } = setup;
+  const { id, target, accounts, streaming, settings, frameOrigins } = setup;
   const { state, label, build, terminal } = deps;
   const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
   const clock = systemClock();
@@ -57,7 +57,13 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     entry: 'full',
     build,
     clock,
-    connectTransport: serviceTransport(target, accounts, servers),
+    connectTransport: serviceTransport(
+      target,
+      accounts,
+      servers,
+      streaming.map((system) => system.target),
+    ),
+    streaming: streaming.map(({ signIn }) => signIn),
     history,
     // The default is a tenth of the memory that the model of 10,000 streams takes.
     maxRecordingBytes: 1024 * 1024,

@@ -8,6 +8,7 @@ import { safeName } from '../state/safe-name';
 import { terminalOf, type Terminal } from '../terminal';
 import { ambiguousClusters, ambiguousOptions, foreignAccount } from './ambiguity';
 import { forCluster, splitLabel } from './labels';
+import { readStreaming, type StreamingSetup } from './read-streaming';
 
 /** What the command line says about one cluster. */
 export interface ClusterSetup extends ClusterConfig {
@@ -17,6 +18,7 @@ export interface ClusterSetup extends ClusterConfig {
   readonly label: string;
   readonly target: NatsTarget;
   readonly accounts: readonly NatsTarget[];
+  readonly streaming: readonly StreamingSetup[];
 }
 
 /** In the order of the command line. */
@@ -45,6 +47,8 @@ export function readClusters(
       problem: '--config is given twice for the same clusters.',
       next: `Give --config FILE once for all, and --config LABEL=FILE once for any of these: ${labels.join(', ')}.`,
     });
+  const systems = readStreaming(flags, env, labels);
+  if (!systems.ok) return systems;
   const clusters: ClusterSetup[] = [];
   for (const { label, target } of named.value) {
     const { warn } = terminalOf(labels.length > 1 ? label : null, terminal);
@@ -56,11 +60,13 @@ export function readClusters(
       if (foreign !== null) return err(foreign);
       users.push(account.value);
     }
-    for (const note of [target, ...users].flatMap(({ notes }) => notes)) warn(note);
+    const streaming = systems.value.filter((one) => (one.label ?? label) === label);
+    const targets = [target, ...users, ...streaming.map((one) => one.target)];
+    for (const note of targets.flatMap(({ notes }) => notes)) warn(note);
     const config = configs.findLast((one) => one.label === label) ?? configs.findLast((one) => one.label === null);
     const settings = readSettings(config?.value, warn);
     if (!settings.ok) return settings;
-    clusters.push({ id: safeName(label), label, target, accounts: users, ...settings.value });
+    clusters.push({ id: safeName(label), label, target, accounts: users, streaming, ...settings.value });
   }
   const [first, ...rest] = clusters;
   invariant(first !== undefined, 'there is a target even without --context');

@@ -85,3 +85,21 @@ it('connects an account context to its own servers, and typed credentials only t
   }
   expect(heard.map((own) => own.join('').match(/(?<="auth_token":")\w+/g))).toEqual([['typed'], ['account']]);
 });
+
+it('connects a NATS Streaming system to its own servers, and never to the fallbacks of the cluster', async () => {
+  const home = natsHome();
+  const heard: string[] = [];
+  const shared = await listener((socket) => socket.end('SSH-2.0'));
+  const fallback = await listener((socket) => {
+    accept(socket, heard);
+    socket.write(info());
+  });
+  const reachable = home.target({ url: fallback, token: 'reachable' }, 'reachable');
+  const broken = home.target({ url: shared, token: 'broken' }, 'broken');
+  const advertised = { ...noAdvertisedServers, remembered: [`nats://${shared}`, `nats://${fallback}`] };
+  const connect = serviceTransport(home.target({ url: shared }), [], advertised, [reachable, broken]);
+  const { signal } = new AbortController();
+  valueOf(await connect(reachable.signIn, hastyClock, signal)).close();
+  expect((await connect(broken.signIn, hastyClock, signal)).ok).toBe(false);
+  expect(heard.join('').match(/(?<="auth_token":")\w+/g)).toEqual(['reachable']);
+});

@@ -27,17 +27,20 @@ const dialTimeoutMs = 5000;
 /**
  * Connects as the target whose `signIn.credentials` are passed. Any other credentials were typed into a page. They go
  * to the servers of the main target whatever URLs come with them, so that a page cannot make the service dial a host.
+ * @param streaming the targets of NATS Streaming systems, whose servers are not those of the cluster
  */
 export function serviceTransport(
   main: NatsTarget,
   accounts: readonly NatsTarget[],
   advertised: AdvertisedServers,
+  streaming: readonly NatsTarget[] = [],
 ): EngineDeps['connectTransport'] {
   const mainServers = new ServerList(main.addresses, advertised.remembered, advertised.remember);
   return (options, clock, signal) => {
-    const own = [main, ...accounts].find(({ signIn }) => signIn.credentials === options.credentials);
+    const own = [main, ...accounts, ...streaming].find(({ signIn }) => signIn.credentials === options.credentials);
     const target = own ?? main;
-    const servers = target === main ? mainServers : new ServerList(target.addresses, mainServers.urls);
+    const known = streaming.includes(target) ? [] : mainServers.urls;
+    const servers = target === main ? mainServers : new ServerList(target.addresses, known);
     const wire = serviceWire(() => target.read(own ? undefined : options.credentials), servers, clock);
     return connectTransport({ dialTimeoutMs, ...options, urls: target.signIn.urls }, clock, signal, wire);
   };
