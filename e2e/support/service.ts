@@ -4,13 +4,14 @@ import type { Login } from '../../scripts/cluster/accounts.mjs';
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
 import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
-import { serveCluster } from '../../scripts/service/for-cluster.mjs';
+import { serveCluster, type ServedStreaming } from '../../scripts/service/for-cluster.mjs';
 import { demoBuild } from '../../scripts/setup/build.mjs';
 
 export interface TestServiceOptions {
   readonly urls: readonly string[];
   readonly login: Login;
   readonly accounts?: readonly Login[];
+  readonly streaming?: readonly ServedStreaming[];
   /** The folder of the built pages. Defaults to the demo's. */
   readonly pages?: string;
   /** The content of its `config.json`. */

@@ -18,6 +18,10 @@ export interface World extends Demo {
   /** The console's URL, without a fragment. */
   readonly url: string;
   readonly traffic: Awaited<ReturnType<typeof startTraffic>> | null;
+  /** Serves this as `config.json`, with the headers that follow from it. */
+  setConfig(config: object): void;
+  /** Adds to what the demo's page gets for its code, such as the users of accounts. */
+  setDemoExtras(extras: object): void;
   dispose(): Promise<void>;
 }
 
@@ -54,6 +58,7 @@ const code = 'code-of-this-test-run';
 export async function startWorld(options: WorldOptions = {}): Promise<World> {
   const { path } = await ensureNatsServer({ line: options.line ?? newestLine });
   const started: { cluster: Cluster | null } = { cluster: null };
+  let demoExtras: object = {};
   const root = options.build === 'production' ? productionBuild.directory : demoBuild.directory;
   const pages = await servePages({
     root,
@@ -65,7 +70,8 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
         const { clusterName, servers, logins } = started.cluster;
         const members = servers.filter(({ kind }) => kind !== 'leaf');
         const { admin, observer } = logins;
-        return { name: clusterName, urls: members.map((server) => server.wsUrl), logins: { admin, observer } };
+        const urls = members.map((server) => server.wsUrl);
+        return { name: clusterName, urls, logins: { admin, observer }, ...demoExtras };
       },
     },
   });
@@ -101,6 +107,8 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
       pages: root,
     }),
     traffic,
+    setConfig: pages.setConfig,
+    setDemoExtras: (extras) => void (demoExtras = extras),
     dispose: async () => {
       await traffic?.stop();
       await cluster.dispose();

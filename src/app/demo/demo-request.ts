@@ -17,19 +17,17 @@ export function connectRequest(cluster: DemoCluster, role: DemoRole): ConnectReq
 }
 
 /**
- * Adds the accounts' own users for the admin, so that publishing, keys, objects and backups work at once. If one fails,
- * those screens ask for credentials as on any other cluster.
+ * Adds the users of the accounts and of NATS Streaming for the admin, so that publishing, keys, objects, backups and the
+ * move work at once. If one fails, those screens ask for credentials as on any other cluster.
  */
 export async function signInToAccounts(client: EngineClient, cluster: DemoCluster, role: DemoRole): Promise<void> {
   if (role !== 'admin') return;
-  await Promise.all(
-    cluster.accounts.map(({ user, password }) =>
-      client.request('connectAccount', {
-        account: null,
-        urls: [],
-        credentials: { kind: 'password', user, password },
-        inboxPrefix: null,
-      }),
+  const as = (login: DemoCluster['accounts'][number]) =>
+    ({ credentials: { kind: 'password', ...login }, inboxPrefix: null }) as const;
+  await Promise.all([
+    ...cluster.streaming.map(({ login, ...address }) =>
+      client.request('connectStreaming', { ...address, ...as(login) }),
     ),
-  );
+    ...cluster.accounts.map((login) => client.request('connectAccount', { account: null, urls: [], ...as(login) })),
+  ]);
 }

@@ -1,19 +1,22 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
+import { streamingEntry } from '../../domain/session/installation/streaming-setting.mjs';
 import type { WantedUser } from '../../pages/connect/connect-page';
 import type { EngineClient } from '../../state/engine-client';
 import { tabStorage } from '../../lib/storage';
 import { DemoFailed, DemoOffer } from './demo-offer';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 
+const loginSchema = v.object({ user: v.string(), password: v.string() });
 const offerSchema = v.object({
   name: v.string(),
   urls: v.array(v.string()),
   logins: v.object({
-    admin: v.object({ user: v.string(), password: v.string() }),
-    observer: v.object({ user: v.string(), password: v.string(), inboxPrefix: v.string() }),
+    admin: loginSchema,
+    observer: v.object({ ...loginSchema.entries, inboxPrefix: v.string() }),
   }),
-  accounts: v.optional(v.array(v.object({ user: v.string(), password: v.string() })), []),
+  accounts: v.optional(v.array(loginSchema), []),
+  streaming: v.optional(v.array(v.object({ ...streamingEntry.entries, login: loginSchema })), []),
 });
 export type DemoCluster = v.InferOutput<typeof offerSchema>;
 
