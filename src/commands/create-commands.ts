@@ -4,6 +4,7 @@ import type { CommandPort, ConfirmedPlan, Plan } from '../domain/actions/command
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { changesPeers } from '../domain/actions/rules/actions';
 import type { ServerId } from '../domain/base/ids';
+import type { MoveRun } from '../domain/streaming/move/move';
 import { err, ok, type Result } from '../lib/result';
 import { AccountConnections } from './account-connections';
 import { actingFor, runAudited } from './audited';
@@ -11,6 +12,7 @@ import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
+import type { Mover } from './streaming/mover';
 import { tenantPipelines } from './tenant-pipeline';
 
 /** Account connections, in addition to the main connection. */
@@ -36,16 +38,23 @@ interface Evacuations {
   readonly evacuation: () => ReadonlyMap<string, EvacuationRun>;
 }
 
+/** The move from NATS Streaming. */
+interface Moves {
+  /** Loads its code. */
+  readonly mover: () => Promise<Mover>;
+  readonly moveRun: () => MoveRun | null;
+}
+
 const none: ReadonlyMap<string, EvacuationRun> = new Map();
 
 /** The entry point for everything that changes a cluster. Only the full engine includes this code. */
-export function createCommands(given: CommandDeps): CommandPort & Sending & AccountPort & Evacuations {
+export function createCommands(given: CommandDeps): CommandPort & Sending & AccountPort & Evacuations & Moves {
   const senders = new AccountConnections(given);
   const whole = { ...given, senders };
   const pipelineOf = tenantPipelines(whole);
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
-  const state: { driver: EvacuationDriver | null; stopped: boolean } = { driver: null, stopped: false };
-  return {
+  const state: { driver?: EvacuationDriver; mover?: Mover; stopped: boolean } = { stopped: false };
+  const commands: ReturnType<typeof createCommands> = {
     connectAccount: (credentials, signal, accepts) => senders.connect(credentials, signal, accepts),
     disconnectAccount: (account) => senders.disconnect(account),
     connections: () => senders.connections(),
@@ -61,6 +70,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     stop: () => {
       state.stopped = true;
       state.driver?.stop();
+      state.mover?.stop();
       senders.stop();
     },
     plan: (command, tenant) => planNow(pipelineOf(tenant), command),
@@ -76,6 +86,13 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
       return refusal;
     },
     evacuation: () => state.driver?.rows ?? none,
+    mover: async () => {
+      const loaded = await import('./streaming/mover');
+      state.mover ??= new loaded.Mover(whole, commands);
+      if (state.stopped) state.mover.stop();
+      return state.mover;
+    },
+    moveRun: () => state.mover?.state ?? null,
     run: async (confirmed, signal, person, tenant) => {
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
@@ -102,4 +119,5 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
       });
     },
   };
+  return commands;
 }

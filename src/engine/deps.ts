@@ -9,6 +9,7 @@ import type { AccountConnectionInfo } from '../domain/session/access/account-rou
 import type { OpError } from '../domain/session/access/errors';
 import type { AccountSignIn } from '../domain/session/access/identity';
 import type { StreamingSignIn } from '../domain/streaming/system/system';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../domain/streaming/move/move';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { AuditStore } from './audit-store';
@@ -75,6 +76,12 @@ export interface Commands extends CommandPort {
   evacuate(request: EvacuationRequest, person?: string): Promise<EvacuationRefusal | null>;
   /** At most one row. */
   evacuation(): ReadonlyMap<string, EvacuationRun>;
+  /** Loads the code of the move from NATS Streaming. */
+  mover(): Promise<{
+    plan(choices: MoveChoices): Promise<Result<MovePlan, MoveRefusal>>;
+    control(request: MoveRequest, person: string | undefined): Promise<MoveRefusal | null>;
+  }>;
+  moveRun(): MoveRun | null;
 }
 
 /** One end of a message channel: a worker's own scope, or a `MessagePort`. */

@@ -41,6 +41,15 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
       const port = await commands();
       return port ? ok(await port.evacuate(request, person)) : notAvailable;
     },
+    planMove: async (choices) => {
+      const mover = await (await commands())?.mover();
+      return mover ? ok(await mover.plan(choices)) : notAvailable;
+    },
+    controlMove: async (request) => {
+      const mover = await (await commands())?.mover();
+      return mover ? ok(await mover.control(request, person)) : notAvailable;
+    },
+    moveRun: async () => ok((await commands())?.moveRun() ?? null),
     planCommand: async (command) => {
       const port = await commands();
       return port ? ok(await port.plan(command, tenant)) : notAvailable;

@@ -75,10 +75,7 @@ export function sendOnce(
 ): Promise<Result<Uint8Array, TransportError>> {
   const connected = nativeOf(transport);
   if (!connected.ok) return Promise.resolve(connected);
-  const { link, native } = connected.value;
-  if (sizeOf(message) > link.maxPayload) {
-    return Promise.resolve(err({ code: 'requestTooLarge', limitBytes: link.maxPayload }));
-  }
+  const { link } = connected.value;
   return once<Result<Uint8Array, TransportError>>((end) => {
     const unknown = () => end(err({ code: 'outcomeUnknown' }));
     const inbox = transport.inbox();
@@ -92,12 +89,23 @@ export function sendOnce(
       link.onEnd(unknown),
       clock.after(deadlineMs, unknown),
     ];
-    const options = { reply: inbox, ...headersOption(message.headers) };
-    if (!isPublished(() => native.publish(message.subject, message.body, options))) {
-      end(err({ code: 'notLive', state: transport.state }));
-    }
+    const error = publishOver(transport, connected.value, message, inbox);
+    if (error !== null) end(err(error));
     return undo;
   });
+}
+
+/** Returns why the message was not sent, or `null`. */
+export function publishOver(
+  transport: Transport,
+  { link, native }: { readonly link: ServerLink; readonly native: NatsConnection },
+  message: ClientMessage,
+  reply: Subject | null,
+): TransportError | null {
+  if (sizeOf(message) > link.maxPayload) return { code: 'requestTooLarge', limitBytes: link.maxPayload };
+  const options = { ...(reply === null ? {} : { reply }), ...headersOption(message.headers) };
+  const isSent = isPublished(() => native.publish(message.subject, message.body, options));
+  return isSent ? null : { code: 'notLive', state: transport.state };
 }
 
 /** Pulls a consumer's next messages, once. Each is delivered to this client and no other. */
@@ -184,7 +192,7 @@ function once<T>(start: (end: (value: T) => void) => readonly Unsubscribe[]): Pr
 }
 
 /** A stored message may carry a status too, but it comes with an ack subject. */
-function statusOf(message: Msg): { readonly code: number; readonly text: string } | null {
+export function statusOf(message: Msg): { readonly code: number; readonly text: string } | null {
   if (message.data.byteLength > 0 || message.reply?.startsWith('$JS.ACK.') === true) return null;
   const headers = headersOf(message);
   const code = headers?.code ?? 0;

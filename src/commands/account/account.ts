@@ -52,7 +52,7 @@ export async function streamConsumers(
 }
 
 /** Reads pages sequentially, because the list has no other order that stays stable while it is read. */
-async function pages<Item>(
+export async function pages<Item>(
   deps: PipelineDeps,
   place: ApiAddress,
   tokens: readonly string[],

@@ -1,10 +1,24 @@
 import type { StreamConsumers } from '../../domain/account/queries/account';
-import type { Limit } from '../../domain/base/count';
+import { approximate, type Limit } from '../../domain/base/count';
 import { consumerName, streamName } from '../../domain/base/ids';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
 import type { AccountLimits, ExistingStream, Limits } from '../../domain/config/stream/context';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import { entries, field, fields, flag, limit, named, optional, rows, size, text, type ReplyFields } from '../decode';
+import type { TargetStream } from '../../domain/streaming/move/plan';
+import {
+  counter,
+  entries,
+  field,
+  fields,
+  flag,
+  limit,
+  named,
+  optional,
+  rows,
+  size,
+  text,
+  type ReplyFields,
+} from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
 
@@ -49,13 +63,28 @@ function page<Item extends { readonly name: string }>(reply: ReplyFields, items:
 }
 
 /** `STREAM.LIST`, 256 per page. `streams` is `null` if there are none. */
-export const streamListPage = apiFamily<Page<ExistingStream>>('STREAM.LIST', (reply) => {
-  const items = rows(reply, 'streams', (row) => {
-    const config = field(fields(row), 'config', wholeConfig);
-    return { name: field(config, 'name', named(streamName)), config: readStreamConfig(config).config };
-  });
-  return page(reply, items);
-});
+export const streamListPage = apiFamily<Page<ExistingStream>>('STREAM.LIST', (reply) =>
+  page(reply, rows(reply, 'streams', existingStream)),
+);
+
+/** The same with each stream's state, for a move from NATS Streaming. */
+export const targetStreamPage = apiFamily<Page<TargetStream>>('STREAM.LIST', (reply) =>
+  page(reply, rows(reply, 'streams', targetStream)),
+);
+
+export const targetStreamReply = apiFamily<TargetStream>('STREAM.INFO', targetStream);
+
+function existingStream(info: unknown): ExistingStream {
+  const config = field(fields(info), 'config', wholeConfig);
+  return { name: field(config, 'name', named(streamName)), config: readStreamConfig(config).config };
+}
+
+function targetStream(info: unknown): TargetStream {
+  const state = optional(fields(info), 'state', fields, {});
+  const of = (name: string) => approximate(optional(state, name, counter, 0));
+  const totals = { firstSeq: of('first_seq'), lastSeq: of('last_seq'), messages: of('messages'), bytes: of('bytes') };
+  return { ...existingStream(info), ...totals };
+}
 
 /** `CONSUMER.LIST`, 256 per page. */
 export const consumerListPage = apiFamily<Page<StreamConsumers['consumers'][number]>>('CONSUMER.LIST', (reply) => {

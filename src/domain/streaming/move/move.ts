@@ -155,7 +155,7 @@ export interface ChannelProgress {
   readonly trouble: MoveTrouble | null;
 }
 
-/** The first three are tried again for as long as they last. The others end the channel's copy. */
+/** The first three and `channelGone` are tried again for as long as they last. The others end the channel's copy. */
 export type MoveTrouble =
   /** NATS Streaming does not respond, as during a failover. `detail`: its error, if it sent one. */
   | { readonly kind: 'sourceSilent'; readonly detail: string | null }

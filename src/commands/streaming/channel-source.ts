@@ -1,0 +1,71 @@
+import type { ChannelMessage } from '../../domain/streaming/move/digest';
+import { ownClientPrefix } from '../../domain/streaming/move/plan';
+import type { ChannelReport } from '../../domain/streaming/system/channel';
+import { randomId } from '../../lib/random-id';
+import { err, ok } from '../../lib/result';
+import { sourceSilent, type Attempt, type MoveContext } from './context';
+import { patience, withSubscription, type ChannelReader } from './streaming-client';
+
+/** Messages and bytes on their way at once. This is all that a move holds in memory for a channel. */
+const maxWindow = 1024;
+const maxWindowBytes = 4 * 1024 * 1024;
+
+/** Nothing is redelivered to a reader: it starts again instead. */
+const ackWaitSeconds = 3600;
+
+/** Reads one channel, through subscriptions that leave nothing behind. */
+export class ChannelSource {
+  #clientId = ownClientPrefix + randomId();
+  #averageBytes = 0;
+  /** Failed reads in a row. A run of large messages among small ones may be too much for the connection. */
+  #failures = 0;
+
+  constructor(
+    private readonly context: MoveContext,
+    readonly name: string,
+  ) {}
+
+  get window(): number {
+    const fitting = Math.min(maxWindow, maxWindowBytes / (this.#averageBytes + 1));
+    return Math.max(2, Math.floor(fitting / 2 ** this.#failures));
+  }
+
+  /** Call before {@link read}: subscribing to a channel that does not exist would create it. */
+  async look(): Attempt<ChannelReport> {
+    const reports = await this.context.source.readChannel(this.name);
+    if (!reports.ok) return err({ kind: 'monitorSilent' });
+    const [report, second] = reports.value;
+    if (report === undefined) return err({ kind: 'channelGone' });
+    if (second !== undefined) return err({ kind: 'obstacle', obstacle: { kind: 'servedTwice' } });
+    this.#averageBytes = report.bytes / Math.max(1, report.messages);
+    return ok(report);
+  }
+
+  async read<Value>(
+    from: number,
+    use: (reader: ChannelReader) => Attempt<Value>,
+    window = this.window,
+  ): Attempt<Value> {
+    const options = { channel: this.name, from, maxInFlight: window, ackWaitSeconds };
+    const result = await withSubscription(this.context, this.#clientId, options, use);
+    this.#failures = result.ok ? 0 : Math.min(this.#failures + 0.5, 8);
+    // Another partition may still be closing the old id. After a failure, the same id clears what was left.
+    if (result.ok) this.#clientId = ownClientPrefix + randomId();
+    return result;
+  }
+
+  /** The first sequence from `from` on that has a message. With one message in flight, none can be lost on the way. */
+  firstFrom(from: number): Attempt<number> {
+    const first = async (reader: ChannelReader): Attempt<number> => {
+      const batch = await nextBatch(reader);
+      return batch.ok ? ok(batch.value[0]?.sequence ?? from) : batch;
+    };
+    return this.read(from, first, 1);
+  }
+}
+
+/** At least one message. */
+export async function nextBatch({ messages }: ChannelReader): Attempt<readonly ChannelMessage[]> {
+  const batch = await messages.take(patience);
+  return batch.ok && batch.value.length === 0 ? err(sourceSilent) : batch;
+}

@@ -1,0 +1,50 @@
+import type { StreamingSource } from '../../collect/streaming-source';
+import type { Command, Outcome } from '../../domain/actions/commands/command';
+import type { MoveChoices, MoveTrouble } from '../../domain/streaming/move/move';
+import type { Result } from '../../lib/result';
+import type { PipelineDeps } from '../deps';
+
+/** What every part of one move works with. */
+export interface MoveContext {
+  readonly deps: PipelineDeps;
+  readonly source: StreamingSource;
+  readonly clusterId: string;
+  readonly choices: MoveChoices;
+  /** Plans, runs, verifies and audits an action. */
+  readonly act: (command: Command) => Promise<Outcome>;
+  readonly signal: AbortSignal;
+}
+
+export type Attempt<Value = null> = Promise<Result<Value, MoveTrouble>>;
+
+export const sourceSilent: MoveTrouble = { kind: 'sourceSilent', detail: null };
+export const targetSilent: MoveTrouble = { kind: 'targetSilent' };
+
+/** Whether trying again can help. A standby that is taking over may not list a channel yet. */
+export function isPassing({ kind }: MoveTrouble): boolean {
+  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'targetSilent' || kind === 'channelGone';
+}
+
+/** Resolves after this long (ms), or when the move is paused. */
+export function rest({ deps, signal }: Pick<MoveContext, 'deps' | 'signal'>, ms: number): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      cancel();
+      signal.removeEventListener('abort', end);
+      resolve();
+    };
+    const cancel = deps.clock.after(signal.aborted ? 0 : ms, end);
+    signal.addEventListener('abort', end);
+  });
+}
+
+/** Channels at a time. More gain nothing, since a server delivers to all subscriptions over one connection. */
+const maxParallel = 3;
+
+export async function inParallel<Item>(items: readonly Item[], work: (item: Item) => Promise<void>): Promise<void> {
+  const queue = items.values();
+  const worker = async () => {
+    for (const item of queue) await work(item);
+  };
+  await Promise.all(Array.from({ length: maxParallel }, worker));
+}

@@ -1,0 +1,108 @@
+import { gapSubject } from '../../domain/streaming/move/names';
+import { err, ok } from '../../lib/result';
+import { nextBatch, type ChannelSource } from './channel-source';
+import { targetSilent, type Attempt, type MoveContext } from './context';
+import { withWriter, type StreamWriter } from './stream-writer';
+import type { ChannelReader } from './streaming-client';
+import type { StreamApi } from './target-stream';
+
+/** A channel and its stream. */
+export interface CopyEnds {
+  readonly context: MoveContext;
+  readonly source: ChannelSource;
+  readonly stream: StreamApi;
+}
+
+/** Updated as the copy goes. */
+export interface CopyCounts {
+  /** The stream's last sequence. */
+  through: number;
+  copied: number;
+  expired: number;
+  gaps: number;
+}
+
+/** Copies what follows `counts.through`, up to `to` or to the end of the next gap. */
+export async function copyRange(ends: CopyEnds, counts: CopyCounts, to: number): Attempt {
+  const read = await ends.source.read(counts.through + 1, (reader) => {
+    const stored = (sequence: number) => {
+      counts.copied += sequence - counts.through;
+      counts.through = sequence;
+      reader.acknowledge(sequence);
+    };
+    const listener = { stored, failed: reader.messages.fail.bind(reader.messages) };
+    return withWriter(ends.context, ends.stream, listener, (writer) => relay(ends, counts, to, reader, writer));
+  });
+  if (!read.ok) return read;
+  return read.value === 'jumped' ? bridgeGap(ends, counts, to) : ok(null);
+}
+
+/** `jumped`: messages are missing that have not expired. They were lost on the way, or the channel has a gap. */
+async function relay(
+  ends: CopyEnds,
+  counts: CopyCounts,
+  to: number,
+  reader: ChannelReader,
+  writer: StreamWriter,
+): Attempt<'done' | 'jumped'> {
+  let next = counts.through + 1;
+  while (next <= to) {
+    const batch = await nextBatch(reader);
+    if (!batch.ok) return batch.error.kind === 'sourceSilent' && writer.isBusy() ? err(targetSilent) : batch;
+    for (const message of batch.value) {
+      // A standby that takes over sends again what was not acknowledged.
+      if (message.sequence < next || next > to) continue;
+      if (message.sequence > next) {
+        const flushed = await writer.flush();
+        const channel = flushed.ok ? await ends.source.look() : flushed;
+        if (!channel.ok) return channel;
+        if (channel.value.firstSeq < message.sequence) return ok('jumped');
+        const trimmed = await trim(ends.stream, counts, message.sequence);
+        if (!trimmed.ok) return trimmed;
+      }
+      writer.write(message);
+      next = message.sequence + 1;
+    }
+  }
+  const flushed = await writer.flush();
+  return flushed.ok ? ok('done') : flushed;
+}
+
+/**
+ * Removes what the channel has removed, which is all before `firstSeq`. A purge beyond a stream's end also makes it
+ * continue at that sequence.
+ */
+export async function trim(stream: StreamApi, counts: CopyCounts, firstSeq: number): Attempt {
+  const purged = await stream.change(['STREAM', 'PURGE', stream.name], { seq: firstSeq });
+  if (!purged.ok) return purged;
+  counts.expired += Math.max(0, firstSeq - 1 - counts.through);
+  counts.through = Math.max(counts.through, firstSeq - 1);
+  return purged;
+}
+
+/** A stream cannot skip sequences between messages, so placeholders use them up. */
+async function bridgeGap({ context, source, stream }: CopyEnds, counts: CopyCounts, to: number): Attempt {
+  const next = await source.firstFrom(counts.through + 1);
+  if (!next.ok) return next;
+  const channel = await source.look();
+  if (!channel.ok) return channel;
+  const end = Math.min(next.value - 1, to);
+  if (end <= counts.through || channel.value.firstSeq > counts.through + 1) return ok(null);
+  const stored = (sequence: number) => {
+    counts.gaps += sequence - counts.through;
+    counts.through = sequence;
+  };
+  const written = await withWriter(context, stream, { stored, failed: () => undefined }, async (writer) => {
+    for (let sequence = counts.through + 1; sequence <= end; sequence += 1) {
+      writer.writePlaceholder(sequence);
+      const flushed = sequence === end || sequence % source.window === 0 ? await writer.flush() : ok(null);
+      if (!flushed.ok) return flushed;
+    }
+    return ok(null);
+  });
+  return written.ok ? purgePlaceholders(stream) : written;
+}
+
+export function purgePlaceholders(stream: StreamApi): Attempt {
+  return stream.change(['STREAM', 'PURGE', stream.name], { filter: gapSubject(stream.name) });
+}

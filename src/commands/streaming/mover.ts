@@ -1,0 +1,80 @@
+import { accountOf } from '../../domain/actions/commands/account-of';
+import type { Command, CommandPort, Outcome } from '../../domain/actions/commands/command';
+import { unswitched } from '../../domain/streaming/move/hindrances';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
+import { err, type Result } from '../../lib/result';
+import type { PipelineDeps } from '../deps';
+import { makePlan } from './make-plan';
+import { RunningMove } from './running-move';
+
+/** A session's moves from NATS Streaming, one at a time. A move does not depend on the page that started it. */
+export class Mover {
+  #latest: RunningMove | null = null;
+  /** Who asked last, so that the audit log names whoever switches. */
+  #person: string | undefined;
+  #isStopped = false;
+
+  constructor(
+    private readonly deps: PipelineDeps,
+    private readonly actions: CommandPort,
+  ) {}
+
+  get state(): MoveRun | null {
+    return this.#latest?.state ?? null;
+  }
+
+  async plan(choices: MoveChoices): Promise<Result<MovePlan, MoveRefusal>> {
+    const source = await this.deps.streaming(choices.system);
+    return source === null ? err({ kind: 'notServed' }) : makePlan(this.deps, source, choices);
+  }
+
+  /** `null`: success. */
+  async control(request: MoveRequest, person: string | undefined): Promise<MoveRefusal | null> {
+    if (request.kind === 'copy') return this.#start(request.choices, person);
+    const running = this.#running();
+    if (running === null) return { kind: 'notCopying' };
+    if (request.kind === 'switch') {
+      this.#person = person;
+      running.switch();
+    } else {
+      running.pause();
+      await running.ended;
+    }
+    return null;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#latest?.pause();
+  }
+
+  #running(): RunningMove | null {
+    return this.#latest?.isRunning === true ? this.#latest : null;
+  }
+
+  async #act(command: Command): Promise<Outcome> {
+    // The model may not have the stream yet that was created a moment ago.
+    const account = accountOf(command);
+    if (account !== null && command.kind !== 'streamCreate') await this.deps.read({ kind: 'account', account });
+    const plan = await this.actions.plan(command);
+    // Only what may be sent is recorded, or a long election would fill the audit log.
+    if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
+    const ran = await this.actions.run(plan, new AbortController().signal, this.#person);
+    return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
+  }
+
+  async #start(choices: MoveChoices, person: string | undefined): Promise<MoveRefusal | null> {
+    const { deps } = this;
+    const [source, plan] = await Promise.all([deps.streaming(choices.system), this.plan(choices)]);
+    if (this.#running() !== null) return { kind: 'alreadyRunning' };
+    if (!plan.ok) return plan.error;
+    if (source === null || this.#isStopped) return { kind: 'notServed' };
+    const channels = unswitched(plan.value);
+    if (channels.length === 0) return { kind: 'nothingToMove' };
+    if (channels.some(({ obstacle }) => obstacle !== null)) return { kind: 'obstacles' };
+    this.#person = person;
+    const act = (command: Command) => this.#act(command);
+    this.#latest = new RunningMove({ deps, source, choices, act, clusterId: plan.value.clusterId }, plan.value);
+    return null;
+  }
+}

@@ -1,0 +1,106 @@
+import { ackBody, parseAckSubject } from '../../domain/account/queries/consume';
+import { consumerKey, consumerName } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { movedConsumer } from '../../domain/streaming/move/configs';
+import { consumerStart, rangesText, type DurablePosition } from '../../domain/streaming/move/durables';
+import type { ConsumerPlan, MovedDurable } from '../../domain/streaming/move/move';
+import type { TargetStream } from '../../domain/streaming/move/plan';
+import { err, ok } from '../../lib/result';
+import { sendOnce, subjectOf } from '../../transport/account-client';
+import { consumerInfoReply } from '../../wire/ops/consumer-info';
+import { failureOf } from '../account/api-request';
+import { targetSilent, type Attempt } from './context';
+import type { CopyEnds } from './copy-range';
+import { patience } from './streaming-client';
+import { targetTrouble } from './target-stream';
+
+/** While a consumer is being placed, nothing may be redelivered (ms). */
+const placingAckWait: DurationMs = 3_600_000;
+const maxBatch = 256;
+
+/**
+ * Creates a consumer that delivers the durable's unacknowledged messages and then those that it was never sent. Only
+ * when its state has been checked does it get the mark that says so.
+ */
+export async function placeConsumer(
+  ends: CopyEnds,
+  copy: TargetStream,
+  plan: ConsumerPlan,
+  position: DurablePosition,
+): Attempt<MovedDurable> {
+  const { stream } = ends;
+  const { consumer, durable, clientId, queue } = plan;
+  const { lastSent, unacknowledged } = position;
+  const { start, lastAcknowledged } = consumerStart(position);
+  const roomy = { consumer, ackWait: placingAckWait, maxAckPending: unacknowledged.length + maxBatch };
+  const config = movedConsumer(lastAcknowledged < start ? plan : roomy, start, 'unfinished');
+  const created = await stream.act(consumer, { kind: 'consumerCreate', stream: stream.key, config });
+  if (!created.ok) return created;
+  const replayed = await replay(ends, consumer, position, Math.max(start, copy.firstSeq), lastAcknowledged);
+  if (!replayed.ok) return replayed;
+  const info = await stream.consumerInfo(consumer, consumerInfoReply);
+  if (!info.ok) return info;
+  const { handedBack, next } = replayed.value;
+  const undelivered = Math.max(0, copy.lastSeq + 1 - next);
+  const gaps = copy.messages === 0 ? 0 : copy.lastSeq + 1 - copy.firstSeq - copy.messages;
+  const { pending = -1, ackPending } = info.value?.facts ?? {};
+  if (ackPending !== handedBack || pending > undelivered || pending < undelivered - gaps) return err(targetSilent);
+  const counts = { lastSent, pending: unacknowledged.length, pendingRanges: rangesText(unacknowledged) };
+  const moved = { consumer, durable, clientId, queue, ...counts };
+  const key = consumerKey(stream.key, consumerName(consumer));
+  const marked = await stream.act(consumer, {
+    kind: 'consumerUpdate',
+    consumer: key,
+    config: movedConsumer(plan, start, moved),
+  });
+  return marked.ok ? ok(moved) : marked;
+}
+
+/**
+ * Acknowledges what the durable had acknowledged, and hands the rest back at the end, so that it does not come again
+ * meanwhile. `next`: the first sequence that was not delivered.
+ */
+async function replay(
+  ends: CopyEnds,
+  consumer: string,
+  { lastSent, unacknowledged }: DurablePosition,
+  from: number,
+  to: number,
+): Attempt<{ readonly handedBack: number; readonly next: number }> {
+  const open = new Set(unacknowledged);
+  const held: string[] = [];
+  let [next, deliveries] = [from, 0];
+  while (next <= to) {
+    const batch = await ends.stream.pull(consumer, Math.min(maxBatch, ends.source.window, to - next + 1));
+    if (!batch.ok) return batch;
+    const done: string[] = [];
+    for (const { reply } of batch.value) {
+      const facts = parseAckSubject(reply);
+      deliveries += 1;
+      if (facts?.delivery !== deliveries) return err(targetSilent);
+      const sequence = Number(facts.sequence);
+      (open.has(sequence) || sequence > lastSent ? held : done).push(reply);
+      next = sequence + 1;
+    }
+    const acknowledged = await settle(ends, done, ackBody({ kind: 'acknowledge' }));
+    if (!acknowledged.ok) return acknowledged;
+  }
+  for (let at = 0; at < held.length; at += maxBatch) {
+    const handedBack = await settle(ends, held.slice(at, at + maxBatch), ackBody({ kind: 'negative', delay: 0 }));
+    if (!handedBack.ok) return handedBack;
+  }
+  return ok({ handedBack: held.length, next });
+}
+
+async function settle({ context, stream }: CopyEnds, replies: readonly string[], verdict: string): Attempt {
+  const transport = stream.connection();
+  if (!transport.ok) return transport;
+  const body = new TextEncoder().encode(verdict);
+  const answers = await Promise.all(
+    replies
+      .flatMap((reply) => subjectOf(reply) ?? [])
+      .map((subject) => sendOnce(transport.value, context.deps.clock, { subject, body, headers: [] }, patience)),
+  );
+  const failed = answers.find((answer) => !answer.ok);
+  return failed?.ok === false ? err(targetTrouble(failureOf(failed.error))) : ok(null);
+}

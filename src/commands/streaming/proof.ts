@@ -1,0 +1,105 @@
+import { parseAckSubject } from '../../domain/account/queries/consume';
+import { second } from '../../domain/config/schema/duration';
+import { MessageDigest } from '../../domain/streaming/move/digest';
+import { timestampHeader } from '../../domain/streaming/move/names';
+import { randomId } from '../../lib/random-id';
+import { err, ok } from '../../lib/result';
+import { consumerInfoReply } from '../../wire/ops/consumer-info';
+import { nextBatch } from './channel-source';
+import { targetSilent, type Attempt } from './context';
+import type { CopyEnds } from './copy-range';
+
+/** The sequences from `firstSeq` to `lastSeq` were read from the channel and from the stream, and are the same. */
+export interface Proof {
+  readonly firstSeq: number;
+  readonly lastSeq: number;
+  readonly ofChannel: MessageDigest;
+  readonly ofStream: MessageDigest;
+}
+
+export function emptyProof(firstSeq: number): Proof {
+  return { firstSeq, lastSeq: firstSeq - 1, ofChannel: new MessageDigest(), ofStream: new MessageDigest() };
+}
+
+/** Extends a proof to `to`. It starts anew wherever the channel's limits have removed what it had not reached. */
+export async function extendProof(ends: CopyEnds, proof: Proof, to: number): Attempt<Proof> {
+  const channel = await ends.source.look();
+  if (!channel.ok) return channel;
+  const { firstSeq } = channel.value;
+  const begun = firstSeq > proof.lastSeq + 1 ? emptyProof(Math.min(firstSeq, to + 1)) : proof;
+  if (begun.lastSeq >= to) return ok(begun);
+  const read = await digestChannel(ends, begun, to);
+  if (!read.ok) return read;
+  const { base, ofChannel } = read.value;
+  const ofStream = base.ofStream.copy();
+  const readBack = base.lastSeq < to ? await digestStream(ends, ofStream, base.lastSeq + 1, to) : ok(null);
+  if (!readBack.ok) return readBack;
+  return ofChannel.hex === ofStream.hex ? ok({ ...base, lastSeq: to, ofChannel, ofStream }) : err({ kind: 'differs' });
+}
+
+/** `base`: the proof that `ofChannel` extends. */
+function digestChannel(
+  { source }: CopyEnds,
+  proof: Proof,
+  to: number,
+): Attempt<{ readonly base: Proof; readonly ofChannel: MessageDigest }> {
+  return source.read(proof.lastSeq + 1, async (reader) => {
+    let [base, ofChannel, next] = [proof, proof.ofChannel.copy(), proof.lastSeq + 1];
+    while (next <= to) {
+      const batch = await nextBatch(reader);
+      if (!batch.ok) return batch;
+      for (const message of batch.value) {
+        const { sequence } = message;
+        if (sequence < next || next > to) continue;
+        const channel = sequence > next ? await source.look() : null;
+        if (channel?.ok === false) return channel;
+        if (channel && channel.value.firstSeq >= sequence)
+          [base, ofChannel] = [emptyProof(Math.min(sequence, to + 1)), new MessageDigest()];
+        if (sequence <= to) ofChannel.add(message);
+        reader.acknowledge(sequence);
+        next = sequence + 1;
+      }
+    }
+    return ok({ base, ofChannel });
+  });
+}
+
+/** Through a temporary consumer, which also goes by itself if this page is closed. */
+async function digestStream(ends: CopyEnds, digest: MessageDigest, from: number, to: number): Attempt {
+  const { stream } = ends;
+  const name = `conclave-proof-${randomId()}`;
+  const config = {
+    ...{ name, deliver_policy: 'by_start_sequence', opt_start_seq: from, ack_policy: 'none' },
+    ...{ mem_storage: true, num_replicas: 1, inactive_threshold: 15 * second },
+  };
+  const created = await stream.change(['CONSUMER', 'CREATE', stream.name, name], { stream_name: stream.name, config });
+  if (!created.ok) return created;
+  const info = await stream.consumerInfo(name, consumerInfoReply);
+  const pending = info.ok && info.value !== null ? Number(info.value.facts.pending) : null;
+  const read = pending === null ? err(targetSilent) : await pullInto(ends, name, digest, { from, to, pending });
+  await stream.change(['CONSUMER', 'DELETE', stream.name, name], null);
+  return read;
+}
+
+async function pullInto(
+  { source, stream }: CopyEnds,
+  consumer: string,
+  digest: MessageDigest,
+  range: { readonly from: number; readonly to: number; readonly pending: number },
+): Attempt {
+  const { to } = range;
+  for (let [next, deliveries, pending] = [range.from, 0, range.pending]; next <= to && pending > 0;) {
+    const batch = await stream.pull(consumer, Math.min(source.window, to - next + 1, pending));
+    if (!batch.ok) return batch;
+    for (const { reply, headers, body } of batch.value) {
+      const facts = parseAckSubject(reply);
+      deliveries += 1;
+      if (facts?.delivery !== deliveries) return err(targetSilent);
+      const sequence = Number(facts.sequence);
+      const stamp = headers?.find(([name]) => name === timestampHeader)?.[1] ?? '';
+      if (sequence <= to) digest.add({ sequence, body, timestamp: /^\d{1,20}$/.test(stamp) ? BigInt(stamp) : 0n });
+      [next, pending] = [sequence + 1, Number(facts.pending)];
+    }
+  }
+  return ok(null);
+}

@@ -1,0 +1,130 @@
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import { unswitched } from '../../domain/streaming/move/hindrances';
+import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '../../domain/streaming/move/move';
+import { paceOf, withSample, type PaceSample } from '../../domain/streaming/move/pace';
+import { ChannelMove } from './channel-move';
+import { inParallel, rest, type MoveContext } from './context';
+import { makePlan } from './make-plan';
+import { switchOver } from './switch-over';
+
+/** Between rounds once the copy has caught up, or while nothing can be copied (ms). */
+const roundPause: DurationMs = 1000;
+const sampleEvery: DurationMs = 500;
+
+/** One run of a move: rounds of copying, until it is paused or switched. */
+export class RunningMove {
+  readonly ended: Promise<void>;
+  readonly #context: MoveContext;
+  readonly #paused = new AbortController();
+  readonly #moves = new Map<string, ChannelMove>();
+  readonly #startedAt: LocalMs;
+  #end: 'paused' | 'switched' | 'failed' | null = null;
+  #isSwitching = false;
+  #hindrances: readonly SwitchHindrance[] = [];
+  #report: MoveReport | null = null;
+  #samples: readonly PaceSample[] = [];
+  #stopSampling: () => void = () => undefined;
+
+  constructor(context: Omit<MoveContext, 'signal'>, plan: MovePlan) {
+    this.#context = { ...context, signal: this.#paused.signal };
+    this.#startedAt = context.deps.clock.now();
+    this.#movesFor(plan);
+    this.#sample();
+    this.ended = this.#run().finally(() => {
+      this.#end ??= this.#paused.signal.aborted ? 'paused' : 'failed';
+      this.#stopSampling();
+    });
+  }
+
+  get isRunning(): boolean {
+    return this.#end === null;
+  }
+
+  get state(): MoveRun {
+    const moves = [...this.#moves.values()];
+    const isFollowing = moves.every((move) => move.isOver || move.isFollowing);
+    return {
+      ...{ choices: this.#context.choices, startedAt: this.#startedAt, at: this.#context.deps.clock.now() },
+      phase: this.#end ?? (this.#isSwitching ? 'switching' : isFollowing ? 'following' : 'copying'),
+      channels: moves.map(({ progress }) => progress),
+      ...(this.isRunning ? paceOf(this.#samples) : { rate: null, timeLeft: null }),
+      ...{ hindrances: this.#hindrances, report: this.#report },
+    };
+  }
+
+  pause(): void {
+    this.#paused.abort();
+  }
+
+  /** Begins after the turns that are under way. */
+  switch(): void {
+    this.#isSwitching = true;
+    this.#hindrances = [];
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#context;
+    while (!signal.aborted && this.#end === null) {
+      if (this.#isSwitching) await this.#switch();
+      else await this.#round();
+    }
+  }
+
+  async #round(): Promise<void> {
+    const context = this.#context;
+    await this.#lookAtChannels();
+    const all = [...this.#moves.values()];
+    const due = all.filter((move) => move.isDue(false));
+    await inParallel(due, async (move) => {
+      if (!context.signal.aborted && !this.#isSwitching) await move.turn(false);
+    });
+    // Channels that are all switched, by another page for one, still need the report.
+    if (all.every(({ step }) => step === 'switched')) this.#isSwitching = true;
+    else if (all.every(({ isOver }) => isOver)) this.#end = 'failed';
+    const isBusy = due.some((move) => move.trouble === null && !move.isFollowing);
+    if (!isBusy && !this.#isSwitching && this.#end === null) await rest(context, roundPause);
+  }
+
+  /** One list for all channels, so that an idle one costs no request of its own. */
+  async #lookAtChannels(): Promise<void> {
+    const { deps, source, choices } = this.#context;
+    const { channels: list, service } = await source.refresh();
+    const listed = new Map(list?.isComplete === true ? list.channels.map((channel) => [channel.name, channel]) : []);
+    for (const move of this.#moves.values()) {
+      const channel = listed.get(move.channel);
+      if (channel !== undefined) move.see(channel);
+      else if (!move.isOver)
+        move.trouble ??= service.kind === 'served' ? { kind: 'monitorSilent' } : { kind: 'sourceSilent', detail: null };
+    }
+    if ([...listed.keys()].every((name) => this.#moves.has(name) || choices.skipped.includes(name))) return;
+    const plan = await makePlan(deps, source, choices);
+    if (plan.ok) this.#movesFor(plan.value);
+  }
+
+  async #switch(): Promise<void> {
+    const switched = await switchOver(this.#context, (plan) => this.#movesFor(plan));
+    this.#isSwitching = false;
+    if (switched.ok) {
+      this.#report = switched.value.report;
+      if (this.#report !== null) this.#end = 'switched';
+      // A channel has appeared at the last moment.
+      else this.#hindrances = unswitched(switched.value).map(({ channel }) => ({ kind: 'stillPublishing', channel }));
+    } else if (!this.#context.signal.aborted) this.#hindrances = switched.error;
+  }
+
+  #movesFor({ channels }: MovePlan): ReadonlyMap<string, ChannelMove> {
+    for (const plan of channels)
+      if (!plan.isSkipped && !this.#moves.has(plan.channel))
+        this.#moves.set(plan.channel, new ChannelMove(this.#context, plan));
+    return this.#moves;
+  }
+
+  #sample(): void {
+    const { clock } = this.#context.deps;
+    const channels = [...this.#moves.values()].map((move) => ({ ...move.progress, isOver: move.isOver }));
+    const copied = channels.reduce((sum, channel) => sum + channel.copied, 0);
+    const left = channels.reduce((sum, channel) => sum + (channel.isOver ? 0 : channel.left), 0);
+    this.#samples = withSample(this.#samples, { at: clock.now(), copied, left });
+    this.#stopSampling = clock.after(sampleEvery, () => this.#sample());
+  }
+}

@@ -1,0 +1,81 @@
+import type { ChannelMessage } from '../../domain/streaming/move/digest';
+import type { MoveTrouble } from '../../domain/streaming/move/move';
+import { copySubject, gapSubject, timestampHeader } from '../../domain/streaming/move/names';
+import { err, ok } from '../../lib/result';
+import { openPipe } from '../../transport/pipe';
+import { subject, tokens, type Subject } from '../../transport/subject';
+import { pubAckReply } from '../../wire/ops/pub-ack';
+import { failureOf, refusalOf } from '../account/api-request';
+import { targetSilent, type Attempt, type MoveContext } from './context';
+import { Mailbox } from './mailbox';
+import { patience } from './streaming-client';
+import { targetTrouble, type StreamApi } from './target-stream';
+
+export interface StreamWriter {
+  readonly write: (message: ChannelMessage) => void;
+  readonly writePlaceholder: (sequence: number) => void;
+  /** Whether anything that was written is not stored yet. */
+  readonly isBusy: () => boolean;
+  /** Resolves once everything that was written is stored. */
+  readonly flush: () => Attempt;
+}
+
+export interface WriterListener {
+  readonly stored: (sequence: number) => void;
+  readonly failed: (trouble: MoveTrouble) => void;
+}
+
+/**
+ * Publishes without waiting for each acknowledgement. Every message names the sequence before its own, so the stream
+ * refuses whatever follows a lost one, and anything that it has already.
+ */
+export async function withWriter<Value>(
+  { deps }: MoveContext,
+  stream: StreamApi,
+  listener: WriterListener,
+  use: (writer: StreamWriter) => Attempt<Value>,
+): Attempt<Value> {
+  const transport = stream.connection();
+  if (!transport.ok) return transport;
+  const state = { written: 0, stored: 0 };
+  const drained = new Mailbox<null>(deps.clock);
+  const fail = (trouble: MoveTrouble) => {
+    drained.fail(trouble);
+    listener.failed(trouble);
+  };
+  const opened = openPipe(transport.value, {
+    failed: (error) => fail(targetTrouble(failureOf(error))),
+    message: (payload) => {
+      const ack = pubAckReply.read(payload);
+      if (!ack.ok) return fail(targetTrouble(refusalOf(ack.error)));
+      state.stored = Number(ack.value.sequence);
+      listener.stored(state.stored);
+      return drained.put(null);
+    },
+  });
+  if (!opened.ok) return err(targetSilent);
+  const pipe = opened.value;
+  const [copies, gaps] = [subject(...tokens(copySubject(stream.name))), subject(...tokens(gapSubject(stream.name)))];
+  const send = (to: Subject, sequence: number, body: Uint8Array, more: readonly [string, string][]) => {
+    state.written = sequence;
+    pipe.request({ subject: to, body, headers: [['Nats-Expected-Last-Sequence', String(sequence - 1)], ...more] });
+  };
+  const isBusy = () => state.stored < state.written;
+  try {
+    return await use({
+      write: ({ sequence, body, timestamp }) => send(copies, sequence, body, [[timestampHeader, String(timestamp)]]),
+      writePlaceholder: (sequence) => send(gaps, sequence, new Uint8Array(), []),
+      isBusy,
+      flush: async () => {
+        while (isBusy()) {
+          const acks = await drained.take(patience);
+          if (!acks.ok) return acks;
+          if (acks.value.length === 0) return err(targetSilent);
+        }
+        return ok(null);
+      },
+    });
+  } finally {
+    pipe.close();
+  }
+}

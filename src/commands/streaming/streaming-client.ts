@@ -1,0 +1,101 @@
+import type { DurationMs } from '../../domain/base/time';
+import type { ChannelMessage } from '../../domain/streaming/move/digest';
+import type { MoveTrouble } from '../../domain/streaming/move/move';
+import { err, ok } from '../../lib/result';
+import { sendOnce, subjectOf } from '../../transport/account-client';
+import { openPipe, type Pipe } from '../../transport/pipe';
+import type { Transport, TransportError } from '../../transport/transport';
+import {
+  acknowledgement,
+  channelMessage,
+  closeRequest,
+  connectRequest,
+  connectResponse,
+  subscriptionRequest,
+  subscriptionResponse,
+  type SubscriptionOptions,
+} from '../../wire/ops/streaming-client';
+import { sourceSilent, type Attempt, type MoveContext } from './context';
+import { Mailbox } from './mailbox';
+
+/** Long enough for a server that syncs a busy disk, short enough to notice a failover (ms). */
+export const patience: DurationMs = 4000;
+
+export interface ChannelReader {
+  readonly messages: Mailbox<ChannelMessage>;
+  readonly acknowledge: (sequence: number) => void;
+}
+
+/**
+ * Connects as a client, subscribes, runs `read` and closes again. If the server does not get the close, it replaces
+ * this client when the same id connects again.
+ */
+export async function withSubscription<Value>(
+  context: MoveContext,
+  clientId: string,
+  options: SubscriptionOptions,
+  read: (reader: ChannelReader) => Attempt<Value>,
+): Attempt<Value> {
+  const { transport } = context.source;
+  if (transport === null) return err(sourceSilent);
+  const messages = new Mailbox<ChannelMessage>(context.deps.clock);
+  const failed = (error: TransportError) => messages.fail(troubleOf(error));
+  const abort = () => messages.fail(sourceSilent);
+  const heartbeats = openPipe(transport, { failed, message: (_payload, reply) => answer(reply) });
+  if (!heartbeats.ok) return err(troubleOf(heartbeats.error));
+  const answer = (reply: string) => publish(heartbeats.value, reply, new Uint8Array());
+  const deliveries = openPipe(transport, {
+    failed,
+    message: (payload) => {
+      const message = channelMessage(payload);
+      if (message === null) messages.fail(sourceSilent);
+      else messages.put(message);
+    },
+  });
+  context.signal.addEventListener('abort', abort);
+  try {
+    if (!deliveries.ok) return err(troubleOf(deliveries.error));
+    const ask = asker(context, transport);
+    const hello = connectRequest(clientId, heartbeats.value.inbox);
+    const client = await ask(`_STAN.discover.${context.clusterId}`, hello, connectResponse);
+    if (!client.ok) return client;
+    const wish = subscriptionRequest(clientId, deliveries.value.inbox, options);
+    const subscribed = await ask(client.value.subscribeTo, wish, subscriptionResponse);
+    const ackInbox = subjectOf(subscribed.ok ? subscribed.value.ackInbox : '');
+    const acknowledge = (sequence: number) =>
+      void (ackInbox && deliveries.value.publish(ackInbox, acknowledgement(options.channel, sequence)));
+    if (context.signal.aborted) abort();
+    const result = subscribed.ok ? await read({ messages, acknowledge }) : subscribed;
+    await ask(client.value.closeTo, closeRequest(clientId), () => ({ error: '' }));
+    return result;
+  } finally {
+    context.signal.removeEventListener('abort', abort);
+    heartbeats.value.close();
+    if (deliveries.ok) deliveries.value.close();
+  }
+}
+
+function publish(pipe: Pipe, to: string, body: Uint8Array): void {
+  const subject = subjectOf(to);
+  if (subject !== null) pipe.publish(subject, body);
+}
+
+function asker({ deps }: MoveContext, transport: Transport) {
+  return async <Response extends { readonly error: string }>(
+    to: string,
+    body: Uint8Array,
+    decode: (payload: Uint8Array) => Response | null,
+  ): Attempt<Response> => {
+    const subject = subjectOf(to);
+    if (subject === null) return err(sourceSilent);
+    const reply = await sendOnce(transport, deps.clock, { subject, body, headers: [] }, patience);
+    if (!reply.ok) return err(troubleOf(reply.error));
+    const response = decode(reply.value);
+    return response?.error === '' ? ok(response) : err({ kind: 'sourceSilent', detail: response?.error ?? null });
+  };
+}
+
+/** In the words of the server's own error. */
+function troubleOf({ code }: TransportError): MoveTrouble {
+  return code === 'denied' ? { kind: 'sourceSilent', detail: 'Permissions Violation' } : sourceSilent;
+}

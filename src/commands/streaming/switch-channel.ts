@@ -1,0 +1,72 @@
+import { consumerKey, consumerName } from '../../domain/base/ids';
+import { streamWithInFlight, switchedStream } from '../../domain/streaming/move/configs';
+import { isAtPosition, planConsumers } from '../../domain/streaming/move/durables';
+import type { ChannelPlan, MovedDurable, SwitchHindrance } from '../../domain/streaming/move/move';
+import { err, ok } from '../../lib/result';
+import type { ChannelMove } from './channel-move';
+import { targetSilent, type Attempt } from './context';
+import { readPosition } from './durable-position';
+import { consumerMarks } from './make-plan';
+import { placeConsumer } from './place-consumer';
+
+/** Gives each durable of a channel its consumer. What an earlier attempt has placed stays if it is still right. */
+export async function moveDurables(
+  move: ChannelMove,
+  plan: ChannelPlan,
+): Attempt<readonly MovedDurable[] | SwitchHindrance> {
+  const { ends } = move;
+  const { context, source, stream } = ends;
+  const [channel, copy, marks] = await Promise.all([
+    source.look(),
+    move.copy(),
+    consumerMarks(context.deps, context.choices, stream.name),
+  ]);
+  if (!channel.ok) return channel;
+  if (!copy.ok) return copy;
+  if (!marks.ok || copy.value === null) return err(targetSilent);
+  const consumers = planConsumers(channel.value.subscriptions, copy.value.mark.inFlight);
+  const config = streamWithInFlight({ ...plan, consumers }, copy.value);
+  const noted =
+    config === null ? ok(null) : await stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
+  if (!noted.ok) return noted;
+  const moved: MovedDurable[] = [];
+  for (const [name, mark] of marks.value) {
+    if (mark !== 'unfinished' && consumers.some((one) => isAtPosition(one, mark))) moved.push(mark);
+    else {
+      const deleted = await stream.act(name, {
+        kind: 'consumerDelete',
+        consumer: consumerKey(stream.key, consumerName(name)),
+      });
+      if (!deleted.ok) return deleted;
+    }
+  }
+  for (const durable of consumers.filter(({ consumer }) => moved.every((one) => one.consumer !== consumer))) {
+    const position = await readPosition(ends, durable);
+    if (!position.ok) return position;
+    if (position.value === 'online')
+      return ok({ kind: 'durableOnline', channel: plan.channel, consumer: durable.consumer });
+    const placed = await placeConsumer(ends, copy.value.stream, durable, position.value);
+    if (!placed.ok) return placed;
+    moved.push(placed.value);
+  }
+  return ok(moved);
+}
+
+/** From now on the stream belongs to the applications, and no move changes it again. */
+export async function openStream(move: ChannelMove, plan: ChannelPlan): Attempt {
+  const { context, stream } = move.ends;
+  const [copy, { proof }] = [await move.copy(), move];
+  if (!copy.ok) return copy;
+  if (copy.value?.mark.proof) return ok(null);
+  // The proof may be hours old. Whatever was deleted from the stream since shows in its count.
+  const channel = await move.ends.source.look();
+  if (!channel.ok) return channel;
+  if (copy.value === null || proof === null) return err({ kind: 'differs' });
+  const { lastSeq, messages } = copy.value.stream;
+  if (lastSeq !== proof.lastSeq || messages < channel.value.messages) return err({ kind: 'differs' });
+  const config = switchedStream(plan, copy.value, {
+    ...{ switchedAt: new Date(context.deps.clock.now()).toISOString(), firstSeq: proof.firstSeq, lastSeq },
+    ...{ messages: proof.ofChannel.messages, channelDigest: proof.ofChannel.hex, streamDigest: proof.ofStream.hex },
+  });
+  return stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
+}

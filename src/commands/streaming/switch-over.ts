@@ -1,0 +1,110 @@
+import type { DurationMs } from '../../domain/base/time';
+import { hindrancesBetween, unswitched } from '../../domain/streaming/move/hindrances';
+import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '../../domain/streaming/move/move';
+import { err, ok, type Result } from '../../lib/result';
+import type { ChannelMove } from './channel-move';
+import { inParallel, isPassing, rest, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
+import { makePlan } from './make-plan';
+import { moveDurables, openStream } from './switch-channel';
+
+/** No channel may receive a message for this long before the durables are touched (ms). */
+const quietTime: DurationMs = 2000;
+/** A step that keeps meeting a passing trouble is given up after this long (ms). It covers a failover or an election. */
+const giveUpAfter: DurationMs = 30_000;
+
+type Outcome<Value = null> = Promise<Result<Value, readonly SwitchHindrance[]>>;
+
+/**
+ * No stream is opened before all are complete and NATS Streaming has stood still throughout. Until then, a switch that
+ * is called off leaves the copy as it was. `movesFor`: the moves of a plan's channels, by name.
+ */
+export async function switchOver(
+  context: MoveContext,
+  movesFor: (plan: MovePlan) => ReadonlyMap<string, ChannelMove>,
+): Outcome<MovePlan> {
+  const replan = (): Outcome<MovePlan> => currentPlan(context);
+  const first = await replan();
+  if (!first.ok) return first;
+  const standsStill = async (moved: Parameters<typeof hindrancesBetween>[2]): Outcome<MovePlan> => {
+    const now = await replan();
+    const hindrances = now.ok ? hindrancesBetween(first.value, now.value, moved) : [];
+    return hindrances.length > 0 ? err(hindrances) : now;
+  };
+  const moves = movesFor(first.value);
+  const forAll = async (
+    plan: MovePlan,
+    step: (move: ChannelMove, plan: ChannelPlan) => Attempt<SwitchHindrance | null>,
+  ): Outcome => {
+    const hindrances: SwitchHindrance[] = [];
+    await inParallel(unswitched(plan), async (channel) => {
+      const move = moves.get(channel.channel);
+      const done = move ? await persist(context, () => step(move, channel)) : err(sourceSilent);
+      if (!done.ok) hindrances.push({ kind: 'trouble', channel: channel.channel, trouble: done.error });
+      else if (done.value !== null) hindrances.push(done.value);
+    });
+    return hindrances.length > 0 ? err(hindrances) : ok(null);
+  };
+
+  await rest(context, quietTime);
+  const quiet = await standsStill(null);
+  if (!quiet.ok) return quiet;
+  const complete = await forAll(quiet.value, catchUp);
+  if (!complete.ok) return complete;
+
+  const moved = new Map<string, readonly MovedDurable[]>();
+  const unchanged = await standsStill(null);
+  if (!unchanged.ok) return unchanged;
+  const placed = await forAll(unchanged.value, async (move, plan) => {
+    move.step = 'movingDurables';
+    const durables = await moveDurables(move, plan);
+    move.step = 'caughtUp';
+    if (!durables.ok) return durables;
+    if ('kind' in durables.value) return ok(durables.value);
+    moved.set(plan.channel, durables.value);
+    return ok(null);
+  });
+  if (!placed.ok) return placed;
+
+  const last = await standsStill(moved);
+  if (!last.ok) return last;
+  const opened = await forAll(last.value, async (move, plan) => {
+    const done = await openStream(move, plan);
+    if (done.ok) move.step = 'switched';
+    return done;
+  });
+  return opened.ok ? replan() : opened;
+}
+
+async function catchUp(move: ChannelMove, plan: ChannelPlan): Attempt<SwitchHindrance | null> {
+  move.see(plan);
+  while (move.isDue(true) && !move.ends.context.signal.aborted) {
+    await move.turn(true);
+    if (move.trouble !== null) break;
+    if (move.progress.lastSeq > plan.lastSeq) return ok({ kind: 'stillPublishing', channel: plan.channel });
+  }
+  return move.trouble === null ? ok(null) : err(move.trouble);
+}
+
+async function currentPlan(context: MoveContext): Outcome<MovePlan> {
+  const plan = await persist(context, async (): Attempt<MovePlan> => {
+    const made = await makePlan(context.deps, context.source, context.choices);
+    if (made.ok) return made;
+    const { kind } = made.error;
+    return err(
+      kind === 'notServed' ? sourceSilent : kind === 'noChannelList' ? { kind: 'monitorSilent' } : targetSilent,
+    );
+  });
+  return plan.ok ? plan : err([{ kind: 'trouble', channel: '>', trouble: plan.error }]);
+}
+
+async function persist<Value>(context: MoveContext, attempt: () => Attempt<Value>): Attempt<Value> {
+  const { deps, signal } = context;
+  let deadline = Infinity;
+  while (!signal.aborted) {
+    const result = await attempt();
+    if (result.ok || !isPassing(result.error) || deps.clock.now() >= deadline) return result;
+    deadline = Math.min(deadline, deps.clock.now() + giveUpAfter);
+    await rest(context, 500);
+  }
+  return err(sourceSilent);
+}

@@ -1,0 +1,110 @@
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { Command } from '../../domain/actions/commands/command';
+import { isTransientRefusal } from '../../domain/actions/commands/refusal';
+import { streamKey, streamName, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import type { MoveTrouble } from '../../domain/streaming/move/move';
+import type { TargetStream } from '../../domain/streaming/move/plan';
+import { err, ok, type Result } from '../../lib/result';
+import { pull, subjectOf, type PulledMessage } from '../../transport/account-client';
+import type { Transport } from '../../transport/transport';
+import type { Family } from '../../wire/decoded';
+import { targetStreamReply } from '../../wire/ops/account';
+import { streamReply } from '../../wire/ops/change';
+import { failureOf, refusalOf, requestApi } from '../account/api-request';
+import { ownConnection } from '../account/own-connection';
+import { targetSilent, type Attempt, type MoveContext } from './context';
+
+/** https://github.com/nats-io/nats-server/blob/v2.14.5/server/errors.json */
+const errorCodes = { unavailable: 10008, consumerNotFound: 10014, streamNotFound: 10059, wrongLastSequence: 10071 };
+const { unavailable, wrongLastSequence } = errorCodes;
+/** Also: stream offline, consumer offline, a last sequence that is still in flight, too many requests. */
+const passingCodes = new Set([unavailable, wrongLastSequence, 10118, 10119, 10164, 10167]);
+
+/** A purge of many messages rewrites files (ms). */
+const changeDeadline: DurationMs = 15_000;
+const pullExpiry: DurationMs = 3000;
+
+export function targetTrouble(failure: AccountQueryFailure): MoveTrouble {
+  const { kind } = failure;
+  const isLasting =
+    failure.kind === 'refused'
+      ? !passingCodes.has(failure.code ?? 0)
+      : ['denied', 'tooLarge', 'unsendable'].includes(kind);
+  return isLasting ? { kind: 'targetRefused', failure } : targetSilent;
+}
+
+/** One channel's stream, over the account's own connection. */
+export class StreamApi {
+  readonly key: StreamKey;
+
+  constructor(
+    private readonly context: MoveContext,
+    readonly name: string,
+  ) {
+    this.key = streamKey(context.choices.domain, context.choices.account, streamName(name));
+  }
+
+  connection(): Result<Transport, MoveTrouble> {
+    const own = ownConnection(this.context.deps, this.context.choices.account);
+    return own.ok ? own : err(targetSilent);
+  }
+
+  /** `null`: there is no such stream. */
+  info(): Attempt<TargetStream | null> {
+    return this.#find(['STREAM', 'INFO', this.name], targetStreamReply, errorCodes.streamNotFound);
+  }
+
+  /** `null`: there is no such consumer. */
+  consumerInfo<Info>(consumer: string, family: Family<Info>): Attempt<Info | null> {
+    return this.#find(['CONSUMER', 'INFO', this.name, consumer], family, errorCodes.consumerNotFound);
+  }
+
+  /** For the copy's own upkeep: purges and temporary consumers. Whatever lasts goes through {@link act}. */
+  async change(tokens: readonly string[], body: object | null): Attempt {
+    const { deps, choices } = this.context;
+    const prefix = deps.apiPrefix(choices.account, choices.domain);
+    if (prefix === null) return err(targetSilent);
+    const text = body === null ? '' : JSON.stringify(body);
+    const request = { subject: [...prefix, ...tokens], body: text, over: choices.account };
+    const answer = await deps.senders.change(request, changeDeadline);
+    if (!answer.ok) return err(targetTrouble(failureOf(answer.error)));
+    const reply = streamReply.read(answer.value.payload);
+    return reply.ok ? ok(null) : err(targetTrouble(refusalOf(reply.error)));
+  }
+
+  /** `asset`: the name of what it changes. */
+  async act(asset: string, command: Command): Attempt {
+    const outcome = await this.context.act(command);
+    if (outcome.kind === 'verified') return ok(null);
+    const isPassing =
+      outcome.kind === 'failed'
+        ? passingCodes.has(outcome.code ?? 0)
+        : outcome.kind === 'aborted'
+          ? outcome.reason === 'planChanged' ||
+            passingRefusals.has(outcome.reason) ||
+            isTransientRefusal(outcome.reason)
+          : outcome.reason !== 'fieldsDropped';
+    return err(isPassing ? targetSilent : { kind: 'actionFailed', asset, outcome });
+  }
+
+  /** At least one message, and up to `batch`. */
+  async pull(consumer: string, batch: number): Attempt<readonly PulledMessage[]> {
+    const { deps, choices, signal } = this.context;
+    const [transport, prefix] = [this.connection(), deps.apiPrefix(choices.account, choices.domain)];
+    const subject = prefix && subjectOf([...prefix, 'CONSUMER', 'MSG', 'NEXT', this.name, consumer].join('.'));
+    if (!transport.ok || subject === null) return err(targetSilent);
+    const pulled = await pull(transport.value, deps.clock, { subject, batch, expiresMs: pullExpiry }, signal);
+    if (!pulled.ok) return err(targetTrouble(failureOf(pulled.error)));
+    return pulled.value.messages.length === 0 ? err(targetSilent) : ok(pulled.value.messages);
+  }
+
+  async #find<Info>(tokens: readonly string[], family: Family<Info>, notFound: number): Attempt<Info | null> {
+    const info = await requestApi(this.context.deps, this.context.choices, tokens, '', family);
+    if (info.ok) return info;
+    return info.error.kind === 'refused' && info.error.code === notFound ? ok(null) : err(targetTrouble(info.error));
+  }
+}
+
+/** The model has not seen a new stream yet, or the account's connection is reconnecting. */
+const passingRefusals: ReadonlySet<string> = new Set(['notReported', 'accountNotLive', 'noAccess']);

@@ -1,0 +1,82 @@
+import { count, type Limit } from '../../base/count';
+import type { DurationMs, DurationNs } from '../../base/time';
+import { consumerConfig } from '../../config/consumer/fields';
+import { consumerSettings } from '../../config/consumer/wire';
+import type { ConfigText } from '../../config/schema/compare-config';
+import { jsonText } from '../../config/schema/json-text';
+import { streamConfig, type StreamConfig } from '../../config/stream/fields';
+import { streamRequest } from '../../config/stream/wire';
+import { consumerMetadata, withStreamMark, type ChannelProof, type ConsumerMark } from './marks';
+import type { ChannelPlan, ConsumerPlan } from './move';
+import { copySubject, gapSubject } from './names';
+import type { ChannelCopy } from './plan';
+
+const limit = (value: number): Limit => (value === 0 ? 'unlimited' : value);
+const nanoseconds = (ms: DurationMs): DurationNs => count(BigInt(Math.round(ms)) * 1_000_000n);
+const text = (config: StreamConfig): ConfigText => jsonText(streamRequest(config));
+const inFlightOf = ({ consumers }: ChannelPlan) => new Map(consumers.map((one) => [one.consumer, one.maxAckPending]));
+
+/**
+ * Until the switch, the stream discards nothing by itself: it counts bytes and ages differently from the channel. Where
+ * the account requires a byte limit, a full stream refuses messages instead.
+ */
+export function copyingStream(
+  plan: ChannelPlan,
+  target: { readonly clusterId: string; readonly replicas: number; readonly needsMaxBytes: boolean },
+): ConfigText {
+  const { channel, stream, firstSeq, limits, consumers } = plan;
+  return text(
+    streamConfig({
+      name: stream,
+      subjects: [copySubject(stream), gapSubject(stream)],
+      subjectTransform: { source: copySubject(stream), destination: channel },
+      replicas: target.replicas,
+      firstSeq: firstSeq > 1 ? firstSeq : 0,
+      // Most versions cannot change it later. Reading the copy back takes consumers too.
+      maxConsumers:
+        limits.maxSubscriptions === 0 ? 'unlimited' : Math.max(limits.maxSubscriptions, consumers.length + 4),
+      ...(target.needsMaxBytes ? { maxBytes: limit(plan.maxBytes), discard: 'new' } : {}),
+      metadata: withStreamMark({}, { clusterId: target.clusterId, channel, inFlight: inFlightOf(plan), proof: null }),
+    }),
+  );
+}
+
+/** `null`: the stream has the limits of all consumers on record already. */
+export function streamWithInFlight(plan: ChannelPlan, { stream: { config }, mark }: ChannelCopy): ConfigText | null {
+  const inFlight = inFlightOf(plan);
+  if ([...inFlight].every(([consumer, value]) => mark.inFlight.get(consumer) === value)) return null;
+  return text({ ...config, metadata: withStreamMark(config.metadata, { ...mark, inFlight }) });
+}
+
+/** Open to applications, with the channel's limits. None of them removes a message now. */
+export function switchedStream(plan: ChannelPlan, { stream, mark }: ChannelCopy, proof: ChannelProof): ConfigText {
+  const { config } = stream;
+  const maxAge = nanoseconds(plan.limits.maxAge);
+  const atLeast = (wanted: number, stored: number) => limit(wanted === 0 ? 0 : Math.max(wanted, stored));
+  return text({
+    ...config,
+    subjects: [plan.channel],
+    subjectTransform: null,
+    discard: 'old',
+    maxMsgs: atLeast(plan.limits.maxMessages, stream.messages),
+    maxBytes: atLeast(plan.maxBytes, stream.bytes),
+    maxAge,
+    duplicateWindow: maxAge > 0 && maxAge < config.duplicateWindow ? maxAge : config.duplicateWindow,
+    metadata: withStreamMark(config.metadata, { ...mark, inFlight: new Map(), proof }),
+  });
+}
+
+export function movedConsumer(
+  { consumer, maxAckPending, ackWait }: Pick<ConsumerPlan, 'consumer' | 'maxAckPending' | 'ackWait'>,
+  start: number,
+  mark: ConsumerMark,
+): ConfigText {
+  return jsonText(
+    consumerSettings(
+      consumerConfig({
+        ...{ name: consumer, durableName: consumer, deliverPolicy: 'by_start_sequence', optStartSeq: start },
+        ...{ ackPolicy: 'explicit', ackWait: nanoseconds(ackWait), maxAckPending, metadata: consumerMetadata(mark) },
+      }),
+    ),
+  );
+}

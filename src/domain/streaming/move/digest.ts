@@ -1,0 +1,35 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+
+export interface ChannelMessage {
+  readonly sequence: number;
+  /** Nanoseconds since 1970. */
+  readonly timestamp: bigint;
+  readonly body: Uint8Array;
+}
+
+/** SHA-256 over each message's sequence, timestamp and length, as 8 bytes big-endian each, and then its body. */
+export class MessageDigest {
+  messages = 0;
+  #hash = sha256.create();
+  readonly #head = new DataView(new ArrayBuffer(24));
+
+  add({ sequence, timestamp, body }: ChannelMessage): void {
+    this.#head.setBigUint64(0, BigInt(sequence));
+    this.#head.setBigUint64(8, timestamp);
+    this.#head.setBigUint64(16, BigInt(body.length));
+    this.#hash.update(new Uint8Array(this.#head.buffer)).update(body);
+    this.messages += 1;
+  }
+
+  copy(): MessageDigest {
+    const copy = new MessageDigest();
+    copy.messages = this.messages;
+    copy.#hash = this.#hash.clone();
+    return copy;
+  }
+
+  get hex(): string {
+    return bytesToHex(this.#hash.clone().digest());
+  }
+}

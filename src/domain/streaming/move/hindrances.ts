@@ -1,0 +1,30 @@
+import { isAtPosition } from './durables';
+import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from './move';
+
+/** The channels that a switch has yet to handle. */
+export function unswitched({ channels }: MovePlan): readonly ChannelPlan[] {
+  return channels.filter(({ isSkipped, progress }) => !isSkipped && progress.kind !== 'switched');
+}
+
+/**
+ * Whatever has changed in NATS Streaming between two plans, or could change any moment. `moved`: by channel, once its
+ * durables have their consumers.
+ */
+export function hindrancesBetween(
+  before: MovePlan,
+  now: MovePlan,
+  moved: ReadonlyMap<string, readonly MovedDurable[]> | null,
+): readonly SwitchHindrance[] {
+  const lastSeqs = new Map(before.channels.map(({ channel, lastSeq }) => [channel, lastSeq]));
+  return unswitched(now).flatMap(({ channel, lastSeq, consumers, obstacle }): SwitchHindrance[] => {
+    const placed = moved?.get(channel) ?? [];
+    const busy = consumers.filter(
+      (durable) => durable.isOnline || (moved !== null && !placed.some((one) => isAtPosition(durable, one))),
+    );
+    return [
+      ...(obstacle === null ? [] : [{ kind: 'trouble', channel, trouble: { kind: 'obstacle', obstacle } } as const]),
+      ...(lastSeqs.get(channel) === lastSeq ? [] : [{ kind: 'stillPublishing', channel } as const]),
+      ...busy.map(({ consumer }) => ({ kind: 'durableOnline', channel, consumer }) as const),
+    ];
+  });
+}

@@ -1,0 +1,39 @@
+import { sha256 } from '../../../lib/sha256';
+
+/** Servers allow 255 bytes, but use the name for a folder and in subjects with others. */
+const maxLength = 120;
+
+export function isPrefix(prefix: string): boolean {
+  return /^[\w-]{0,32}$/.test(prefix);
+}
+
+/**
+ * Names for streams or consumers, in the order of `wishes`. Wishes that would share a name, also on a file system that
+ * ignores case, each get a suffix made from their `identity`.
+ */
+export function distinctNames(wishes: readonly { readonly text: string; readonly identity: string }[]): string[] {
+  const plain = wishes.map(({ text }) => text.replaceAll(/[^\w-]/gu, '_'));
+  const uses = new Map<string, Set<string>>();
+  wishes.forEach(({ identity }, at) => {
+    const key = plain[at]?.toLowerCase() ?? '';
+    uses.set(key, (uses.get(key) ?? new Set<string>()).add(identity));
+  });
+  return wishes.map(({ identity }, at) => {
+    const name = plain[at] ?? '';
+    const isUsable = name.length <= maxLength && uses.get(name.toLowerCase())?.size === 1;
+    return isUsable ? name : `${name.slice(0, maxLength)}_${shortHash(identity)}`;
+  });
+}
+
+function shortHash(text: string): string {
+  return [...sha256(text).subarray(0, 4)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/** Where the copy publishes. On the channel's own subject, subscribers would get it and publishers could slip in. */
+export const copySubject = (stream: string): string => `conclave.copy.${stream}`;
+
+/** For placeholders that use up the sequences of a gap, and are purged at once. */
+export const gapSubject = (stream: string): string => `conclave.gap.${stream}`;
+
+/** When NATS Streaming stored the message, in nanoseconds since 1970. */
+export const timestampHeader = 'Stan-Timestamp';

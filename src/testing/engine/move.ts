@@ -1,0 +1,92 @@
+import type { NatsConnection } from 'nats.ws';
+import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { connectAs } from '../../../scripts/demo/client.mjs';
+import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { accountId, domainName } from '../../domain/base/ids';
+import type { MoveChoices, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
+import type { StreamingSignIn } from '../../domain/streaming/system/system';
+import type { EngineDeps } from '../../engine/deps';
+import type { Result } from '../../lib/result';
+import { clientPage } from './client-page';
+import { operate } from './operate';
+
+function valueOf<Value>(answer: Result<Value, unknown>): Value {
+  if (!answer.ok) throw new Error(JSON.stringify(answer.error));
+  return answer.value;
+}
+
+/** Moves from NATS Streaming into the account `APP`, and checks the result with the client library. */
+export function moving(line: Line, cluster: () => Cluster, commands: NonNullable<EngineDeps['commands']>) {
+  const { api, connected, closePages } = operate(line, cluster, commands);
+
+  async function open(signIn: StreamingSignIn, chosen: Partial<MoveChoices> = {}) {
+    const { page } = await connected(() => true);
+    await clientPage(page, 'APP', cluster().logins.app);
+    valueOf(await page.call('connectStreaming', signIn));
+    const choices: MoveChoices = {
+      ...{ system: signIn.name, account: accountId('APP'), domain: domainName('') },
+      ...{ replicas: 1, prefix: '', skipped: [], ...chosen },
+    };
+    const control = async (request: MoveRequest) => valueOf(await page.call('controlMove', request));
+    const tryPlan = async () => valueOf(await page.call('planMove', choices));
+    const plan = () => waitFor(async () => valueOf(await tryPlan()), { what: 'a plan' });
+    const until = (what: string, holds: (run: MoveRun) => boolean) => {
+      const check = async () => {
+        const run = valueOf(await page.call('moveRun', null));
+        if (run === null || !holds(run)) throw new Error(JSON.stringify(run));
+        return run;
+      };
+      return waitFor(check, { what, timeoutMs: 100_000, intervalMs: 50 });
+    };
+    /** Waits out what a slow response can cause. */
+    const copy = async (more: Partial<MoveChoices> = {}) => {
+      const ask = async () => {
+        const refusal = await control({ kind: 'copy', choices: { ...choices, ...more } });
+        return ['notServed', 'noChannelList', 'target'].includes(refusal?.kind ?? '') ? null : { refusal };
+      };
+      return (await waitFor(ask, { what: 'the copy starts or is refused' })).refusal;
+    };
+    const following = () => until('the copy has caught up', ({ phase }) => phase === 'following');
+    const switchOver = async () => {
+      const refusal = await control({ kind: 'switch' });
+      if (refusal !== null) throw new Error(JSON.stringify(refusal));
+      return until('the switch has ended', ({ phase }) => phase !== 'switching');
+    };
+    return { page, control, tryPlan, plan, copy, until, following, switchOver };
+  }
+
+  async function asApplication<Value>(use: (client: NatsConnection) => Promise<Value>): Promise<Value> {
+    const client = await connectAs(
+      cluster(),
+      'app',
+      cluster().servers.filter(({ state }) => state === 'running'),
+    );
+    return use(client).finally(() => client.close());
+  }
+
+  /** All that a consumer delivers; without a name, the whole stream. */
+  const delivered = (stream: string, name?: string) =>
+    asApplication(async (client) => {
+      const consumer = await client.jetstream({ timeout: 30_000 }).consumers.get(stream, name);
+      const outstanding = name === undefined ? await streamInfo(stream) : await consumer.info();
+      const count =
+        'state' in outstanding ? outstanding.state.messages : outstanding.num_pending + outstanding.num_ack_pending;
+      const messages: { sequence: number; subject: string; data: string }[] = [];
+      if (count === 0) return messages;
+      for await (const message of await consumer.consume()) {
+        if (name !== undefined) message.ack();
+        if (messages.push({ sequence: message.seq, subject: message.subject, data: message.string() }) === count) break;
+      }
+      return messages;
+    });
+
+  const streamInfo = (stream: string) =>
+    asApplication(async (client) => (await client.jetstreamManager({ timeout: 30_000 })).streams.info(stream));
+
+  return { api, open, closePages, asApplication, delivered, streamInfo };
+}
+
+export const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
+export const sequencesOf = (messages: readonly { readonly sequence: number }[]) =>
+  messages.map(({ sequence }) => sequence);
