@@ -23,6 +23,7 @@ import {
 import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
 import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '../state/flows';
 import { paths, streamTabs, type StreamTab } from '../state/paths';
+import { useOffersStreaming } from '../state/streaming-systems';
 import { useCluster } from '../state/use-rows';
 import { useTenant } from '../state/use-tenant';
 import { EmptyState } from '../ui/empty-state';
@@ -46,6 +47,7 @@ import {
   PlacementPage,
   ServerPage,
   ServersPage,
+  StreamingPage,
   StreamPage,
   StreamsPage,
   TopologyPage,
@@ -96,6 +98,7 @@ export function makeRouter(root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/access', aboutCluster(AccessPage)),
     at('/c/$cluster/activity', () => <ActivityPage />),
     at('/c/$cluster/walls', aboutCluster(Walls)),
+    at('/c/$cluster/streaming', aboutCluster(Streaming)),
     at('/c/$cluster/topology', aboutCluster(TopologyPage)),
     at('/c/$cluster/what-if', () => <FailureImpactPage />),
     at('/c/$cluster/lag', () => <LagPage />),
@@ -177,6 +180,10 @@ function Maintenance({ mode = 'restart' }: { readonly mode?: 'restart' | 'remove
 function Walls() {
   const { WallsScreen } = useDocumentFlows();
   return WallsScreen === undefined ? <NotFound /> : <WallsScreen />;
+}
+
+function Streaming() {
+  return useOffersStreaming() ? <StreamingPage noMove={<NoFlow name="StreamingMove" />} /> : <NotFound />;
 }
 
 function Stream({ tab }: { readonly tab: StreamTab }) {

@@ -1,5 +1,5 @@
 import { lazy, useState, type PropsWithChildren, type ReactNode } from 'react';
-import { loadPageMessages } from './i18n/start';
+import { loadPageMessages, loadStreamingMessages } from './i18n/start';
 
 export const AccessPage = screen(async () => (await import('../pages/access/access-page')).AccessPage);
 export const AccountPage = screen(async () => (await import('../pages/accounts/account-page')).AccountPage);
@@ -22,6 +22,10 @@ export const ConsumerPage = screen(async () => (await import('../pages/streams/c
 export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
 export const ExpectedPage = screen(async () => (await import('../pages/expected/expected-page')).ExpectedPage);
 export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
+export const StreamingPage = screen(async () => {
+  const [page] = await Promise.all([import('../pages/streaming/streaming-page'), loadStreamingMessages()]);
+  return page.StreamingPage;
+});
 
 /** Loads the screen translations for screens that flows provide. */
 export const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));

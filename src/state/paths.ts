@@ -32,6 +32,7 @@ export const paths = {
   access: (cluster: string, search?: Search) => place(cluster, ['access'], search),
   activity: (cluster: string, search?: Search) => place(cluster, ['activity'], search),
   walls: (cluster: string) => place(cluster, ['walls']),
+  streaming: (cluster: string, search?: Search) => place(cluster, ['streaming'], search),
   /** The activity of one stream, consumer or server. */
   activityOf: (cluster: string, thing: ClusterPart): string => {
     if (thing.kind === 'server') return paths.activity(cluster, { server: thing.server });

@@ -42,7 +42,7 @@ export function useConnect(): Connect {
   };
 }
 
-function problemOf(error: OpError, url: string | null): ConnectProblem {
+export function problemOf(error: OpError, url: string | null): ConnectProblem {
   switch (error.code) {
     case 'connect':
       return error.problem;

@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { english } from '../app/i18n/catalogues';
-import { loadPageMessages, loadWizardMessages, startI18n } from '../app/i18n/start';
+import { loadPageMessages, loadStreamingMessages, loadWizardMessages, startI18n } from '../app/i18n/start';
 import { translate, type Translate } from '../ui/translator';
 
 /** An English translator, for code that builds text outside a component. */
@@ -15,4 +15,5 @@ export async function loadEnglishMessages(): Promise<void> {
   await startI18n();
   await loadPageMessages();
   await loadWizardMessages();
+  await loadStreamingMessages();
 }

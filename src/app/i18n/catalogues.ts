@@ -3,6 +3,7 @@ import { firstMessages } from './first-messages';
 import { moveMessages } from './move-messages';
 import { pageMessages } from './page-messages';
 import { serviceMessages } from './service-messages';
+import { streamingMessages } from './streaming-messages';
 import { wizardMessages } from './wizard-messages';
 
 /** English, complete: every other language is checked against it. Keys are used as `t('namespace:key')`. */
@@ -12,5 +13,6 @@ export const english = {
   ...serviceMessages,
   ...wizardMessages,
   ...embedMessages,
+  ...streamingMessages,
   ...moveMessages,
 };

@@ -46,6 +46,7 @@ import servers from './zh-CN/servers';
 import service from './zh-CN/service';
 import shell from './zh-CN/shell';
 import streamFields from './zh-CN/stream-fields';
+import streaming from './zh-CN/streaming';
 import streamingMove from './zh-CN/streaming-move';
 import streamRules from './zh-CN/stream-rules';
 import streams from './zh-CN/streams';
@@ -110,6 +111,7 @@ export const chinese = {
   shell,
   'stream-fields': streamFields,
   'stream-rules': streamRules,
+  streaming,
   'streaming-move': streamingMove,
   streams,
   topology,

@@ -46,6 +46,11 @@ export async function loadWizardMessages(): Promise<void> {
   addMessages('en', (await import('./wizard-messages')).wizardMessages);
 }
 
+/** Loads the English messages of the NATS Streaming page. */
+export async function loadStreamingMessages(): Promise<void> {
+  addMessages('en', (await import('./streaming-messages')).streamingMessages);
+}
+
 export function addMessages(language: Language, namespaces: Namespaces): void {
   for (const [namespace, messages] of Object.entries(namespaces)) {
     if (!i18next.hasResourceBundle(language, namespace)) i18next.addResourceBundle(language, namespace, messages);

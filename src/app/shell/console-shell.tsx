@@ -1,4 +1,5 @@
 import { lazy, Suspense, useCallback, useRef, useState } from 'react';
+import { useStreamingLookout } from '../../state/streaming-systems';
 import { useCluster } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
 import { loadPageMessages } from '../i18n/start';
@@ -47,6 +48,7 @@ export function ConsoleShell() {
     setOverlay('views');
   }, []);
   useShortcuts({ cluster, destinations: useScreens().destinations, onPalette, onHelp, onViews, typed });
+  useStreamingLookout();
   useTabStatus();
   useRouteAnnouncer();
   return (

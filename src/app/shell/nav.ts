@@ -11,6 +11,7 @@ import {
   Layers,
   Monitor,
   Plug,
+  RadioTower,
   Server,
   Users,
   Waypoints,
@@ -35,7 +36,8 @@ export type Screen =
   | 'clients'
   | 'accounts'
   | 'what-if'
-  | 'walls';
+  | 'walls'
+  | 'streaming';
 
 export interface NavItem {
   readonly screen: Screen;
@@ -87,6 +89,7 @@ export const navGroups: readonly (readonly NavItem[])[] = [
   [
     { screen: 'activity', key: 'a', icon: History, href: paths.activity },
     { screen: 'walls', key: 'd', icon: Monitor, href: paths.walls },
+    { screen: 'streaming', key: 'y', icon: RadioTower, href: paths.streaming },
   ],
 ];
 

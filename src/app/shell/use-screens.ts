@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useFrame } from '../../state/frame';
+import { useHasStreaming, useOffersStreaming } from '../../state/streaming-systems';
 import { useTenant } from '../../state/use-tenant';
 import { useTranslation } from '../../ui/translate';
 import { destinations, navGroups, phoneTabsOf, type Destination, type NavItem, type PhoneTab } from './nav';
@@ -22,16 +23,21 @@ export function useScreens(): OfferedScreens {
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
   const hasHost = useFrame() !== null;
+  const offersStreaming = useOffersStreaming();
+  const hasStreaming = useHasStreaming();
   return useMemo(() => {
     // A wall's preview is a frame, which cannot be nested.
     const omitted = isTenant ? [...aboutCluster, ...byTheWay] : hasHost ? ['walls'] : [];
-    const isOffered = ({ screen }: Destination) => !omitted.includes(screen);
-    const groups = navGroups.map((group) => group.filter(isOffered));
+    const isOffered = ({ screen }: Destination) =>
+      screen === 'streaming' ? offersStreaming : !omitted.includes(screen);
+    // Few have NATS Streaming. The palette finds its page all the same, so that an address can be typed.
+    const isListed = (item: NavItem) => isOffered(item) && (item.screen !== 'streaming' || hasStreaming);
+    const groups = navGroups.map((group) => group.filter(isListed));
     return {
       groups,
       phoneTabs: phoneTabsOf(groups.flat()),
       destinations: destinations.filter(isOffered),
       nameOf: (screen) => t(`shell:nav.${isTenant && screen === 'accounts' ? 'account' : screen}`),
     };
-  }, [t, isTenant, hasHost]);
+  }, [t, isTenant, hasHost, offersStreaming, hasStreaming]);
 }

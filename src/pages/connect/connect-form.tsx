@@ -7,6 +7,7 @@ import { Button } from '../../ui/button';
 import { Select, TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { checkUrls } from '../../widgets/credentials/check-urls';
 import {
   credentialKinds,
   credentialsOf,
@@ -14,7 +15,6 @@ import {
   extractUrlCredentials,
 } from '../../widgets/credentials/credential-fields';
 import { CredentialInputs } from '../../widgets/credentials/credential-inputs';
-import { checkUrls } from './check-urls';
 import { KnownUrls, type KnownServer } from './known-urls';
 import { ProblemNotice } from './problem-notice';
 

@@ -40,6 +40,7 @@ export default {
     topology: 'Topology',
     activity: 'Activity',
     walls: 'Walls',
+    streaming: 'NATS Streaming',
     clients: 'Clients',
     accounts: 'Accounts',
     account: 'Account',

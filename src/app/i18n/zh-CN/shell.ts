@@ -38,6 +38,7 @@ export default {
     topology: '拓扑',
     activity: '活动',
     walls: '监控大屏',
+    streaming: 'NATS Streaming',
     clients: '客户端',
     accounts: '账户',
     account: '账户',

@@ -1,0 +1,25 @@
+import type { ConnectProblem, ConnectProblemCode } from '../../domain/session/access/errors';
+import { useEngine } from '../../state/engine-context';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+
+/** The advice for the other problems is about the system account, or ends in a sample of configuration. */
+const withAdvice: readonly ConnectProblemCode[] = ['invalidUrl', 'mixedContent', 'blockedByPolicy', 'badCredentials'];
+
+/** Why there is no connection to the NATS servers of a system. */
+export function ConnectionProblem({ problem }: { readonly problem: ConnectProblem }) {
+  const { t } = useTranslation();
+  const isBrowser = useEngine().home === 'worker';
+  const { code, cause = code, url, detail } = problem;
+  return (
+    <div data-problem={code} className="wrap-anywhere">
+      <Notice tone="warn" announce title={t(`problems:connect.${cause}.title`, { url: literal(url ?? '') })}>
+        <p>{t(`problems:connect.${cause}.why`)}</p>
+        {detail !== null && detail !== '' && <p>{t('connect:detail', { detail: literal(detail) })}</p>}
+        {(cause !== code || withAdvice.includes(code)) && <p>{t(`problems:connect.${cause}.next`)}</p>}
+        {code === 'unreachable' && isBrowser && <p>{t('streaming:form.noWebSocket')}</p>}
+      </Notice>
+    </div>
+  );
+}

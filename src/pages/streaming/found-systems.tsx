@@ -1,0 +1,17 @@
+import type { FoundSystem } from '../../domain/streaming/system/system';
+import { useAccountNames } from '../../state/use-account-names';
+import { useTranslation } from '../../ui/translate';
+import { nameText } from './names';
+
+/** The systems whose servers are clients of this cluster, and the account that a user has to be in. */
+export function FoundSystems({ found }: { readonly found: readonly FoundSystem[] }) {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  return found.map(({ clusterId, account }) => (
+    <p key={`${account ?? ''} ${clusterId}`} className="text-text-2">
+      {account === null
+        ? t('streaming:found', { id: nameText(clusterId) })
+        : t('streaming:foundInAccount', { id: nameText(clusterId), account: nameText(nameOf(account)) })}
+    </p>
+  ));
+}

@@ -1,0 +1,48 @@
+import type { MonitorStatus } from '../../domain/streaming/system/system';
+import { EmptyState } from '../../ui/empty-state';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { Age } from '../../widgets/age';
+import { Name } from '../../widgets/name';
+import { Status } from '../../widgets/status';
+
+interface MonitorsPanelProps {
+  readonly monitors: readonly MonitorStatus[];
+  readonly isStale: boolean;
+}
+
+/** Each monitoring port, and why it fails. */
+export function MonitorsPanel({ monitors, isStale }: MonitorsPanelProps) {
+  const { t } = useTranslation();
+  return (
+    <Panel title={t('streaming:monitor.title')} padding="none">
+      {monitors.length === 0 ? (
+        <EmptyState title={t('streaming:monitor.none')}>{t('streaming:monitor.add')}</EmptyState>
+      ) : (
+        <ul className="divide-y divide-line">
+          {monitors.map(({ url, failure, respondedAt }) => {
+            const state = failure ?? (respondedAt === null || isStale ? 'unknown' : 'responding');
+            const mark = state === 'responding' ? 'ok' : state === 'unknown' ? state : 'warn';
+            return (
+              <li
+                key={url}
+                data-testid="streaming-monitor"
+                data-state={state}
+                className="flex flex-wrap items-center gap-x-4 gap-y-0.5 px-3 py-1.5"
+              >
+                <Name text={url} className="type-mono wrap-anywhere" />
+                <Status mark={mark} word={t(`streaming:monitor.state.${state}`)} />
+                {respondedAt !== null && (
+                  <span className="type-small ml-auto text-text-3">
+                    <Age at={respondedAt} ago />
+                  </span>
+                )}
+                {failure !== null && <p className="basis-full text-text-2">{t(`streaming:monitor.why.${failure}`)}</p>}
+              </li>
+            );
+          })}
+        </ul>
+      )}
+    </Panel>
+  );
+}

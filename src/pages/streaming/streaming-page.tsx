@@ -1,0 +1,128 @@
+import { useState, type ReactNode } from 'react';
+import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
+import { useEngine } from '../../state/engine-context';
+import { useStreamingSystems, type StreamingSystems } from '../../state/streaming-systems';
+import { usePageSearch } from '../../state/use-page-search';
+import { useStreamingCalls, useStreamingSearch, useStreamingSystem } from '../../state/use-streaming';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { EmptyState } from '../../ui/empty-state';
+import { Select } from '../../ui/field';
+import { joinFacts } from '../../ui/locale';
+import { Page } from '../../ui/page';
+import { Panel } from '../../ui/panel';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
+import { AddressForm } from './address-form';
+import { streamingSearch } from './search';
+import { ServiceSetup } from './service-setup';
+import { SystemView } from './system-view';
+
+/** Shows a NATS Streaming system, or how to connect one. `noMove` says why the move is not offered. */
+export function StreamingPage({ noMove }: { readonly noMove: ReactNode }) {
+  const { t } = useTranslation();
+  const hasFailed = useStreamingSearch();
+  const systems = useStreamingSystems();
+  const isService = useEngine().home === 'service';
+  const [{ system: wanted }, set] = usePageSearch(streamingSearch);
+  // An address that names one system never shows another.
+  const name = systems?.connected.find((one) => wanted === '' || one === wanted);
+  if (systems !== null && name !== undefined) return <Connected name={name} systems={systems} noMove={noMove} />;
+  const [other] = systems?.connected ?? [];
+  return (
+    <Page title={t('shell:nav.streaming')} lead={t('streaming:lead')}>
+      {other !== undefined && (
+        <EmptyState
+          title={t('streaming:notConnected', { name: literal(wanted) })}
+          action={
+            <Button onClick={() => set({ system: other })}>{t('streaming:show', { name: literal(other) })}</Button>
+          }
+        />
+      )}
+      {systems === null ? (
+        hasFailed ? (
+          <EmptyState title={t('streaming:searchFailed')} />
+        ) : (
+          <Skeleton label={t('ui:loading')} lines={4} />
+        )
+      ) : isService ? (
+        <ServiceSetup found={systems.found} />
+      ) : (
+        <Panel title={t('streaming:form.title')} className="max-w-2xl">
+          <AddressForm systems={systems} wanted={wanted} onConnected={(system) => set({ system })} />
+        </Panel>
+      )}
+    </Page>
+  );
+}
+
+interface ConnectedProps {
+  readonly name: string;
+  readonly systems: StreamingSystems;
+  readonly noMove: ReactNode;
+}
+
+function Connected({ name, systems, noMove }: ConnectedProps) {
+  const { t } = useTranslation();
+  const system = useStreamingSystem(name);
+  const { disconnect } = useStreamingCalls();
+  const hasForm = useEngine().home === 'worker';
+  const [{ tab }, set] = usePageSearch(streamingSearch);
+  const [form, setForm] = useState<{ readonly replaced?: StreamingAddress } | null>(null);
+  const show = (chosen: string) => set({ system: chosen, filter: '', channel: '', monitor: '' });
+  const clusterId = system?.clusterId ?? null;
+  return (
+    <Page
+      fill={tab === 'channels'}
+      title={t('shell:nav.streaming')}
+      lead={joinFacts([literal(name), clusterId === null ? '' : t('streaming:clusterId', { id: literal(clusterId) })])}
+      actions={
+        <>
+          {systems.connected.length > 1 && (
+            <Select
+              label={t('streaming:system')}
+              labelHidden
+              value={name}
+              options={systems.connected.map((value) => ({ value, label: literal(value) }))}
+              onValue={show}
+            />
+          )}
+          {hasForm && (
+            <>
+              {system !== null && (
+                <Button onClick={() => setForm({ replaced: system.address })}>{t('streaming:edit')}</Button>
+              )}
+              <Button onClick={() => setForm({})}>{t('streaming:add')}</Button>
+              <Button onClick={() => void disconnect(name).then(() => show(''))}>{t('streaming:disconnect')}</Button>
+            </>
+          )}
+        </>
+      }
+    >
+      {system === null ? (
+        <Skeleton label={t('ui:loading')} lines={4} />
+      ) : (
+        <SystemView key={name} system={system} noMove={noMove} />
+      )}
+      {form !== null && (
+        <Dialog
+          place="drawer"
+          holdsText
+          title={t('streaming:form.title')}
+          closeLabel={t('ui:close')}
+          onClose={() => setForm(null)}
+        >
+          <AddressForm
+            systems={systems}
+            replaced={form.replaced}
+            onConnected={(connected) => {
+              setForm(null);
+              show(connected);
+            }}
+          />
+        </Dialog>
+      )}
+    </Page>
+  );
+}
