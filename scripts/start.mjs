@@ -15,6 +15,8 @@ import { describeServers } from './demo/servers.mjs';
 import { DemoService } from './demo/service.mjs';
 import { pageCredentials } from './demo/users.mjs';
 import { demoBuild } from './setup/build.mjs';
+import { pageAccess, pageAddress, serviceAccess } from './streaming/access.mjs';
+import { ensureStreamingServer } from './streaming/ensure.mjs';
 
 /** Ports of the first server. The others count up from these. */
 const preferred = { client: 4222, websocket: 8080, route: 6222, monitor: 8222, gateway: 7222, leaf: 7422 };
@@ -32,8 +34,11 @@ async function startDemo(options) {
   const data = `${folder}/${topology === 'super' ? 'super-cluster' : 'cluster'}`;
   // Apart from the servers' data, so that browsers stay signed in after a `reset`.
   const serviceData = `${data}-service`;
-  if (options.fresh) for (const kept of [data, serviceData]) rmSync(kept, { recursive: true, force: true });
+  const streamingData = `${data}-streaming`;
+  if (options.fresh) [data, serviceData, streamingData].forEach(discard);
 
+  // First, so that a machine without Go fails at once.
+  const streamingServer = options.hasStreaming ? await streamingServerStep() : undefined;
   const binary = await setUp();
   // Packages can be imported only now that they are known to be installed.
   const [{ servePages }, { fillDemo }, { startTraffic }] = await Promise.all([
@@ -45,14 +50,17 @@ async function startDemo(options) {
   const code = randomBytes(16).toString('hex');
   /** @type {import('./cluster/cluster.mjs').Cluster} */
   let cluster;
+  /** @type {import('./demo/streaming.mjs').DemoStreaming | undefined} */
+  let streaming;
   const pages = await servePages({
     root: demoBuild.directory,
     port: (await isFree(options.port)) ? options.port : 0,
     wsOrigins: [],
-    demo: { code, credentials: () => pageCredentials(cluster) },
+    demo: { code, credentials: () => ({ ...pageCredentials(cluster), streaming: streaming?.map(pageAccess) }) },
   });
   atEnd(pages.close);
 
+  const allowedOrigins = [pages.url, pages.url.replace('127.0.0.1', 'localhost')];
   const open = () =>
     startCluster({
       binary: binary.path,
@@ -60,7 +68,7 @@ async function startDemo(options) {
       accounts: limitedAccounts(binary.version),
       dir: data,
       ...recordedNames(data),
-      allowedOrigins: [pages.url, pages.url.replace('127.0.0.1', 'localhost')],
+      allowedOrigins,
       ports: preferred,
     });
   cluster = await step('servers', open, (started) => describeServers(started.servers));
@@ -71,28 +79,59 @@ async function startDemo(options) {
   await fillStep(cluster);
   let running = await traffic?.(cluster, { varies: true });
   atEnd(() => running?.stop());
+  const startStreaming = async () => {
+    if (streamingServer === undefined) return [];
+    const { DemoStreaming } = await import('./demo/streaming.mjs');
+    const { hasTraffic } = options;
+    streaming = new DemoStreaming({ binary: streamingServer.path, dir: streamingData, allowedOrigins, hasTraffic });
+    await streaming.start();
+    pages.setConfig({ streaming: streaming.map(pageAddress) });
+    return streaming.map((name, { servers }) => `${servers.map((server) => server.name).join(', ')} in ${name}`);
+  };
+  atEnd(() => streaming?.stop());
+  if (options.hasStreaming) await step('NATS Streaming', startStreaming, (systems) => systems.join('; '));
   const service = new DemoService(serviceData, await servicePort(pages.port, options.port));
   atEnd(() => service.stop());
-  console.log(await service.start(cluster));
+  const startService = () => service.start(cluster, streaming?.map(serviceAccess));
+  console.log(await startService());
 
   const reset = async () => {
     await service.stop();
     await running?.stop();
     await cluster.dispose();
-    rmSync(cluster.dir, { recursive: true, force: true });
+    await streaming?.stop();
+    [data, streamingData].forEach(discard);
     cluster = await open();
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
     await fillDemo(cluster);
     running = await traffic?.(cluster, { varies: true });
-    return `all servers were recreated; sign in again on the demo's page\n${await service.start(cluster)}`;
+    await startStreaming();
+    return `all servers were recreated; sign in again on the demo's page\n${await startService()}`;
   };
   perform = async ({ action, server }) => {
     if (action === 'reset') return reset();
+    if (server !== undefined && streaming?.has(server)) {
+      await streaming.act(action, server);
+      return streaming.status();
+    }
     const text = await actOn(cluster, { action, ...(server === undefined ? {} : { server }) });
     pages.setWsOrigins(cluster.servers.map((other) => other.wsUrl));
-    return text;
+    return action === 'status' && streaming !== undefined ? `${text}\n\n${await streaming.status()}` : text;
   };
   console.log(`Conclave is ready: ${pages.url}/#demo=${code}`);
+}
+
+/** @param {string} folder */
+function discard(folder) {
+  rmSync(folder, { recursive: true, force: true });
+}
+
+function streamingServerStep() {
+  return step(
+    'nats-streaming-server',
+    () => ensureStreamingServer((line) => process.stdout.write(`${line}; `)),
+    ({ version }) => version,
+  );
 }
 
 /**

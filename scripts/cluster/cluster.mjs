@@ -6,7 +6,7 @@ import { serverConfig } from './config.mjs';
 import { makeTemporaryFolder } from './folder.mjs';
 import { endLeftOvers, startGuardian } from './guardian.mjs';
 import { agreedMetaLeader, removeMember, waitForMetaLeader, waitUntilHealthy, waitUntilMember } from './membership.mjs';
-import { choosePorts, releasePort } from './ports.mjs';
+import { choosePorts, countedUp, releasePort } from './ports.mjs';
 import { SeparateRoutes } from './routes.mjs';
 import { Server } from './server.mjs';
 import { hasStartupRace, unseenSinceStart } from './startup-race.mjs';
@@ -319,11 +319,9 @@ export class Cluster {
   /** @param {string} name */
   async #enlist(name) {
     if (!/^[A-Za-z0-9_-]+$/.test(name)) throw new Error(`${JSON.stringify(name)} cannot be the name of a server`);
-    const index = this.#servers.length;
-    const preferred = Object.entries(this.#options.ports ?? {}).map(([kind, port]) => [kind, port + index]);
     const place = this.#topology.placeOf(name);
     const tags = this.#options.tags?.[name] ?? place.tags;
-    const ports = await choosePorts(Object.fromEntries(preferred));
+    const ports = await choosePorts(countedUp(this.#options.ports, this.#servers.length));
     const server = new Server(join(this.dir, name), name, { ...place, tags }, ports);
     this.#servers.push(server);
     return server;

@@ -115,3 +115,12 @@ export function releasePort(port) {
   given.delete(port);
   if (ownerOf(port) === process.pid) rmSync(claimOf(port), { force: true });
 }
+
+/**
+ * @param {Partial<ServerPorts> | undefined} first the preferred ports of the first server
+ * @param {number} index of another server
+ * @returns {Partial<ServerPorts>}
+ */
+export function countedUp(first, index) {
+  return Object.fromEntries(Object.entries(first ?? {}).map(([kind, port]) => [kind, port + index]));
+}

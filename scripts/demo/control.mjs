@@ -212,14 +212,21 @@ export function describeStatus({ clusterName, version, metaLeader, servers }) {
     wsUrl,
     monitorUrl,
   ]);
+  const leader =
+    metaLeader === undefined ? 'no meta leader that all running servers agree on' : `meta leader ${metaLeader}`;
+  return [`${clusterName}, nats-server ${version}, ${leader}`, ...alignColumns(rows)].join('\n');
+}
+
+/**
+ * @param {readonly (readonly string[])[]} rows
+ * @returns {string[]} one line for each
+ */
+export function alignColumns(rows) {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  const lines = rows.map((row) =>
+  return rows.map((row) =>
     row
       .map((text, column) => text.padEnd(widths[column] ?? 0))
       .join('  ')
       .trimEnd(),
   );
-  const leader =
-    metaLeader === undefined ? 'no meta leader that all running servers agree on' : `meta leader ${metaLeader}`;
-  return [`${clusterName}, nats-server ${version}, ${leader}`, ...lines].join('\n');
 }

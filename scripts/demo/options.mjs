@@ -2,10 +2,11 @@
 /** The arguments of `npm start --`, `npm run example:embed --` and `npm run cluster --`. */
 import util from 'node:util';
 
-export const startUsage = `npm start -- [--port 4173] [--super] [--fresh] [--quiet-cluster]
+export const startUsage = `npm start -- [--port 4173] [--super] [--legacy] [--fresh] [--quiet-cluster]
 
   --port           port of the page; the service takes the next. A port in use is replaced by a free one
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
+  --legacy         also two NATS Streaming systems, to watch and to move to JetStream. Needs Go
   --fresh          discard the data of the previous run, and the service's history
   --quiet-cluster  no traffic, and no ephemeral consumers`;
 
@@ -23,7 +24,10 @@ export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | fre
   add      adds a server, such as n6; in a super-cluster, such as n4-c1, n4-c2 or leaf2
   remove   stops a server, removes it from the meta group, deletes its data
   reset    recreates all servers with fresh data
-  --demo 2 acts on the second demo if two are running`;
+  --demo 2 acts on the second demo if two are running
+
+With npm start -- --legacy, kill, stop, freeze, thaw and start also take the NATS Streaming servers, such as stan-1.
+"stop apps" and "start apps" do so for their publishers and subscribers.`;
 
 export const actions = /** @type {const} */ ([
   'status',
@@ -44,6 +48,7 @@ export const actions = /** @type {const} */ ([
  * @property {'one' | 'super'} topology
  * @property {boolean} fresh
  * @property {boolean} hasTraffic
+ * @property {boolean} hasStreaming
  */
 
 /**
@@ -55,13 +60,20 @@ export function startOptions(words) {
     help: { type: 'boolean', short: 'h' },
     port: { type: 'string', default: '4173' },
     super: { type: 'boolean' },
+    legacy: { type: 'boolean' },
     fresh: { type: 'boolean' },
     'quiet-cluster': { type: 'boolean' },
   });
   if (values.help) return 'help';
   const port = portOf(values.port, startUsage);
   const topology = values.super ? 'super' : 'one';
-  return { port, topology, fresh: values.fresh === true, hasTraffic: values['quiet-cluster'] !== true };
+  return {
+    port,
+    topology,
+    fresh: values.fresh === true,
+    hasTraffic: values['quiet-cluster'] !== true,
+    hasStreaming: values.legacy === true,
+  };
 }
 
 /**

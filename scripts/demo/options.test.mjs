@@ -4,13 +4,19 @@ import { clusterCommand, clusterUsage, startOptions, startUsage } from './option
 
 describe('npm start', () => {
   test('starts one cluster with traffic by default', () => {
-    expect(startOptions([])).toEqual({ port: 4173, topology: 'one', fresh: false, hasTraffic: true });
+    expect(startOptions([])).toEqual({
+      port: 4173,
+      topology: 'one',
+      fresh: false,
+      hasTraffic: true,
+      hasStreaming: false,
+    });
   });
 
   test('accepts every option, in any order and in both spellings', () => {
-    const wanted = { port: 5000, topology: 'super', fresh: true, hasTraffic: false };
-    expect(startOptions(['--fresh', '--port', '5000', '--super', '--quiet-cluster'])).toEqual(wanted);
-    expect(startOptions(['--port=5000', '--quiet-cluster', '--super', '--fresh'])).toEqual(wanted);
+    const wanted = { port: 5000, topology: 'super', fresh: true, hasTraffic: false, hasStreaming: true };
+    expect(startOptions(['--fresh', '--port', '5000', '--super', '--legacy', '--quiet-cluster'])).toEqual(wanted);
+    expect(startOptions(['--port=5000', '--quiet-cluster', '--super', '--fresh', '--legacy'])).toEqual(wanted);
   });
 
   test.each([['--help'], ['-h'], ['--super', '--help']])('%s requests help', (...words) => {

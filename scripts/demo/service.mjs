@@ -27,9 +27,10 @@ export class DemoService {
   /**
    * Never rejects, because the demo's own page works without the service.
    * @param {import('../cluster/cluster.mjs').Cluster} cluster
+   * @param {readonly import('../service/for-cluster.mjs').ServedStreaming[]} [streaming]
    * @returns {Promise<string>} what to print: the addresses, or why there are none
    */
-  async start(cluster) {
+  async start(cluster, streaming = []) {
     try {
       // Only once: a program built later might not match the pages.
       await (this.#built ??= ensureBuild(serviceBuild));
@@ -38,6 +39,7 @@ export class DemoService {
         urls: membersOf(cluster).map((server) => `nats://127.0.0.1:${server.clientPort}`),
         login: cluster.logins.admin,
         accounts: accountUsersOf(cluster),
+        streaming,
         pages: demoBuild.directory,
         port: this.#port,
         code: this.#code,

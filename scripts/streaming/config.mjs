@@ -22,6 +22,8 @@
  * @property {boolean} [routes] false: the embedded servers do not connect to each other
  * @property {boolean} [websocket] false: nothing listens at `wsUrl`
  * @property {string[]} [allowedOrigins] origins from which a page may connect; defaults to any
+ * @property {Partial<import('../cluster/ports.mjs').ServerPorts>} [ports] preferred for the first server, and
+ *   incremented for the others
  * @property {string} [dir] for stores, configuration and logs; kept afterwards. Defaults to a temporary folder
  */
 

@@ -17,9 +17,13 @@ import { waitFor, within } from '../cluster/wait.mjs';
 export function connectClient(system, clientId = `client-${randomUUID()}`, options = {}) {
   const { clusterId, natsUrl, user, password } = system;
   const connect = async () => {
-    const running = system.servers.filter(({ state }) => state === 'running').map(({ url }) => url);
-    const [url = '', ...others] = running;
-    const address = natsUrl === undefined ? { url, servers: [url, ...others], user, pass: password } : { url: natsUrl };
+    // Running servers first: a frozen one would accept the connection and never respond.
+    const servers = system.servers
+      .toSorted((a, b) => Number(b.state === 'running') - Number(a.state === 'running'))
+      .map((server) => server.url);
+    const [url = ''] = servers;
+    const address =
+      natsUrl === undefined ? { url, servers, noRandomize: true, user, pass: password } : { url: natsUrl };
     const patient = { connectTimeout: 10_000, reconnectTimeWait: 100, stanMaxPingOut: 1_000 };
     const client = stan.connect(clusterId, clientId, { ...address, ...patient, ...options });
     // Requests report their own failures; an `error` event without a listener would end the process.

@@ -17,7 +17,7 @@ export async function ensureStreamingServer(say) {
   const version = await versionOf(path);
   if (version !== undefined) return { path, version };
   if (asked !== undefined) throw new Error(`NATS_STREAMING_SERVER does not point to nats-streaming-server: ${asked}`);
-  if ((await run('go', ['version'])).code === 0) say?.(`Building nats-streaming-server ${release.version} with Go…`);
+  if ((await run('go', ['version'])).code === 0) say?.(`building nats-streaming-server ${release.version} with Go`);
   const failure = await buildWithGo(path, release);
   if (failure === undefined) return { path, version: release.version };
   throw new Error(

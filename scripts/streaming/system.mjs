@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { makeTemporaryFolder } from '../cluster/folder.mjs';
 import { endLeftOvers, startGuardian } from '../cluster/guardian.mjs';
-import { choosePorts, releasePort } from '../cluster/ports.mjs';
+import { choosePorts, countedUp, releasePort } from '../cluster/ports.mjs';
 import { stateFile, writeState } from '../cluster/state.mjs';
 import { waitFor } from '../cluster/wait.mjs';
 import { streamingConfig } from './config.mjs';
@@ -54,7 +54,8 @@ export class StreamingServers {
     this.#guardian = startGuardian(this.dir, this.#options.dir === undefined ? 'remove' : 'keep');
     for (const { name, store, ...rest } of members) {
       const role = { ...rest, store: join(this.dir, store) };
-      this.#servers.push(new StreamingServer(join(this.dir, name), name, await choosePorts(), role, !this.natsUrl));
+      const ports = await choosePorts(countedUp(this.#options.ports, this.#servers.length));
+      this.#servers.push(new StreamingServer(join(this.dir, name), name, ports, role, !this.natsUrl));
     }
     await Promise.all(this.#byStore().flatMap((group) => group.slice(0, 1).map(({ name }) => this.start(name))));
     await this.waitForActive();
@@ -125,9 +126,9 @@ export class StreamingServers {
   /** Stops every server. A temporary folder is removed; a folder given by the caller is kept. */
   async dispose() {
     if (this.#options.dir !== undefined) {
-      // Standbys first, so that none takes over. The guardian kills whatever is left.
-      const running = this.#servers.filter(({ state }) => state === 'running').toReversed();
-      for (const { name } of running) await this.stop(name).catch(() => undefined);
+      // Gracefully, because the stores are kept. The guardian kills whatever is left.
+      const running = this.#servers.filter(({ state }) => state === 'running');
+      await Promise.allSettled(running.map(({ name }) => this.stop(name)));
     }
     const guardian = this.#guardian;
     this.#guardian = undefined;
