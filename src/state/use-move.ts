@@ -101,7 +101,8 @@ async function holdPage(engine: EngineClient, { system, account }: MoveChoices):
   endHold = end;
   for (;;) {
     const answer = await engine.request('moveRun', null);
-    if (endHold !== end || !answer.ok || answer.value === null || !isMoving(answer.value)) return end();
+    if (endHold !== end || !answer.ok || answer.value === null || !isMoving(answer.value)) break;
     await new Promise((resolve) => setTimeout(resolve, runEvery));
   }
+  end();
 }

@@ -75,8 +75,8 @@ export function durableColumns<Row extends DurableRow>(t: Translate): readonly C
 
 /** A figure that has no total. */
 export function sequenceColumn<Row>(field: string, of: (row: Row) => number) {
-  const { total: _total, ...column } = figureColumn(field, of);
-  return column;
+  const { align, first, cell, value, compare } = figureColumn(field, of);
+  return { align, first, cell, value, compare };
 }
 
 export function sumOf<Row>(rows: readonly Row[], of: (row: Row) => number): number {

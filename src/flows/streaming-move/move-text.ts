@@ -66,6 +66,12 @@ export function describeHindrance(t: Translate, hindrance: SwitchHindrance): str
   return t(`streaming-move:hindrance.${hindrance.kind}`);
 }
 
+/** The engine writes `>` for what hinders every channel. */
+export function hinderedName(t: Translate, hindrance: SwitchHindrance): string {
+  if (hindrance.kind === 'durableOnline') return `${hindrance.channel}/${hindrance.consumer}`;
+  return hindrance.channel === '>' ? t('streaming-move:allChannels') : hindrance.channel;
+}
+
 /** The limits that a stream takes over. */
 export function describeLimits(t: Translate, { maxMessages, maxAge }: ChannelLimits, maxBytes: number): string {
   const limits = joinFacts([

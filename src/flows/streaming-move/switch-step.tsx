@@ -10,7 +10,7 @@ import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { GuardedButton } from '../guard/guarded-button';
 import { ChannelNotices, FailureNotice } from './move-notices';
-import { describeHindrance } from './move-text';
+import { describeHindrance, hinderedName } from './move-text';
 import { describeCheck, isMet, SwitchChecklist, useSwitchChecks, type SwitchCheck } from './switch-checklist';
 import { useMoveRequest } from './use-move-request';
 
@@ -22,7 +22,7 @@ export function SwitchStep({ run, list }: { readonly run: MoveRun; readonly list
   const checks = useSwitchChecks(run, list);
   const isSwitching = run.phase === 'switching';
   const hindrances = run.hindrances.map((one) => ({
-    name: one.kind === 'durableOnline' ? `${one.channel}/${one.consumer}` : one.channel,
+    name: hinderedName(t, one),
     state: one.kind,
     tone: 'warn' as const,
     text: describeHindrance(t, one),

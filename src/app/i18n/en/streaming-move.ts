@@ -7,6 +7,7 @@ export default {
   asOf: 'As of {{age}} ago',
   replan: 'Back to the plan',
   channels: 'Channels',
+  allChannels: 'All channels',
   durables: 'Durables',
   filter: 'Filter by name',
   noChannels: 'This system has no channels',
@@ -109,7 +110,7 @@ export default {
     targetTooOld:
       'Server {{server}} runs {{version}}, and a stream can keep a channel’s sequences only from 2.10. Upgrade every JetStream server first.',
     target: 'Check that the account has JetStream and a connection whose user may list its streams.',
-    badPrefix: 'Use a short prefix without spaces, dots, slashes or wildcards.',
+    badPrefix: 'Use at most 32 characters: A to Z, a to z, digits, hyphens and underscores.',
     obstacles: 'Some channels are blocked. Remove what blocks them, or leave them out in the plan.',
     nothingToMove: 'There is no channel left to move. Select at least one that has not been switched.',
     alreadyRunning: 'A move to this cluster is already running. Pause it, or wait until it has been switched.',
@@ -156,7 +157,7 @@ export default {
     home_service: 'The copy runs in the Conclave service, so you can close this page.',
     counted: '{{copied}} of {{total}} messages copied',
     since: 'Copied since {{time}}',
-    rate: 'Messages per second',
+    rate: 'Rate',
     timeLeft: 'Time left',
     pause: 'Pause',
     continue: 'Continue',
@@ -179,7 +180,7 @@ export default {
     actionFailed:
       '{{asset}} could not be created or updated, so this channel has stopped. Remove the cause, then pause and continue the copy.',
     channelGone:
-      'The channel no longer exists in NATS Streaming. Its stream is kept. If it was meant to be deleted, pause the copy and continue from the plan.',
+      'The channel no longer exists in NATS Streaming. Its stream is kept, but the switch leaves it out. Delete the stream if you do not need it.',
     differs:
       'The stream’s messages differ from the channel’s, so do not use it. Pause the copy, delete the stream, and continue to copy the channel again.',
   },

@@ -7,6 +7,7 @@ export default {
   asOf: '截至 {{age}}前',
   replan: '返回计划',
   channels: '通道',
+  allChannels: '所有通道',
   durables: '持久订阅',
   filter: '按名称筛选',
   noChannels: '此系统没有通道',
@@ -74,12 +75,13 @@ export default {
     newChannels: '向新名称发布不再会自动创建通道。应用使用新主题之前，请先创建流。',
   },
   refused: {
-    notServed: '没有 NATS Streaming 服务器在为此系统提供服务，原因见“组”标签页。有服务器处于活动状态后即可继续迁移。',
+    notServed:
+      '没有 NATS Streaming 服务器在为此系统提供服务，原因见“容错组”标签页。有服务器处于活动状态后即可继续迁移。',
     noChannelList: '无法完整列出通道。请确保 Conclave 能访问每台活动服务器的监控端口。',
     targetTooOld:
       '服务器 {{server}} 的版本为 {{version}}，而流从 2.10 起才能保留通道的序列号。请先升级所有 JetStream 服务器。',
     target: '请确认该账户已启用 JetStream，且其连接的用户有权列出流。',
-    badPrefix: '请使用不含空格、点、斜杠或通配符的简短前缀。',
+    badPrefix: '最多 32 个字符，只能使用英文字母、数字、连字符和下划线。',
     obstacles: '部分通道受阻。请消除阻碍，或在计划中排除这些通道。',
     nothingToMove: '没有需要迁移的通道。请至少选择一个尚未切换的通道。',
     alreadyRunning: '已有迁往此集群的迁移正在进行。请将其暂停，或等待其完成切换。',
@@ -121,7 +123,7 @@ export default {
     home_service: '复制在 Conclave 服务中运行，可以关闭此页面。',
     counted: '已复制 {{copied}} 条消息，共 {{total}} 条',
     since: '自 {{time}} 起已复制',
-    rate: '每秒消息数',
+    rate: '速率',
     timeLeft: '剩余时间',
     pause: '暂停',
     continue: '继续',
@@ -131,14 +133,15 @@ export default {
       '{{channels}} 的限额已先行移除这些消息，因此通道和流中都没有它们。如果此数字持续增长，说明消息过期快于复制：请降低发布速度，或调高通道的限额。',
   },
   trouble: {
-    sourceSilent: 'NATS Streaming 无响应，可能正在故障转移。恢复响应后会自动继续复制。如果持续如此，请查看“组”标签页。',
+    sourceSilent:
+      'NATS Streaming 无响应，可能正在故障转移。恢复响应后会自动继续复制。如果持续如此，请查看“容错组”标签页。',
     detail: '最近一次错误：{{text}}',
-    monitorSilent: '活动服务器的监控端口无响应。恢复响应后会自动继续复制。如果持续如此，请查看“组”标签页。',
+    monitorSilent: '活动服务器的监控端口无响应。恢复响应后会自动继续复制。如果持续如此，请查看“容错组”标签页。',
     targetSilent:
       '流或其账户的连接无响应，可能正在选举领导者。恢复响应后会自动继续复制。如果持续如此，请检查流的健康状况。',
     targetRefused: 'JetStream 拒绝了请求，此通道已停止。请检查账户的限额及其用户的权限，然后暂停并继续复制。',
     actionFailed: '无法创建或更新 {{asset}}，此通道已停止。请消除原因，然后暂停并继续复制。',
-    channelGone: '此通道在 NATS Streaming 中已不存在，对应的流会保留。如果确实要删除它，请暂停复制，再从计划继续。',
+    channelGone: '此通道在 NATS Streaming 中已不存在，对应的流会保留，但不参与切换。如果不再需要，请删除该流。',
     differs: '流中的消息与通道中的不一致，请勿使用该流。请暂停复制、删除该流，然后继续，以重新复制此通道。',
   },
   check: {
