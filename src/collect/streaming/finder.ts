@@ -1,12 +1,10 @@
-import type { ClientList, ClientQuery } from '../../domain/cluster/model/client-list';
+import { allOpenConnections, type ClientList, type ClientQuery } from '../../domain/cluster/model/client-list';
 import type { PollFailure } from '../../domain/cluster/model/server-poll';
 import { clusterIdIn } from '../../domain/streaming/system/connection-name';
 import type { FoundSystem } from '../../domain/streaming/system/system';
 import type { Result } from '../../lib/result';
 
 type ListClients = (query: ClientQuery) => Promise<Result<ClientList, PollFailure>>;
-
-const everyone: ClientQuery = { state: 'open', server: null, account: null, subject: null };
 
 /** Finds NATS Streaming servers in the lists of clients that pages ask for. It asks for one itself only once. */
 export class StreamingFinder {
@@ -25,7 +23,8 @@ export class StreamingFinder {
   };
 
   async find(): Promise<readonly FoundSystem[]> {
-    if (this.#found === null) await (this.#asking ??= this.clients(everyone).finally(() => (this.#asking = null)));
+    if (this.#found === null)
+      await (this.#asking ??= this.clients(allOpenConnections).finally(() => (this.#asking = null)));
     return this.#found ?? [];
   }
 }

@@ -1,5 +1,5 @@
 import type { Cancel } from '../../domain/base/clock';
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { HeartbeatFacts, PingFacts } from '../../domain/streaming/system/facts';
 import { anyToken, isToken, subject } from '../../transport/subject';
 import type { Reply, Transport } from '../../transport/transport';
@@ -17,6 +17,7 @@ const maxHeartbeats = 64;
 export class Pulse {
   #ping: PingFacts | null = null;
   readonly #heartbeats = new Map<string, { readonly facts: HeartbeatFacts; quiet: number }>();
+  #vacantAt: LocalMs | null = null;
   #unanswered = 0;
   #pausedFor = 0;
   #undo: readonly Cancel[] = [];
@@ -30,6 +31,10 @@ export class Pulse {
 
   get ping(): PingFacts | null {
     return this.#ping;
+  }
+
+  get vacantAt(): LocalMs | null {
+    return this.#vacantAt;
   }
 
   get heartbeats(): readonly HeartbeatFacts[] {
@@ -65,7 +70,10 @@ export class Pulse {
   async send(): Promise<void> {
     const [clusterId, { transport }] = [this.clusterId(), this];
     if (clusterId === null || transport.state !== 'live' || this.#pausedFor > 0) return;
-    if (!isToken(clusterId) || clusterId.length > 256) return this.#conclude('noResponders', 0);
+    if (!isToken(clusterId) || clusterId.length > 256) {
+      this.#conclude('noResponders', 0);
+      return;
+    }
     const gathered = await transport.gather(subject('_STAN', 'discover', clusterId, 'pings'), pingBody, {
       deadlineMs: period * (maxQuietPeriods + 1),
       quietMs: 200,
@@ -101,6 +109,7 @@ export class Pulse {
     const before = this.#ping;
     if (result !== 'silence') this.#unanswered = 0;
     this.#ping = { result, responders, since: before?.result === result ? before.since : this.deps.clock.now() };
+    if (result === 'noResponders') this.#vacantAt = this.#ping.since;
     const hasOthers = before !== null && before.responders > 0 && before.responders !== responders;
     if (before !== null && (before.result !== result || hasOthers)) this.deps.onChange();
   }
@@ -109,7 +118,7 @@ export class Pulse {
     const heartbeat = readHeartbeat(sentTo, payload);
     if (heartbeat === null) return;
     const firstAt = this.#heartbeats.get(heartbeat.serverId)?.facts.firstAt ?? at;
-    this.#heartbeats.delete(heartbeat.serverId);
+    if (!this.#heartbeats.delete(heartbeat.serverId)) this.deps.onChange();
     this.#heartbeats.set(heartbeat.serverId, { facts: { ...heartbeat, firstAt, at, hasCeased: false }, quiet: 0 });
     const [oldest] = this.#heartbeats.keys();
     if (oldest !== undefined && this.#heartbeats.size > maxHeartbeats) this.#heartbeats.delete(oldest);

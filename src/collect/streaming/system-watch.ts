@@ -154,6 +154,7 @@ export class SystemWatch implements StreamingSource {
       watchedSince: this.#watchedSince,
       link: this.#link.facts,
       ping: this.#pulse?.ping ?? null,
+      vacantAt: this.#pulse?.vacantAt ?? null,
       heartbeats: this.#pulse?.heartbeats ?? [],
       processes: this.#processes?.processes ?? null,
       monitors: this.#monitors.map(({ facts }) => facts),

@@ -16,6 +16,8 @@ export interface StreamingFacts {
   readonly link: StreamingLinkFacts;
   /** `null`: the present connection has no result yet, or may not ping. */
   readonly ping: PingFacts | null;
+  /** When a ping last began to find no responders. No server that was active before is active still. */
+  readonly vacantAt: LocalMs | null;
   readonly heartbeats: readonly HeartbeatFacts[];
   /** `null`: the NATS servers have not listed their connections. */
   readonly processes: readonly ProcessFacts[] | null;

@@ -50,7 +50,7 @@ interface LastSigns {
 /** A source that misses a server is overruled by any other that has seen it since. */
 function lossOf(
   { monitor, heartbeat, process }: Sightings,
-  { ping }: StreamingFacts,
+  { ping, vacantAt, heartbeats }: StreamingFacts,
   { seenAt, aliveAt, wasActive }: LastSigns,
 ): 'gone' | 'frozen' | null {
   const failure = monitor?.failure;
@@ -59,10 +59,13 @@ function lossOf(
   if (failure && failure.kind !== 'silent' && failure.since > seenAt) return 'gone';
   if (process?.loss && process.loss.since > seenAt)
     return process.loss.kind === 'unlisted' && isPingSilent ? 'frozen' : 'gone';
-  if (wasActive && ping?.result === 'noResponders' && ping.since > seenAt) return 'gone';
+  if (wasActive && vacantAt !== null && vacantAt > seenAt) return 'gone';
   if (isPingSilent && ping.since > aliveAt) return 'frozen';
-  if (heartbeat?.hasCeased === true && monitor?.failure !== null && aliveAt - heartbeat.at < 2000)
-    return process?.loss === null ? 'frozen' : 'gone';
+  if (heartbeat === undefined || monitor?.failure === null) return null;
+  const { clusterId, group } = heartbeat;
+  if (heartbeats.some((one) => one.clusterId === clusterId && one.group === group && one.firstAt > seenAt))
+    return 'gone';
+  if (heartbeat.hasCeased && aliveAt - heartbeat.at < 2000) return process?.loss === null ? 'frozen' : 'gone';
   return null;
 }
 

@@ -32,15 +32,13 @@ export function sightingsOf(facts: StreamingFacts, clusterId: string | null): re
   for (const heartbeat of heartbeats.toSorted((a, b) => b.at - a.at)) {
     if (all.some((one) => one.heartbeat === heartbeat)) continue;
     const inGroup = all.filter((one) => (one.heartbeat ?? one.process)?.group === heartbeat.group);
-    const isSuperseded = inGroup.some((one) => one.heartbeat && one.heartbeat.firstAt >= heartbeat.at);
-    if (isSuperseded) continue;
     const [sender] = inGroup
-      .filter((one) => !one.monitor && !one.heartbeat && one.process?.isActive === true)
-      .filter(({ process }) => process && process.at >= heartbeat.firstAt - 1500)
+      .filter((one) => !one.monitor && !one.heartbeat && one.process?.isActive && one.process.at >= heartbeat.firstAt)
       .sort((a, b) => (b.process?.at ?? 0) - (a.process?.at ?? 0));
+    // If the group's connections are listed, their next report will say which member it is.
+    const isAccountedFor = inGroup.some((one) => one.process ?? (one.heartbeat?.firstAt ?? 0) >= heartbeat.at);
     if (sender) sender.heartbeat = heartbeat;
-    // Otherwise it is one of the standbys, whose next report will say so.
-    else if (!all.some(mayHaveTakenOver(heartbeat))) all.push({ heartbeat });
+    else if (!isAccountedFor) all.push({ heartbeat });
   }
   return all;
 }
@@ -76,8 +74,4 @@ function playsSameRole(sightings: Sightings, process: ProcessFacts): boolean {
     return !process.isActive && process.at <= monitor.server.firstAt;
   }
   return process.patterns.length === 0 || process.patterns.join(' ') === configuredPatterns(sightings).join(' ');
-}
-
-function mayHaveTakenOver({ group, firstAt }: HeartbeatFacts): (one: Sightings) => boolean {
-  return ({ monitor, process }) => !monitor && process?.group === group && !process.loss && process.at < firstAt + 1500;
 }

@@ -1,0 +1,78 @@
+import '../engine/websocket';
+import { onTestFinished } from 'vitest';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
+import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
+import { StreamingView } from '../../engine/streaming-view';
+import { systemClock } from '../../engine/system-clock';
+import { connectTransport } from '../../transport/connect';
+
+/** Such as `served: stan-1 active, stan-2 standby`. */
+export function summaryOf({ service, members }: StreamingSystem): string {
+  const roles = members.map(({ name, role }) => `${name} ${role}`).join(', ');
+  return `${service.kind === 'unserved' ? service.reason : service.kind}: ${roles}`;
+}
+
+export function signInTo({ clusterId, servers, user, password }: StreamingServers): StreamingSignIn {
+  return {
+    ...{ name: 'legacy', clusterId, urls: servers.map(({ wsUrl }) => wsUrl) },
+    monitors: servers.map(({ monitorUrl }) => monitorUrl),
+    ...{ credentials: { kind: 'password', user, password }, inboxPrefix: null },
+  };
+}
+
+/** Stops the servers when the test ends. */
+export async function forThisTest<Servers extends { dispose(): Promise<void> }>(starting: Promise<Servers>) {
+  const servers = await starting;
+  onTestFinished(() => servers.dispose());
+  return servers;
+}
+
+/** Watches a system as the service does, until the test ends. */
+export function watchSystem(label: string, signIn: StreamingSignIn) {
+  const errors: unknown[] = [];
+  const engine = { clock: systemClock(), connectTransport, streaming: [signIn] };
+  const view = new StreamingView({ engine, onError: (error) => errors.push(error) });
+  /** Every summary that differed from the one before. */
+  const shown: string[] = [];
+  onTestFinished(() => {
+    view.stop();
+    if (errors.length > 0) throw new AggregateError(errors, 'the engine has reported errors');
+  });
+
+  async function look(): Promise<StreamingSystem> {
+    const system = await view.look(signIn.name);
+    if (system === null) throw new Error('the system is not connected');
+    if (shown.at(-1) !== summaryOf(system)) shown.push(summaryOf(system));
+    return system;
+  }
+
+  function until(what: string, holds: (system: StreamingSystem) => boolean): Promise<StreamingSystem> {
+    return waitFor(
+      async () => {
+        const system = await look();
+        if (holds(system)) return system;
+        throw new Error(`shown:\n${shown.join('\n')}`);
+      },
+      { what: `${label}: ${what}` },
+    );
+  }
+
+  /** Waits for a summary. With `after`, prints how long that took. */
+  async function shows(summary: string | RegExp, after?: string): Promise<StreamingSystem> {
+    const begun = performance.now();
+    const matches = (text: string) => (typeof summary === 'string' ? text === summary : summary.test(text));
+    const system = await until(String(summary), (one) => matches(summaryOf(one)));
+    const seconds = ((performance.now() - begun) / 1000).toFixed(1);
+    if (after !== undefined) process.stdout.write(`${label}, ${after}: ${seconds} s until "${summaryOf(system)}"\n`);
+    return system;
+  }
+
+  async function source() {
+    const found = await view.source(signIn.name);
+    if (found === null) throw new Error('the system is not connected');
+    return found;
+  }
+
+  return { shown, until, shows, source };
+}
