@@ -6,6 +6,7 @@ import { useEngine } from './engine-context';
 import { asPoll, queries } from './queries';
 import { findStreaming } from './streaming-systems';
 import { problemOf } from './use-connect';
+import { confirmInterrupt } from './work-in-progress';
 
 const every: DurationMs = 500;
 const listEvery: DurationMs = 60_000;
@@ -46,6 +47,11 @@ export function useStreamingSystem(name: string): StreamingSystem | null {
     queries,
   );
   return data ?? null;
+}
+
+/** Asks first if the system is being moved. Replacing or closing its connection would interrupt that. */
+export function confirmLeaving(system: string): Promise<boolean> {
+  return confirmInterrupt(({ kind, name }) => kind === 'streamingMove' && name === system);
 }
 
 export interface StreamingCalls {

@@ -2,7 +2,7 @@ import { useState, type SubmitEvent } from 'react';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
 import type { StreamingSystems } from '../../state/streaming-systems';
-import { useStreamingCalls } from '../../state/use-streaming';
+import { confirmLeaving, useStreamingCalls } from '../../state/use-streaming';
 import { Button } from '../../ui/button';
 import { Select, TextArea, TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';
@@ -76,6 +76,7 @@ export function AddressForm({ systems, replaced, wanted, onConnected }: AddressF
     event.preventDefault();
     setTried(true);
     if (credentials === null || isBusy || Object.values(errors).some((error) => error !== null)) return;
+    if (!(await confirmLeaving(name))) return;
     setBusy(true);
     setProblem(null);
     const address = { name, clusterId: clusterId || null, urls, monitors: monitors.origins };

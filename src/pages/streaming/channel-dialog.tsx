@@ -114,7 +114,7 @@ function subscriptionColumns(t: Translate): readonly Column<SubscriptionRow>[] {
       ...text(({ queue }) => queue),
       id: 'queue',
       header: t('streaming:subscription.queue'),
-      width: 'minmax(6.5rem, 1fr)',
+      width: 'minmax(8rem, 1fr)',
       priority: 3,
     },
     {

@@ -31,7 +31,7 @@ export function headlineOf(t: Translate, system: StreamingSystem): StreamingHead
       return {
         state: 'twoActive',
         tone: 'crit',
-        title: t('streaming:headline.twoActive', { names: nameList(namesOfKeys(system, service.members)) }),
+        title: t('streaming:headline.twoActive', { names: nameList(service.members) }),
         sentences: [t('streaming:why.twoActive'), t('streaming:headline.seenSince', { time })],
       };
     case 'unserved':
@@ -124,8 +124,4 @@ function whoServes(t: Translate, system: StreamingSystem): string {
 
 function namesIn({ members }: StreamingSystem, role: StreamingMember['role']): readonly string[] {
   return members.filter((member) => member.role === role).map(({ name }) => name);
-}
-
-function namesOfKeys({ members }: StreamingSystem, keys: readonly string[]): readonly string[] {
-  return keys.map((key) => members.find((member) => member.key === key)?.name ?? key);
 }

@@ -41,8 +41,8 @@ export function memberColumns(t: Translate): readonly Column<StreamingMember>[] 
       header: t('streaming:column.activeSince'),
       width: '10rem',
       priority: 2,
-      cell: ({ activeSince }) => (activeSince === null ? nothing : formatMoment(activeSince)),
-      value: ({ activeSince }) => exportedTime(activeSince),
+      cell: ({ activeSince, role }) => (activeSince === null || role === 'gone' ? nothing : formatMoment(activeSince)),
+      value: ({ activeSince, role }) => (role === 'gone' ? null : exportedTime(activeSince)),
     },
     {
       id: 'seen',

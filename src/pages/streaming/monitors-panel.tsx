@@ -23,6 +23,8 @@ export function MonitorsPanel({ monitors, isStale }: MonitorsPanelProps) {
           {monitors.map(({ url, failure, respondedAt }) => {
             const state = failure ?? (respondedAt === null || isStale ? 'unknown' : 'responding');
             const mark = state === 'responding' ? 'ok' : state === 'unknown' ? state : 'warn';
+            // A port that has responded before does not lack a CORS header.
+            const why = failure === 'unreachable' && respondedAt !== null ? 'closed' : failure;
             return (
               <li
                 key={url}
@@ -37,7 +39,7 @@ export function MonitorsPanel({ monitors, isStale }: MonitorsPanelProps) {
                     <Age at={respondedAt} ago />
                   </span>
                 )}
-                {failure !== null && <p className="basis-full text-text-2">{t(`streaming:monitor.why.${failure}`)}</p>}
+                {why !== null && <p className="basis-full text-text-2">{t(`streaming:monitor.why.${why}`)}</p>}
               </li>
             );
           })}

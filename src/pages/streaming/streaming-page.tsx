@@ -3,7 +3,7 @@ import type { StreamingAddress } from '../../domain/session/installation/streami
 import { useEngine } from '../../state/engine-context';
 import { useStreamingSystems, type StreamingSystems } from '../../state/streaming-systems';
 import { usePageSearch } from '../../state/use-page-search';
-import { useStreamingCalls, useStreamingSearch, useStreamingSystem } from '../../state/use-streaming';
+import { confirmLeaving, useStreamingCalls, useStreamingSearch, useStreamingSystem } from '../../state/use-streaming';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { EmptyState } from '../../ui/empty-state';
@@ -71,6 +71,11 @@ function Connected({ name, systems, noMove }: ConnectedProps) {
   const [{ tab }, set] = usePageSearch(streamingSearch);
   const [form, setForm] = useState<{ readonly replaced?: StreamingAddress } | null>(null);
   const show = (chosen: string) => set({ system: chosen, filter: '', channel: '', monitor: '' });
+  const leave = async () => {
+    if (!(await confirmLeaving(name))) return;
+    await disconnect(name);
+    show('');
+  };
   const clusterId = system?.clusterId ?? null;
   return (
     <Page
@@ -94,7 +99,7 @@ function Connected({ name, systems, noMove }: ConnectedProps) {
                 <Button onClick={() => setForm({ replaced: system.address })}>{t('streaming:edit')}</Button>
               )}
               <Button onClick={() => setForm({})}>{t('streaming:add')}</Button>
-              <Button onClick={() => void disconnect(name).then(() => show(''))}>{t('streaming:disconnect')}</Button>
+              <Button onClick={() => void leave()}>{t('streaming:disconnect')}</Button>
             </>
           )}
         </>

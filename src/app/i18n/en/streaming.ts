@@ -5,7 +5,7 @@ export default {
   system: 'System',
   edit: 'Edit address…',
   add: 'Add system…',
-  disconnect: 'Disconnect',
+  disconnect: 'Disconnect system',
   notConnected: 'No system named {{name}} is connected',
   show: 'Show {{name}}',
   searchFailed: 'Could not look for NATS Streaming systems. Trying again.',
@@ -165,6 +165,7 @@ export default {
       silent: 'The request timed out. The server may be frozen, or a firewall may drop the connection.',
       blocked:
         'This page’s Content Security Policy does not list the address, or it is http:// and this page is on HTTPS. List it under streaming in config.json, or use the Conclave service.',
+      closed: 'It responded earlier. Check that the server is running.',
       notStreaming:
         'Something else responds there. Use the http_port of the streaming server, not that of a separate NATS server.',
       otherClusterId: 'This server belongs to another system. Correct the address or the cluster ID.',

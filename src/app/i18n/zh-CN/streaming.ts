@@ -4,7 +4,7 @@ export default {
   system: '系统',
   edit: '编辑地址…',
   add: '添加系统…',
-  disconnect: '断开连接',
+  disconnect: '断开此系统',
   notConnected: '未连接名为 {{name}} 的系统',
   show: '显示 {{name}}',
   searchFailed: '无法查找 NATS Streaming 系统，正在重试。',
@@ -154,6 +154,7 @@ export default {
       silent: '请求超时。服务器可能已冻结，或防火墙丢弃了连接。',
       blocked:
         '此页面的内容安全策略未列出该地址，或该地址为 http:// 而此页面使用 HTTPS。请将其列入 config.json 的 streaming，或使用 Conclave 服务。',
+      closed: '它之前有响应。请检查服务器是否在运行。',
       notStreaming: '该端口上响应的是其他程序。请使用 Streaming 服务器的 http_port，而不是独立 NATS 服务器的端口。',
       otherClusterId: '此服务器属于另一个系统。请更正地址或集群 ID。',
     },
