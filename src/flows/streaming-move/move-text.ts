@@ -62,8 +62,11 @@ export function describeTrouble(t: Translate, trouble: MoveTrouble): string {
 }
 
 export function describeHindrance(t: Translate, hindrance: SwitchHindrance): string {
-  if (hindrance.kind === 'trouble') return describeTrouble(t, hindrance.trouble);
-  return t(`streaming-move:hindrance.${hindrance.kind}`);
+  if (hindrance.kind !== 'trouble') return t(`streaming-move:hindrance.${hindrance.kind}`);
+  const { trouble } = hindrance;
+  // At the switch, a failed action does not end the channel's copy.
+  if (trouble.kind !== 'actionFailed') return describeTrouble(t, trouble);
+  return joinSentences([t('streaming-move:hindrance.rejected'), describeOutcome(t, trouble.outcome).text]);
 }
 
 /** The engine writes `>` for what hinders every channel. */

@@ -133,7 +133,7 @@ function plannedDurableColumns(t: Translate): readonly Column<PlannedDurable>[] 
     {
       id: 'limits',
       header: t('streaming-move:column.ackLimits'),
-      width: '13.5rem',
+      width: '15rem',
       align: 'end',
       priority: 3,
       isOptional: true,

@@ -51,7 +51,7 @@ function columnsOf(t: Translate): readonly Column<ChannelProgress>[] {
   const sequence = (id: 'through' | 'provenThrough' | 'lastSeq', priority: 2 | 3): Column<ChannelProgress> => ({
     id,
     header: t(`streaming-move:column.${id}`),
-    width: '8rem',
+    width: '9rem',
     priority,
     ...sequenceColumn<ChannelProgress>(id, (row) => row[id]),
   });

@@ -21,6 +21,7 @@ it('saves JSON with exact figures, and with null for late messages that are unkn
       {
         ...{ channel: 'orders', stream: 'orders', switched_at: '2026-01-02T03:04:05Z', messages: 100 },
         ...{ first_seq: 1, last_seq: 100, channel_sha256: 'ab12', stream_sha256: 'ab12', late_messages: 2 },
+        byte_limit_dropped: false,
         consumers: [{ ...durable, pending: 9, pending_sequences: '3, 50, 101-107' }],
       },
       expect.objectContaining({ channel: 'empty', late_messages: null }),

@@ -29,6 +29,7 @@ export function reportJson({ report, system, late, exportedAt }: SavedReport): s
     last_seq: one.lastSeq,
     channel_sha256: one.channelDigest,
     stream_sha256: one.streamDigest,
+    byte_limit_dropped: one.isByteLimitDropped === true,
     late_messages: late.get(one.channel) ?? null,
     consumers: one.consumers.map((durable) => ({
       consumer: durable.consumer,
@@ -85,6 +86,7 @@ function channelLines(t: Translate, one: MovedChannel, late: number | undefined)
       t('streaming-move:file.late'),
       late === undefined ? t('streaming-move:file.unknown') : formatNumber(late),
     ),
+    ...(one.isByteLimitDropped === true ? [t('streaming-move:file.unlimited')] : []),
     ...one.consumers.map((durable) => durableLine(t, durable)),
   ];
 }

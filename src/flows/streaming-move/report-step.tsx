@@ -36,6 +36,7 @@ export function ReportStep({ report, plan, system, onReplan }: ReportStepProps) 
   const lateIn = [...late].filter(([, count]) => count > 0);
   const added = plan?.channels.filter(({ isSkipped, progress }) => !isSkipped && progress.kind !== 'switched') ?? [];
   const differing = channels.filter((one) => !isProven(one));
+  const unlimited = channels.filter(({ isByteLimitDropped }) => isByteLimitDropped === true);
   const list = (names: readonly string[]) => ({ channels: nameList(t, names, maxNamesShown) });
   const save = (format: 'json' | 'md') => {
     const saved = { report, system, late, exportedAt: new Date(currentTime()).toISOString() };
@@ -76,6 +77,11 @@ export function ReportStep({ report, plan, system, onReplan }: ReportStepProps) 
           {added.length > 0 && (
             <Notice tone="warn" title={t('streaming-move:report.added', { count: added.length })}>
               {t('streaming-move:report.addedBody', list(added.map(({ channel }) => channel)))}
+            </Notice>
+          )}
+          {unlimited.length > 0 && (
+            <Notice tone="warn" title={t('streaming-move:report.unlimited', { count: unlimited.length })}>
+              {t('streaming-move:report.unlimitedBody', list(unlimited.map(({ channel }) => channel)))}
             </Notice>
           )}
           <StatRow

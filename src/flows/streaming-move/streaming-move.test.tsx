@@ -35,7 +35,7 @@ const textOf = async (testId: string) => (await screen.findByTestId(testId)).tex
 const statesOf = (testId: string) => screen.queryAllByTestId(testId).map(({ dataset }) => dataset['state']);
 
 async function press(name: string) {
-  const button = await screen.findByRole('button', { name });
+  const button = await screen.findByText(name, { selector: 'button' });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
   await userEvent.click(button);
 }
@@ -168,6 +168,14 @@ describe('the switch', () => {
     await poll();
     expect(await textOf('move-hindrance')).toMatch(/^orders\/invoices.*without unsubscribing/);
   });
+
+  it('says that some channels are switched if it failed at the end', async () => {
+    const outcome = { kind: 'failed', code: 10047, description: 'no room' } as const;
+    const trouble = { kind: 'actionFailed', asset: 'audit', outcome } as const;
+    const channels = [progress('orders', { step: 'switched' }), progress('audit')];
+    await openMove({ run: running({ channels, hindrances: [{ kind: 'trouble', channel: 'audit', trouble }] }) });
+    expect(await textOf('move-switch')).toMatch(/1 channel is already switched.*then switch again.*no room/);
+  });
 });
 
 describe('the report', () => {
@@ -190,6 +198,13 @@ describe('the report', () => {
     await press('Back to the plan');
     await press('Copy 1 channel');
     await screen.findByTestId('move-copy');
+  });
+
+  it('names the streams that have lost their byte limit', async () => {
+    await openMove({
+      report: { ...report, channels: [moved('orders', { isByteLimitDropped: true }), moved('audit')] },
+    });
+    expect(await textOf('move-report')).toMatch(/1 stream has no byte limit.*no room for that of orders\./);
   });
 
   it('does not call differing digests a success', async () => {

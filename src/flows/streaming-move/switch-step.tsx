@@ -21,6 +21,7 @@ export function SwitchStep({ run, list }: { readonly run: MoveRun; readonly list
   const { send, waiting, failure } = useMoveRequest();
   const checks = useSwitchChecks(run, list);
   const isSwitching = run.phase === 'switching';
+  const switched = run.channels.filter(({ step }) => step === 'switched').length;
   const hindrances = run.hindrances.map((one) => ({
     name: hinderedName(t, one),
     state: one.kind,
@@ -38,6 +39,7 @@ export function SwitchStep({ run, list }: { readonly run: MoveRun; readonly list
         {!isSwitching && hindrances.length > 0 && (
           <div role="alert" className="flex flex-col gap-2">
             <p className="type-strong text-warn-ink">{t('streaming-move:switch.calledOff')}</p>
+            {switched > 0 && <p className="text-warn-ink">{t('streaming-move:switch.partly', { count: switched })}</p>}
             <ChannelNotices testId="move-hindrance" notes={hindrances} />
           </div>
         )}
@@ -54,7 +56,7 @@ export function SwitchStep({ run, list }: { readonly run: MoveRun; readonly list
       </div>
       {isAsking && (
         <SwitchDialog
-          count={run.channels.filter(({ step }) => step !== 'switched').length}
+          count={run.channels.length - switched}
           unmet={checks.filter((check) => !isMet(check))}
           onClose={() => setAsking(false)}
           onConfirm={() => {

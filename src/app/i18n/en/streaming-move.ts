@@ -188,7 +188,7 @@ export default {
     unknown: 'Unknown until the full list of channels has been watched for a few seconds.',
     caughtUp: {
       title: 'Let the copy catch up',
-      met: 'Every channel is copied and verified.',
+      met: 'Every channel has caught up. The switch verifies the last messages.',
       open_one: '{{count}} channel has not caught up: {{names}}.',
       open_other: '{{count}} channels have not caught up: {{names}}.',
     },
@@ -219,10 +219,15 @@ export default {
     cancel: 'Cancel',
     running:
       'Verifying the last messages and moving the durables. Keep your applications stopped until the report appears.',
+    partly_one:
+      '{{count}} channel is already switched, and is no longer copied. Keep your applications stopped, and switch the rest.',
+    partly_other:
+      '{{count}} channels are already switched, and are no longer copied. Keep your applications stopped, and switch the rest.',
     calledOff: 'The last switch was called off. The copy continues.',
     refused: 'The switch has not started',
   },
   hindrance: {
+    rejected: 'A stream or consumer could not be changed. Remove the cause, then switch again.',
     stillPublishing: 'Messages arrived during the switch. Stop the publishers, then switch again.',
     durableOnline:
       'The durable’s client was online, so its position could still change. Stop the client without unsubscribing, then switch again. A client that has crashed counts as online until NATS Streaming times it out.',
@@ -239,6 +244,10 @@ export default {
     added_one: '{{count}} channel has not been moved',
     added_other: '{{count}} channels have not been moved',
     addedBody: 'Still only in NATS Streaming: {{channels}}. Go back to the plan to move them or leave them out.',
+    unlimited_one: '{{count}} stream has no byte limit',
+    unlimited_other: '{{count}} streams have no byte limit',
+    unlimitedBody:
+      'JetStream reserves the storage for a byte limit, and had no room for that of {{channels}}. Edit each stream and set a limit that fits.',
     skipped: 'Left out',
     skippedBody: 'Left out, and still only in NATS Streaming: {{channels}}.',
     digests:
@@ -257,6 +266,7 @@ export default {
     channelDigest: 'Channel’s SHA-256',
     streamDigest: 'Stream’s SHA-256',
     late: 'Published after the switch',
+    unlimited: 'The stream has no byte limit, because JetStream had no room to reserve for it.',
     unknown: 'Unknown',
   },
   next: {

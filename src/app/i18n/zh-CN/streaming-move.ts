@@ -148,7 +148,7 @@ export default {
     unknown: '需要观察完整的通道列表几秒钟后才能确定。',
     caughtUp: {
       title: '等待复制追平',
-      met: '所有通道均已复制并验证。',
+      met: '所有通道均已追平。切换时会验证最后的消息。',
       open_other: '{{count}} 个通道尚未追平：{{names}}。',
     },
     publishers: {
@@ -174,10 +174,12 @@ export default {
     confirm_other: '切换 {{count}} 个通道',
     cancel: '取消',
     running: '正在验证最后的消息并迁移持久订阅。报告出现之前，请勿启动应用。',
+    partly_other: '{{count}} 个通道已切换，不再复制。请保持应用停止，并切换其余通道。',
     calledOff: '上次切换已取消，复制仍在继续。',
     refused: '切换未开始',
   },
   hindrance: {
+    rejected: '无法更改流或消费者。请消除原因，然后重新切换。',
     stillPublishing: '切换期间仍有消息到达。请停止发布者，然后重新切换。',
     durableOnline:
       '持久订阅的客户端当时在线，其位置仍可能变化。请停止该客户端（不要取消订阅），然后重新切换。已崩溃的客户端在 NATS Streaming 判定其超时之前仍算作在线。',
@@ -191,6 +193,9 @@ export default {
       '仍有发布者在使用 {{channels}}，其发送的消息不会进入 JetStream。请将其停止，然后从通道中读取本报告最后序列号之后的消息，并发布到 JetStream。',
     added_other: '{{count}} 个通道尚未迁移',
     addedBody: '仍然只存在于 NATS Streaming 中：{{channels}}。请返回计划，迁移或排除这些通道。',
+    unlimited_other: '{{count}} 个流没有字节限额',
+    unlimitedBody:
+      'JetStream 会为字节限额预留存储空间，而剩余空间不足以容纳 {{channels}} 的限额。请编辑各个流，设置合适的限额。',
     skipped: '已排除',
     skippedBody: '已排除，仍然只存在于 NATS Streaming 中：{{channels}}。',
     digests: '每个通道及其流均经过分别回读。摘要是对每条消息的序列号、原始时间、长度和消息体计算的 SHA-256。',
@@ -208,6 +213,7 @@ export default {
     channelDigest: '通道的 SHA-256',
     streamDigest: '流的 SHA-256',
     late: '切换后发布的消息',
+    unlimited: '此流没有字节限额，因为 JetStream 没有足够的空间可供预留。',
     unknown: '未知',
   },
   next: {

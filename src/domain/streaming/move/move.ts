@@ -196,6 +196,8 @@ export interface MovedChannel {
   /** SHA-256 in hex, of each message's sequence, time and body. Each was computed from a read of its own. */
   readonly channelDigest: string;
   readonly streamDigest: string;
+  /** JetStream had no room to reserve for the channel's byte limit, so the stream has none. */
+  readonly isByteLimitDropped?: true | undefined;
   readonly consumers: readonly MovedDurable[];
 }
 
