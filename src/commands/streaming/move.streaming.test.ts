@@ -28,7 +28,6 @@ async function group(options = {}) {
 describeLines('2.12', '2.10')('a move from NATS Streaming to nats-server %s', (line) => {
   let cluster: Cluster;
   const { open, closePages, asApplication, delivered, streamInfo } = moving(
-    line,
     () => cluster,
     () => Promise.resolve(createCommands),
   );

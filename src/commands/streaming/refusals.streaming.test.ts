@@ -14,7 +14,6 @@ import { createCommands } from '../create-commands';
 const { path: binary } = await ensureStreamingServer();
 let cluster: Cluster;
 const { api, open, closePages, delivered, streamInfo } = moving(
-  newestLine,
   () => cluster,
   () => Promise.resolve(createCommands),
 );
@@ -39,6 +38,7 @@ it('a durable whose client is online calls the switch off, and is not disturbed'
   const app = await keepDurableOnline(old, { channel: 'orders', clientId: 'app', durable: 'd', acknowledges });
   const move = await open(signInTo(old));
   await move.copy();
+  await move.following();
   expect((await move.switchOver()).hindrances).toEqual([
     { kind: 'durableOnline', channel: 'orders', consumer: 'app_d' },
   ]);
@@ -106,6 +106,17 @@ it('nothing is planned with a wrong cluster id, a closed monitoring port, or two
   const split = await startStreamingGroup({ binary, size: 2, separateStores: true, routes: false });
   onTestFinished(() => split.dispose());
   await expect.poll(await refusal(split)).toEqual({ ok: false, error: { kind: 'notServed' } });
+});
+
+it('a byte limit for which JetStream has no room is dropped, and the report says so', async () => {
+  const move = await open(signInTo(await start({ storeLimits: { max_bytes: 1e12 } })));
+  await move.copy();
+  expect((await move.switchOver()).report?.channels).toMatchObject([{ messages: 30, isByteLimitDropped: true }]);
+  expect((await streamInfo('orders')).config).toMatchObject({
+    subjects: ['orders'],
+    max_bytes: -1,
+    max_msgs: 1_000_000,
+  });
 });
 
 it('a target below 2.10 is refused', async () => {

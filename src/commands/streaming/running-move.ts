@@ -9,6 +9,7 @@ import { switchOver } from './switch-over';
 
 /** Between rounds once the copy has caught up, or while nothing can be copied (ms). */
 const roundPause: DurationMs = 1000;
+const maxRoundPause: DurationMs = 5000;
 const sampleEvery: DurationMs = 500;
 
 /** One run of a move: rounds of copying, until it is paused or switched. */
@@ -72,7 +73,11 @@ export class RunningMove {
 
   async #round(): Promise<void> {
     const context = this.#context;
+    const { clock } = context.deps;
+    const startedAt = clock.now();
     await this.#lookAtChannels();
+    // A copy may follow for days, so listing many channels gets a tenth of the time at most.
+    const pause = Math.min(Math.max(roundPause, 10 * (clock.now() - startedAt)), maxRoundPause);
     const all = [...this.#moves.values()];
     const due = all.filter((move) => move.isDue(false));
     await inParallel(due, async (move) => {
@@ -82,7 +87,8 @@ export class RunningMove {
     if (all.every(({ step }) => step === 'switched')) this.#isSwitching = true;
     else if (all.every(({ isOver }) => isOver)) this.#end = 'failed';
     const isBusy = due.some((move) => move.trouble === null && !move.isFollowing);
-    if (!isBusy && !this.#isSwitching && this.#end === null) await rest(context, roundPause);
+    const until = isBusy || this.#end !== null ? 0 : clock.now() + pause;
+    while (clock.now() < until && !this.#isSwitching && !context.signal.aborted) await rest(context, 100);
   }
 
   /** One list for all channels, so that an idle one costs no request of its own. */

@@ -1,10 +1,11 @@
 import { consumerKey, consumerName } from '../../domain/base/ids';
+import type { ConfigText } from '../../domain/config/schema/compare-config';
 import { streamWithInFlight, switchedStream } from '../../domain/streaming/move/configs';
 import { isAtPosition, planConsumers } from '../../domain/streaming/move/durables';
 import type { ChannelPlan, MovedDurable, SwitchHindrance } from '../../domain/streaming/move/move';
 import { err, ok } from '../../lib/result';
 import type { ChannelMove } from './channel-move';
-import { targetSilent, type Attempt } from './context';
+import { isPassing, targetSilent, type Attempt } from './context';
 import { readPosition } from './durable-position';
 import { consumerMarks } from './make-plan';
 import { placeConsumer } from './place-consumer';
@@ -64,9 +65,13 @@ export async function openStream(move: ChannelMove, plan: ChannelPlan): Attempt 
   if (copy.value === null || proof === null) return err({ kind: 'differs' });
   const { lastSeq, messages } = copy.value.stream;
   if (lastSeq !== proof.lastSeq || messages < channel.value.messages) return err({ kind: 'differs' });
-  const config = switchedStream(plan, copy.value, {
+  const proven = {
     ...{ switchedAt: new Date(context.deps.clock.now()).toISOString(), firstSeq: proof.firstSeq, lastSeq },
     ...{ messages: proof.ofChannel.messages, channelDigest: proof.ofChannel.hex, streamDigest: proof.ofStream.hex },
-  });
-  return stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
+  };
+  const update = (config: ConfigText) => stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
+  const opened = await update(switchedStream(plan, copy.value, proven));
+  if (opened.ok || isPassing(opened.error) || plan.maxBytes === 0) return opened;
+  // Unlike NATS Streaming, JetStream reserves a byte limit. Lack of room must not leave a system half switched.
+  return update(switchedStream(plan, copy.value, { ...proven, isByteLimitDropped: true }));
 }

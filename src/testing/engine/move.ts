@@ -1,8 +1,9 @@
 import type { NatsConnection } from 'nats.ws';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { accountId, domainName } from '../../domain/base/ids';
 import type { MoveChoices, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
 import type { StreamingSignIn } from '../../domain/streaming/system/system';
@@ -17,12 +18,14 @@ function valueOf<Value>(answer: Result<Value, unknown>): Value {
 }
 
 /** Moves from NATS Streaming into the account `APP`, and checks the result with the client library. */
-export function moving(line: Line, cluster: () => Cluster, commands: NonNullable<EngineDeps['commands']>) {
-  const { api, connected, closePages } = operate(line, cluster, commands);
+export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps['commands']>) {
+  const { api, connected, closePages } = operate(newestLine, cluster, commands);
 
   async function open(signIn: StreamingSignIn, chosen: Partial<MoveChoices> = {}) {
     const { page } = await connected(() => true);
-    await clientPage(page, 'APP', cluster().logins.app);
+    // 2.9 does not tell a connection its account.
+    const hasAccount = isAtLeast(cluster().version, 2, 10);
+    await clientPage(page, 'APP', hasAccount ? cluster().logins.app : null);
     valueOf(await page.call('connectStreaming', signIn));
     const choices: MoveChoices = {
       ...{ system: signIn.name, account: accountId('APP'), domain: domainName('') },

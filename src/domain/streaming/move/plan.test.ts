@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import { streamName } from '../../base/ids';
+import { streamConfig } from '../../config/stream/fields';
+import { readStreamConfig } from '../../config/stream/wire';
+import { copyingStream, streamWithInFlight, switchedStream } from './configs';
+import { consumerStart, planConsumers, rangesText } from './durables';
+import { hindrancesBetween } from './hindrances';
+import { readStreamMark } from './marks';
+import { paceOf, withSample } from './pace';
+import { caveatsOf, copiesAmong, planChannels } from './plan';
+
+const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
+const channel = (name, more = {}) => ({
+  ...{ name, messages: 10, bytes: 100, firstSeq: 11, lastSeq: 20, subscriptions: [], monitor: 'http://a', limits },
+  ...more,
+});
+const subscription = (more = {}) => ({
+  ...{ clientId: 'app', durable: 'work', queue: null, isOffline: true, isStalled: false },
+  ...{ maxInFlight: 10, ackWait: 30_000, lastSent: 15, pending: 0, ...more },
+});
+const stream = (config, more = {}) => ({
+  ...{ name: streamName(config.name), config: streamConfig(config) },
+  ...{ firstSeq: 11, lastSeq: 15, messages: 5, bytes: 900, ...more },
+});
+const plan = (channels, streams = [], choices = {}) =>
+  planChannels({ prefix: '', skipped: [], ...choices }, 'old', channels, streams);
+const created = (text, more) => stream(readStreamConfig(JSON.parse(text)).config, more);
+const copyOf = (one, more) =>
+  created(copyingStream(plan([one])[0], { clusterId: 'old', replicas: 3, needsMaxBytes: false }), more);
+const marked = (copy) => [...copiesAmong([copy], 'old').values()][0];
+const proof = { switchedAt: 'then', firstSeq: 11, lastSeq: 20, messages: 10, channelDigest: 'd', streamDigest: 'd' };
+
+describe('the plan of a move', () => {
+  it('gives every channel a stream name of its own', () => {
+    const names = ['a.b', 'a_b', 'Log', 'log', 'orders.eu', 'x'.repeat(300), 'größe/1'];
+    const streams = plan(
+      names.map((name) => channel(name)),
+      [],
+      { prefix: 'P-' },
+    ).map((one) => one.stream);
+    expect(new Set(streams.map((name) => name.toLowerCase())).size).toBe(names.length);
+    expect(streams).toEqual(expect.arrayContaining(['P-orders_eu', 'P-gr__e_1']));
+    for (const name of streams) expect(name).toMatch(/^[\w-]{1,130}$/);
+  });
+
+  it('finds a begun copy under any prefix, and takes no other cluster’s for its own', () => {
+    const copy = copyOf(channel('a'));
+    expect(plan([channel('a')], [copy], { prefix: 'P' })).toMatchObject([
+      { stream: 'a', progress: { kind: 'begun', through: 15 }, obstacle: null },
+    ]);
+    expect(planChannels({ prefix: '', skipped: [] }, 'other', [channel('a')], [copy])).toMatchObject([
+      { obstacle: { kind: 'streamExists' } },
+    ]);
+  });
+
+  it.each([
+    ['subjectTaken', [channel('a.b')], [stream({ name: 'S', subjects: ['a.*'] })]],
+    ['subjectTaken', [channel('a')], [stream({ name: 'S', subjects: ['conclave.>'] })]],
+    ['servedTwice', [channel('a'), channel('a', { monitor: 'http://b' })], []],
+    ['streamAhead', [channel('a')], [copyOf(channel('a'), { lastSeq: 21 })]],
+    ['badSubject', [channel('$SYS.x')], []],
+    ['badSubject', [channel('a.$1')], []],
+    ['badSubject', [channel('a.{{wildcard(1)}}')], []],
+  ])('names the obstacle %s', (kind, channels, streams) => {
+    expect(plan(channels, streams)).toMatchObject([{ obstacle: { kind } }]);
+  });
+
+  it('leaves a stream alone whose proof is unreadable', () => {
+    const { metadata } = copyOf(channel('a')).config;
+    expect(readStreamMark({ ...metadata, 'conclave.streaming.proof': '{' })).toBeNull();
+  });
+
+  it('counts what does not map only among the channels that move', () => {
+    const subscriptions = [subscription({ durable: null }), subscription({ queue: 'q', pending: 2 })];
+    const channels = ['a', 'b'].map((name) => channel(name, { subscriptions, limits: { ...limits, maxAge: 1 } }));
+    expect(caveatsOf(plan(channels, [], { skipped: ['b'] }), channels).filter((one) => 'count' in one)).toEqual(
+      ['maxAge', 'notDurable', 'redeliveries', 'queueLimit'].map((kind) => ({ kind, count: 1 })),
+    );
+  });
+});
+
+describe('a stream', () => {
+  const limited = channel('a', { limits: { ...limits, maxMessages: 3, maxBytes: 10, maxAge: 5000 } });
+
+  it('has no limit and hears no application until the switch', () => {
+    expect(copyOf(limited).config).toMatchObject({
+      ...{ subjects: ['conclave.copy.a', 'conclave.gap.a'], firstSeq: 11 },
+      ...{ maxMsgs: 'unlimited', maxBytes: 'unlimited', maxAge: 0 },
+    });
+  });
+
+  it('then gets limits that remove nothing, and shows what the channel receives later', () => {
+    const copy = copyOf(limited, { messages: 10, bytes: 9000 });
+    const switched = created(switchedStream(plan([limited])[0], marked(copy), proof));
+    expect(switched.config).toMatchObject({
+      subjects: ['a'],
+      subjectTransform: null,
+      maxMsgs: 10,
+      maxBytes: 9000,
+      maxAge: 5e9,
+    });
+    expect(plan([{ ...limited, lastSeq: 23 }], [switched])[0].progress).toEqual({
+      kind: 'switched',
+      through: 20,
+      late: 3,
+    });
+  });
+
+  it('remembers the limit of a queue group whose members have left', () => {
+    const members = ['a', 'b'].map((clientId) => subscription({ clientId, queue: 'q', isOffline: false }));
+    const copy = copyOf(channel('a', { subscriptions: members }));
+    const [later] = plan([channel('a', { subscriptions: [subscription({ queue: 'q', maxInFlight: 1 })] })], [copy]);
+    expect(later.consumers).toMatchObject([{ consumer: 'q_work', clientId: null, maxAckPending: 20, isOnline: false }]);
+    expect(streamWithInFlight(later, marked(copy))).toBeNull();
+  });
+});
+
+describe('a durable', () => {
+  it('keeps a consumer of its own beside one with a similar name', () => {
+    const alike = [subscription({ clientId: 'a_b', durable: 'c' }), subscription({ clientId: 'a', durable: 'b_c' })];
+    expect(new Set(planConsumers(alike, new Map()).map(({ consumer }) => consumer)).size).toBe(2);
+  });
+
+  it.each([
+    [107, [3, 50, 106, 107], { start: 3, lastAcknowledged: 105 }],
+    [107, [106, 107], { start: 106, lastAcknowledged: 105 }],
+    [0, [], { start: 1, lastAcknowledged: 0 }],
+  ])('sent %i with %j open starts its consumer at the first open message', (lastSent, unacknowledged, expected) => {
+    expect(consumerStart({ lastSent, unacknowledged })).toEqual(expected);
+  });
+
+  it('lists its open messages in at most 50 ranges', () => {
+    expect(rangesText([3, 5, 6, 7])).toBe('3, 5-7');
+    expect(rangesText(Array.from({ length: 60 }, (_, index) => index * 2))).toMatch(/, 98, …$/);
+  });
+});
+
+it('a switch is hindered by a new message, a new channel, and a durable that is online or has moved on', () => {
+  const whole = (...channels) => ({ channels: plan(channels) });
+  const withDurable = (more) => whole(channel('a', { subscriptions: [subscription(more)] }));
+  const kinds = (now, moved = null) => hindrancesBetween(withDurable(), now, moved).map(({ kind }) => kind);
+  const moved = new Map([['a', [{ consumer: 'app_work', lastSent: 15, pending: 0 }]]]);
+  expect(kinds(withDurable(), moved)).toEqual([]);
+  expect(kinds(whole(channel('a', { lastSeq: 21 }), channel('b')))).toEqual(['stillPublishing', 'stillPublishing']);
+  expect(kinds(withDurable({ isOffline: false }))).toEqual(['durableOnline']);
+  expect(kinds(withDurable({ lastSent: 16 }), moved)).toEqual(['durableOnline']);
+});
+
+it('the time left allows for publishers, and is unknown while they are faster', () => {
+  const pace = (...samples) => paceOf(samples.reduce(withSample, []));
+  const start = { at: 20_000, copied: 0, left: 9000 };
+  expect(pace(start)).toEqual({ rate: null, timeLeft: null });
+  expect(pace({ ...start, at: 0 }, start, { at: 22_000, copied: 4000, left: 6000 })).toEqual({
+    rate: 2000,
+    timeLeft: 4000,
+  });
+  expect(pace(start, { at: 22_000, copied: 4000, left: 9500 })).toEqual({ rate: 2000, timeLeft: null });
+});
