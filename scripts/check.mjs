@@ -91,7 +91,7 @@ const parts = [checks[process.argv[2] ?? ''] ?? []].flat();
 if (parts.length === 0) throw new Error(`which check? ${Object.keys(checks).join(', ')}`);
 await ensureDependencies();
 if (parts.some(({ kind }) => kind === 'streaming')) {
-  await ensureStreamingServer(console.log).catch((error) => {
+  await ensureStreamingServer({ say: console.log }).catch((error) => {
     console.error(error instanceof Error ? error.message : String(error));
     process.exit(1);
   });

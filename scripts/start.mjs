@@ -129,7 +129,7 @@ function discard(folder) {
 function streamingServerStep() {
   return step(
     'nats-streaming-server',
-    () => ensureStreamingServer((line) => process.stdout.write(`${line}; `)),
+    () => ensureStreamingServer({ say: (line) => process.stdout.write(`${line}; `) }),
     ({ version }) => version,
   );
 }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { keepDurableOnline, readChannel, startPublisher } from '../../scripts/streaming/client.mjs';
 import { ensureStreamingServer } from '../../scripts/streaming/ensure.mjs';
@@ -8,6 +7,7 @@ import { goTo } from '../support/console';
 import { openStreamingConsole, startMoveTarget, type ConsoleMode } from '../support/streaming';
 import { expect, test } from '../support/test';
 import type { World } from '../support/world';
+import { download, patient, press, switchOver } from './streaming/move-tab';
 import { channels, durablesOf, fill } from './streaming/old-system';
 import { expectMoved, lastSequences } from './streaming/verify';
 
@@ -15,7 +15,6 @@ const total = Number(process.env['CONCLAVE_MOVED_MESSAGES'] ?? 100_000);
 const durables = durablesOf(total / channels.length);
 /** JetStream reserves each stream's byte limit, and has no room for ten times the default. */
 const storeLimits = { max_bytes: 32_000_000 };
-const patient = { timeout: 300_000 };
 
 let world: World;
 let old: StreamingServers;
@@ -88,15 +87,9 @@ async function openMove(page: Page, mode: ConsoleMode) {
   await goTo(page, 'streaming?system=old&tab=move');
 }
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click(patient);
 const check = (page: Page, id: string) => page.locator(`[data-testid=move-check][data-check=${id}]`);
 const figure = async (page: Page, name: string) =>
   Number(await page.getByTestId('move-copy').getAttribute(`data-${name}`, patient));
-
-async function switchOver(page: Page) {
-  await press(page, 'Switch to JetStream…');
-  await press(page, 'Switch 10 channels');
-}
 
 /** Waits until the copy is caught up and verified, and says how fast that went. */
 async function followCopy(page: Page): Promise<string> {
@@ -113,19 +106,12 @@ async function followCopy(page: Page): Promise<string> {
   return `after reopening, ${copied} messages copied and all verified in ${seconds.toFixed(1)} s: ${rates}`;
 }
 
-async function download(page: Page, name: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
-  return readFileSync(await file.path(), 'utf8');
-}
-
 /** Checks a step's accessibility, and that it fits a phone. */
 async function review(page: Page, step: string) {
   const size = page.viewportSize()!;
   await page.mouse.move(0, 0);
   await expectCleanInBothThemes(page, step);
-  /*SHOT*/ await page.setViewportSize({ width: 1400, height: 1700 }); await page.waitForTimeout(700); await page.screenshot({ path: `/tmp/shots/move-${step}-dark.png` }); await page.emulateMedia({ colorScheme: 'light' });
   await page.setViewportSize({ width: 390, height: 1700 });
   await expect.poll(() => page.getByTestId('move').evaluate((tab) => tab.scrollWidth - tab.clientWidth)).toBe(0);
-  /*SHOT*/ await page.waitForTimeout(700); await page.screenshot({ path: `/tmp/shots/move-${step}-phone.png` });
   await page.setViewportSize(size);
 }

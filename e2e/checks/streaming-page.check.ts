@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
-import { keepDurableOnline, leaveDurable, publishMany } from '../../scripts/streaming/client.mjs';
+import { keepDurableOnline } from '../../scripts/streaming/client.mjs';
+import { leaveDurable, publishMany } from '../../scripts/streaming/fill.mjs';
 import { ensureStreamingServer } from '../../scripts/streaming/ensure.mjs';
 import {
   startStreamingGroup,

@@ -9,7 +9,7 @@
  * @property {string} [publisher] its client ID
  */
 
-/** @typedef {import('../streaming/client.mjs').DurableName} DurableName */
+/** @typedef {import('../streaming/fill.mjs').DurableName} DurableName */
 
 /**
  * @typedef {object} DemoSystem

@@ -2,7 +2,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { endLeftOvers } from '../cluster/guardian.mjs';
 import { within } from '../cluster/wait.mjs';
-import { leaveDurable, publishMany } from '../streaming/client.mjs';
+import { leaveDurable, publishMany } from '../streaming/fill.mjs';
 import { startStreamingGroup, startStreamingPartitions } from '../streaming/system.mjs';
 import { alignColumns } from './control.mjs';
 import { startStreamingApps } from './streaming-apps.mjs';

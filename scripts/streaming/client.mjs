@@ -1,14 +1,12 @@
 // @ts-check
-/** What applications do to a NATS Streaming system, through the official client. */
+/** The applications of a NATS Streaming system in tests, on the official client. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { waitFor } from '../cluster/wait.mjs';
 import { closeClient, connectClient, publishOne, subscribe, withClient } from './connection.mjs';
 
 /** @typedef {import('./connection.mjs').Reachable} Reachable */
+/** @typedef {import('./fill.mjs').DurableName} DurableName */
 /** @typedef {{ sequence: number, data: Buffer, redelivered: boolean }} ReceivedMessage */
-/** @typedef {{ channel: string, clientId: string, durable: string, queue?: string, ackWaitSeconds?: number }} DurableName */
-
-const maxUnconfirmed = 500;
 
 /** @param {import('node-nats-streaming').Message} message @returns {ReceivedMessage} */
 const received = (message) => ({
@@ -16,23 +14,6 @@ const received = (message) => ({
   data: message.getRawData(),
   redelivered: message.isRedelivered(),
 });
-
-/**
- * Publishes in order, many at a time, and waits until all are stored.
- * @param {Reachable} system
- * @param {string} channel
- * @param {number} count
- * @param {(number: number) => string | Uint8Array} [dataOf] `number` counts from 1; defaults to `<channel> <number>`
- */
-export function publishMany(system, channel, count, dataOf = (number) => `${channel} ${number}`) {
-  return withClient(system, undefined, async (client) => {
-    let sent = 0;
-    const lane = async () => {
-      while (sent < count) await publishOne(client, channel, dataOf((sent += 1)));
-    };
-    await Promise.all(Array.from({ length: maxUnconfirmed }, lane));
-  });
-}
 
 /**
  * Publishes to the channels in turn until it is stopped, also across a failover. No message is sent twice: one without
@@ -69,40 +50,6 @@ export async function startPublisher(system, options) {
       await publishing;
     },
   };
-}
-
-/**
- * Leaves a new durable, or with `queue` a durable queue group, offline at an exact position. Its `max_inflight` is the
- * number of unacknowledged messages, or 1.
- *
- * A server sends as long as a subscription has room. So without unacknowledged messages, `lastSent` must be the
- * channel's last sequence: publish the rest afterwards.
- * @param {Reachable} system
- * @param {DurableName & { lastSent: number, unacknowledged?: readonly number[] }} position
- */
-export async function leaveDurable(system, { lastSent, unacknowledged = [], clientId, ...name }) {
-  const held = new Set([...unacknowledged, lastSent]);
-  let highest = 0;
-  /**
-   * @param {number} maxInFlight
-   * @param {ReadonlySet<number>} kept
-   */
-  const visit = (maxInFlight, kept) =>
-    withClient(system, clientId, async (client) => {
-      let hasArrived = false;
-      await subscribe(client, { ...name, from: Math.min(...held), maxInFlight }, (message) => {
-        const sequence = message.getSequence();
-        highest = Math.max(highest, sequence);
-        if (sequence <= lastSent && !kept.has(sequence)) message.ack();
-        hasArrived ||= sequence === lastSent;
-      });
-      await waitFor(() => hasArrived, { what: `${name.durable} has received ${lastSent}`, intervalMs: 5 });
-    });
-  // The held messages fill the window, so the server stops at `lastSent`.
-  await visit(held.size, held);
-  // In a window that is smaller by one, acknowledging `lastSent` makes no room.
-  if (!unacknowledged.includes(lastSent)) await visit(Math.max(unacknowledged.length, 1), new Set(unacknowledged));
-  if (highest > lastSent) throw new Error(`${name.durable} was sent ${highest}, which is beyond ${lastSent}`);
 }
 
 /**

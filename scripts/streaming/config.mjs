@@ -13,6 +13,7 @@
 /**
  * @typedef {object} StreamingOptions
  * @property {string} binary path of nats-streaming-server
+ * @property {boolean} [isEarly] for releases such as 0.16, without server names, accounts or a WebSocket listener
  * @property {string} [clusterId] defaults to `test-cluster`
  * @property {StoreLimits} [storeLimits] defaults to the server's own
  * @property {string} [streamingConfig] lines added to the `streaming` block, such as `file { slice_max_msgs: 100 }`
@@ -48,13 +49,15 @@ export function streamingConfig(server, config) {
   const { natsUrl, storeLimits = {}, streamingConfig: lines = '', extraConfig = '' } = options;
   const { group, patterns, store } = server.role;
   const channels = patterns && Object.fromEntries(patterns.map((one) => [one, storeLimits.channels?.[one] ?? {}]));
+  // An early streaming server signs in as the only user of its NATS server.
+  const signIn = options.isEarly ? '' : `username: streaming, password: ${quote(passwords.streaming)}`;
   return `http: "127.0.0.1:${server.ports.monitor}"
 ${natsUrl === undefined ? embedded(server, config) : ''}
 streaming {
   id: ${quote(clusterId)}
   store: file
   dir: ${quote(store)}
-  ${natsUrl === undefined ? `username: streaming, password: ${quote(passwords.streaming)}` : `nats_server: ${quote(natsUrl)}`}
+  ${natsUrl === undefined ? signIn : `nats_server: ${quote(natsUrl)}`}
   ${group === undefined ? '' : `ft_group_name: ${quote(group)}`}
   partitioning: ${patterns !== undefined}
   store_limits: ${JSON.stringify({ ...storeLimits, ...(channels && { channels }) }, null, 2)}
@@ -73,14 +76,15 @@ function embedded({ name, ports }, { options, clusterId, servers, passwords }) {
   allowed_origins: ${quote(options.allowedOrigins ?? [])}
 }`;
   const cluster = `cluster {
-  name: ${quote(clusterId)}
+  ${options.isEarly ? '' : `name: ${quote(clusterId)}`}
   listen: "127.0.0.1:${ports.route}"
   routes: ${quote(servers.map((other) => `nats://127.0.0.1:${other.ports.route}`))}
 }`;
+  const listeners = `listen: "127.0.0.1:${ports.client}"\n${options.routes === false ? '' : cluster}`;
+  if (options.isEarly) return `${listeners}\nauthorization { user: console, password: ${quote(passwords.console)} }`;
   return `server_name: ${quote(name)}
-listen: "127.0.0.1:${ports.client}"
+${listeners}
 ${options.websocket === false ? '' : websocket}
-${options.routes === false ? '' : cluster}
 accounts {
   STAN { users: ${quote(users)} }
   SYS {}

@@ -2,17 +2,19 @@
 import { buildWithGo } from '../setup/go.mjs';
 import { cacheDirectory, run } from '../setup/run.mjs';
 
-/** The last release. */
-const release = { module: 'github.com/nats-io/nats-streaming-server', version: '0.25.6', go: '1.20' };
+const lastVersion = '0.25.6';
 
 /**
  * Finds nats-streaming-server in `NATS_STREAMING_SERVER` or in the project's cache, or builds it with Go from its
  * published module.
- * @param {(line: string) => void} [say] told when a build begins
+ * @param {object} [options]
+ * @param {string | undefined} [options.version] of an older release, which `NATS_STREAMING_SERVER` does not replace
+ * @param {(line: string) => void} [options.say] told when a build begins
  * @returns {Promise<{ path: string, version: string }>} rejects with installation instructions
  */
-export async function ensureStreamingServer(say) {
-  const asked = process.env['NATS_STREAMING_SERVER'];
+export async function ensureStreamingServer({ version: older, say } = {}) {
+  const release = { module: 'github.com/nats-io/nats-streaming-server', version: older ?? lastVersion, go: '1.20' };
+  const asked = older === undefined ? process.env['NATS_STREAMING_SERVER'] : undefined;
   const path = asked ?? `${cacheDirectory}/nats-streaming-server/${release.version}/nats-streaming-server`;
   const version = await versionOf(path);
   if (version !== undefined) return { path, version };

@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { readProcess } from '../cluster/process.mjs';
-import { keepDurableOnline, leaveDurable, publishMany, readChannel, startPublisher } from './client.mjs';
+import { keepDurableOnline, readChannel, startPublisher } from './client.mjs';
+import { leaveDurable, publishMany } from './fill.mjs';
 import { ensureStreamingServer } from './ensure.mjs';
 import { startStreamingGroup, startStreamingPartitions } from './system.mjs';
 

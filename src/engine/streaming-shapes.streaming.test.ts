@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { startCluster } from '../../scripts/cluster/cluster.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { leaveDurable, publishMany } from '../../scripts/streaming/client.mjs';
+import { leaveDurable, publishMany } from '../../scripts/streaming/fill.mjs';
 import { ensureStreamingServer } from '../../scripts/streaming/ensure.mjs';
 import { startStreamingGroup, startStreamingPartitions } from '../../scripts/streaming/system.mjs';
 import { startTestPage } from '../testing/engine/test-page';

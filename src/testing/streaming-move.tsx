@@ -56,6 +56,8 @@ export const listed = (name: string, rest: Partial<StreamingChannel> = {}): Stre
 /** What the fake engine responds with. A test changes it, and then calls `poll`. */
 export interface FakeMove {
   home: 'worker' | 'service';
+  /** Of the cluster's server. */
+  version: string;
   isConnected: boolean;
   isReachable: boolean;
   channels: readonly ChannelPlan[];
@@ -73,7 +75,8 @@ function engineOf(fake: FakeMove): EngineClient {
     metas: [{ domain: '', peers: [1, 2, 3] }],
     accounts: [{ id: 'APP', name: 'APP' }],
   };
-  const listing = { rows: [cluster], loaded: true };
+  const server = { name: 'n2', domain: '', version: fake.version, presence: { kind: 'answering' } };
+  const listings = { cluster: { rows: [cluster], loaded: true }, servers: { rows: [server], loaded: true } };
   const plan = (made: MoveChoices): MovePlan => ({
     ...{ choices: made, clusterId: 'stan', madeAt: localMs(0), caveats: [{ kind: 'maxAge', count: 2 }] },
     channels: fake.channels.map((one) => ({ ...one, isSkipped: made.skipped.includes(one.channel) })),
@@ -97,7 +100,7 @@ function engineOf(fake: FakeMove): EngineClient {
     state: createStore(() => ({ health: 'answering', status: null, person: null })),
     visible: () => undefined,
     subscribe: () => () => undefined,
-    rows: () => ({ listing: { getState: () => listing } }),
+    rows: (topic: keyof typeof listings) => ({ listing: { getState: () => listings[topic] } }),
     request: (name: string, args: never) =>
       Promise.resolve(fake.isReachable ? ok(ops[name]?.(args)) : err({ code: 'notAvailable' })),
   } as unknown as EngineClient;
@@ -107,7 +110,7 @@ function engineOf(fake: FakeMove): EngineClient {
 export async function openMove(given: Partial<FakeMove> = {}) {
   const fake: FakeMove = {
     ...{ home: 'service', isConnected: true, isReachable: true, channels: [planned('orders'), planned('audit')] },
-    ...{ report: null, planRefusal: null, refusal: null, run: null, requests: [], ...given },
+    ...{ version: '2.10.0', report: null, planRefusal: null, refusal: null, run: null, requests: [], ...given },
   };
   const client = engineOf(fake);
   const list = createStore<ChannelList | null>(() => null);

@@ -1,4 +1,4 @@
-import { leaveDurable, publishMany } from '../../../scripts/streaming/client.mjs';
+import { leaveDurable, publishMany } from '../../../scripts/streaming/fill.mjs';
 import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
 
 export const channels = Array.from({ length: 10 }, (_, index) => `orders.r${index}`);

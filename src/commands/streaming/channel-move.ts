@@ -1,11 +1,12 @@
 import { copyingStream } from '../../domain/streaming/move/configs';
+import { isPassing } from '../../domain/streaming/move/hindrances';
 import { readStreamMark } from '../../domain/streaming/move/marks';
 import type { ChannelPlan, ChannelProgress, MoveTrouble } from '../../domain/streaming/move/move';
 import type { ChannelCopy } from '../../domain/streaming/move/plan';
 import type { ChannelReport } from '../../domain/streaming/system/channel';
 import { err, ok } from '../../lib/result';
 import { ChannelSource } from './channel-source';
-import { isPassing, targetSilent, type Attempt, type MoveContext } from './context';
+import { targetSilent, type Attempt, type MoveContext } from './context';
 import { copyRange, purgePlaceholders, trim, type CopyCounts, type CopyEnds } from './copy-range';
 import { emptyProof, extendProof, type Proof } from './proof';
 import { StreamApi } from './target-stream';

@@ -20,11 +20,6 @@ export type Attempt<Value = null> = Promise<Result<Value, MoveTrouble>>;
 export const sourceSilent: MoveTrouble = { kind: 'sourceSilent', detail: null };
 export const targetSilent: MoveTrouble = { kind: 'targetSilent' };
 
-/** Whether trying again can help. A standby that is taking over may not list a channel yet. */
-export function isPassing({ kind }: MoveTrouble): boolean {
-  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'targetSilent' || kind === 'channelGone';
-}
-
 /** Resolves after this long (ms), or when the move is paused. */
 export function rest({ deps, signal }: Pick<MoveContext, 'deps' | 'signal'>, ms: number): Promise<void> {
   return new Promise((resolve) => {

@@ -1,10 +1,10 @@
 import type { StreamingSource } from '../../collect/streaming-source';
 import { streamKey, streamName } from '../../domain/base/ids';
-import { compareVersions, parseVersion, type Version } from '../../domain/base/version';
 import { readConsumerMark, type ConsumerMark } from '../../domain/streaming/move/marks';
 import type { MoveChoices, MovedChannel, MovePlan, MoveRefusal, MoveReport } from '../../domain/streaming/move/move';
 import { isPrefix } from '../../domain/streaming/move/names';
 import { caveatsOf, copiesAmong, planChannels, type ChannelCopy } from '../../domain/streaming/move/plan';
+import { versionRefusal } from '../../domain/streaming/move/target-version';
 import { err, ok, type Result } from '../../lib/result';
 import { targetStreamPage } from '../../wire/ops/account';
 import { pages, streamConsumers } from '../account/account';
@@ -13,8 +13,6 @@ import type { PipelineDeps } from '../deps';
 
 type Planning<Value> = Promise<Result<Value, MoveRefusal>>;
 
-/** `first_seq`, metadata and subject transforms. */
-const moveSince: Version = { major: 2, minor: 10, patch: 0, pre: '' };
 const partialList: MoveRefusal = { kind: 'target', failure: { kind: 'silent' } };
 
 /** Reads both sides now, and changes nothing. */
@@ -41,12 +39,8 @@ export async function makePlan(deps: PipelineDeps, source: StreamingSource, choi
 
 function targetRefusal(deps: PipelineDeps, { account, domain, prefix }: MoveChoices): MoveRefusal | null {
   if (!isPrefix(prefix)) return { kind: 'badPrefix' };
-  for (const server of deps.model()?.servers.values() ?? []) {
-    const version = parseVersion(server.version ?? '');
-    const isTarget = server.presence.kind === 'answering' && server.domain === domain;
-    if (isTarget && version !== null && compareVersions(version, moveSince) < 0)
-      return { kind: 'targetTooOld', server: server.name, version: server.version ?? '' };
-  }
+  const tooOld = versionRefusal(deps.model()?.servers.values() ?? [], domain);
+  if (tooOld !== null) return tooOld;
   const own = ownConnection(deps, account);
   return own.ok ? null : { kind: 'target', failure: own.error };
 }

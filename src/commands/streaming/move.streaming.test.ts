@@ -4,13 +4,8 @@ import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vite
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import {
-  keepDurableOnline,
-  leaveDurable,
-  publishMany,
-  readChannel,
-  startPublisher,
-} from '../../../scripts/streaming/client.mjs';
+import { keepDurableOnline, readChannel, startPublisher } from '../../../scripts/streaming/client.mjs';
+import { leaveDurable, publishMany } from '../../../scripts/streaming/fill.mjs';
 import { ensureStreamingServer } from '../../../scripts/streaming/ensure.mjs';
 import { startStreamingGroup, startStreamingPartitions } from '../../../scripts/streaming/system.mjs';
 import { moving, range, sequencesOf } from '../../testing/engine/move';
@@ -192,7 +187,11 @@ describeLines('2.12', '2.10')('a move from NATS Streaming to nats-server %s', (l
   });
 
   it('moves the channels of several partitions, except one that two of them have', async () => {
-    const old = await startStreamingPartitions({ binary, partitions: { left: ['a.*.c'], right: ['a.b.*'] } });
+    const old = await startStreamingPartitions({
+      binary,
+      clusterId: 'divided',
+      partitions: { left: ['a.*.c'], right: ['a.b.*'] },
+    });
     onTestFinished(() => old.dispose());
     for (const channel of ['a.x.c', 'a.b.x', 'a.b.c']) await publishMany(old, channel, 20);
     await leaveDurable(old, { channel: 'a.b.x', clientId: 'app', durable: 'd', lastSent: 9, unacknowledged: [4] });

@@ -4,7 +4,8 @@ import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs
 import { choosePort } from '../../../scripts/cluster/ports.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine, type Line } from '../../../scripts/nats-server/lines.mjs';
-import { keepDurableOnline, publishMany } from '../../../scripts/streaming/client.mjs';
+import { keepDurableOnline } from '../../../scripts/streaming/client.mjs';
+import { publishMany } from '../../../scripts/streaming/fill.mjs';
 import { ensureStreamingServer } from '../../../scripts/streaming/ensure.mjs';
 import { startStreamingGroup } from '../../../scripts/streaming/system.mjs';
 import { moving, range, sequencesOf } from '../../testing/engine/move';
@@ -122,6 +123,6 @@ it('a byte limit for which JetStream has no room is dropped, and the report says
 it('a target below 2.10 is refused', async () => {
   const move = await open(signInTo(await start({ line: '2.9' })));
   expect(await move.tryPlan()).toMatchObject({
-    error: { kind: 'targetTooOld', version: expect.stringMatching(/^2\.9\./) },
+    error: { kind: 'targetTooOld', version: cluster.version },
   });
 });

@@ -47,10 +47,11 @@ export async function withWriter<Value>(
     failed: (error) => fail(targetTrouble(failureOf(error))),
     message: (payload) => {
       const ack = pubAckReply.read(payload);
-      if (!ack.ok) return fail(targetTrouble(refusalOf(ack.error)));
-      state.stored = Number(ack.value.sequence);
-      listener.stored(state.stored);
-      return drained.put(null);
+      if (ack.ok) {
+        state.stored = Number(ack.value.sequence);
+        listener.stored(state.stored);
+        drained.put(null);
+      } else fail(targetTrouble(refusalOf(ack.error)));
     },
   });
   if (!opened.ok) return err(targetSilent);

@@ -62,8 +62,9 @@ export async function withSubscription<Value>(
     const wish = subscriptionRequest(clientId, deliveries.value.inbox, options);
     const subscribed = await ask(client.value.subscribeTo, wish, subscriptionResponse);
     const ackInbox = subjectOf(subscribed.ok ? subscribed.value.ackInbox : '');
-    const acknowledge = (sequence: number) =>
-      void (ackInbox && deliveries.value.publish(ackInbox, acknowledgement(options.channel, sequence)));
+    const acknowledge = (sequence: number) => {
+      if (ackInbox !== null) deliveries.value.publish(ackInbox, acknowledgement(options.channel, sequence));
+    };
     if (context.signal.aborted) abort();
     const result = subscribed.ok ? await read({ messages, acknowledge }) : subscribed;
     await ask(client.value.closeTo, closeRequest(clientId), () => ({ error: '' }));

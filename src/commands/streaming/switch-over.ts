@@ -1,9 +1,9 @@
 import type { DurationMs } from '../../domain/base/time';
-import { hindrancesBetween, unswitched } from '../../domain/streaming/move/hindrances';
+import { hindrancesBetween, isPassing, unswitched } from '../../domain/streaming/move/hindrances';
 import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '../../domain/streaming/move/move';
 import { err, ok, type Result } from '../../lib/result';
 import type { ChannelMove } from './channel-move';
-import { inParallel, isPassing, rest, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
+import { inParallel, rest, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
 import { makePlan } from './make-plan';
 import { moveDurables, openStream } from './switch-channel';
 

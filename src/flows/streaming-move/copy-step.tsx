@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { isPassing } from '../../domain/streaming/move/hindrances';
 import type { ChannelProgress, MoveRun } from '../../domain/streaming/move/move';
 import { isMoving } from '../../state/use-move';
 import { Bar } from '../../ui/bar';
@@ -17,7 +18,7 @@ import { GuardedButton } from '../guard/guarded-button';
 import { nameList } from '../name-list';
 import { sumOf } from './columns';
 import { ChannelNotices, FailureNotice, maxNamesShown } from './move-notices';
-import { describeTrouble, isPassing } from './move-text';
+import { describeTrouble } from './move-text';
 import { ProgressTable } from './progress-table';
 import { useMoveRequest } from './use-move-request';
 

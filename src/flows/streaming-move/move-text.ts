@@ -29,12 +29,9 @@ export function describeObstacle(t: Translate, obstacle: ChannelObstacle): strin
 }
 
 export function describeCaveat(t: Translate, caveat: MoveCaveat): string {
+  if (caveat.kind === 'byteLimits')
+    return t('streaming-move:caveat.byteLimits', { count: caveat.count, bytes: formatBytes(caveat.bytes) });
   return t(`streaming-move:caveat.${caveat.kind}`, 'count' in caveat ? { count: caveat.count } : {});
-}
-
-/** Whether the engine keeps trying. Any other trouble ends the channel's copy. */
-export function isPassing({ kind }: MoveTrouble): boolean {
-  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'targetSilent' || kind === 'channelGone';
 }
 
 export function describeTrouble(t: Translate, trouble: MoveTrouble): string {

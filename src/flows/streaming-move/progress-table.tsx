@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { isPassing } from '../../domain/streaming/move/hindrances';
 import type { ChannelProgress } from '../../domain/streaming/move/move';
 import type { Column } from '../../ui/data-table/column';
 import type { Tone } from '../../ui/tone';
@@ -6,7 +7,6 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { figureColumn } from '../../widgets/figure-column';
 import { Status } from '../../widgets/status';
 import { channelColumns, channelKey, channelText, sequenceColumn } from './columns';
-import { isPassing } from './move-text';
 import { TablePanel } from './table-panel';
 
 export function ProgressTable({ channels }: { readonly channels: readonly ChannelProgress[] }) {

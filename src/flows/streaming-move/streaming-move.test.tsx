@@ -80,12 +80,19 @@ describe('the plan', () => {
   });
 
   it('says why there is no plan, and why a copy has not started', async () => {
-    const { fake, poll } = await openMove({ planRefusal: { kind: 'targetTooOld', server: 'n2', version: '2.9.25' } });
-    expect(await textOf('move-refusal')).toContain('Server n2 runs 2.9.25');
+    const { fake, poll } = await openMove({ planRefusal: { kind: 'noChannelList' } });
+    expect(await textOf('move-refusal')).toContain('The channels cannot be listed in full');
     Object.assign(fake, { planRefusal: null, refusal: { kind: 'notServed' } });
     await poll();
     await press('Copy 2 channels');
     expect(await textOf('move-refusal')).toMatch(/has not started.*No NATS Streaming server is serving/);
+  });
+
+  it('refuses a cluster below 2.10 without asking for an account', async () => {
+    await openMove({ version: '2.9.25', isConnected: false });
+    await userEvent.selectOptions(screen.getByLabelText('Account'), 'APP');
+    expect(await textOf('move-refusal')).toContain('Server n2 runs 2.9.25');
+    expect(screen.queryByTestId('needs-connection')).toBeNull();
   });
 
   it('waits for the move of another system', async () => {

@@ -1,10 +1,12 @@
 import { useState } from 'react';
 import type { MoveRun } from '../../domain/streaming/move/move';
+import { versionRefusal } from '../../domain/streaming/move/target-version';
 import type { StreamingSystem } from '../../domain/streaming/system/system';
 import type { ClusterRow } from '../../engine/protocol';
+import { err } from '../../lib/result';
 import { useOwnConnection } from '../../state/use-access';
 import { isMoving, useMovePlan, useMoveRun } from '../../state/use-move';
-import { useCluster, useStoreKey } from '../../state/use-rows';
+import { useCluster, useServers, useStoreKey } from '../../state/use-rows';
 import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -62,7 +64,9 @@ function Move({ place, cluster, system, latest }: MoveProps) {
   const planned = useThrottled(choices, replanAfter);
   const isPlanned = own === 'live' && planned.account === choices.account && (shown === null || shown.report !== null);
   const { answer, isCurrent } = useMovePlan(isPlanned ? planned : null);
-  const plan = { answer, isCurrent: isCurrent && planned === choices };
+  // Before 2.10 an account cannot have its own connection, so the engine is never asked for a plan.
+  const tooOld = versionRefusal(useServers().rows, choices.domain);
+  const plan = { answer: tooOld === null ? answer : err(tooOld), isCurrent: isCurrent && planned === choices };
   const current = plan.isCurrent && answer?.ok === true ? answer.value : null;
   const report = isReplanning ? null : (current?.report ?? shown?.report ?? null);
   const step: MoveStep = report === null ? stepOf(shown) : 'report';
@@ -73,7 +77,7 @@ function Move({ place, cluster, system, latest }: MoveProps) {
   return (
     <div className="flex min-w-0 flex-col gap-4" data-testid="move" data-step={step}>
       <MoveSteps current={step} />
-      {choices.account !== '' && step !== 'report' && (
+      {choices.account !== '' && step !== 'report' && tooOld === null && (
         <ConnectionNotice account={choices.account} name={name} own={own} />
       )}
       {report !== null ? (

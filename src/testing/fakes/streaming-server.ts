@@ -19,7 +19,7 @@ export interface SimulatedChannel {
  */
 export async function simulateStreamingServer(client: NatsConnection, channels: Record<string, SimulatedChannel>) {
   const subscriptions = new Map<string, () => void>();
-  const serve = (subject: string, handle: (request: ProtobufMessage, message: Msg) => ProtobufFields | void) =>
+  const serve = (subject: string, handle: (request: ProtobufMessage, message: Msg) => ProtobufFields | null) =>
     client.subscribe(subject, {
       callback: (_error, message) => {
         const request = readProtobuf(message.data);
@@ -44,10 +44,14 @@ export async function simulateStreamingServer(client: NatsConnection, channels: 
         if (lost?.delete(sequence) !== true) client.publish(request.text(4), writeProtobuf(fields));
       }
     };
-    const acks = serve(ackInbox, () => send(1));
+    const acks = serve(ackInbox, () => {
+      send(1);
+      return null;
+    });
     subscriptions.set(request.text(1), () => acks.unsubscribe());
     message.respond(writeProtobuf({ 2: ackInbox }));
     send(resumed?.length ?? Number(request.number(5)));
+    return null;
   });
   await client.flush();
 

@@ -80,6 +80,10 @@ export default {
       'JetStream stamps each message with the time at which it was copied. The original time is in the header Stan-Timestamp, in nanoseconds.',
     clientIds:
       'JetStream has no client IDs. Two instances that use the same consumer share its messages, where NATS Streaming would reject the second.',
+    byteLimits_one:
+      '{{count}} channel has a byte limit. From the switch on, JetStream reserves those {{bytes}} for each replica, used or not. If it has no room, the stream gets no byte limit.',
+    byteLimits_other:
+      '{{count}} channels have byte limits. From the switch on, JetStream reserves their {{bytes}} for each replica, used or not. A stream for which it has no room gets no byte limit.',
     maxAge_one:
       '{{count}} channel has a maximum age. It starts again for each copied message, so these are kept for longer.',
     maxAge_other:

@@ -66,6 +66,8 @@ export default {
     applications: '应用需要改用 JetStream 客户端。NATS Streaming 客户端既不能向流发布，也不能从流读取。',
     timestamps: 'JetStream 以复制的时间作为每条消息的时间戳。原始时间保存在消息头 Stan-Timestamp 中，单位为纳秒。',
     clientIds: 'JetStream 没有客户端 ID。使用同一消费者的两个实例会分摊其消息，而 NATS Streaming 会拒绝第二个实例。',
+    byteLimits_other:
+      '{{count}} 个通道设有字节限额。切换之后，无论是否用到，JetStream 都会为每个副本预留这 {{bytes}}。空间不足的流将不设字节限额。',
     maxAge_other: '{{count}} 个通道设有最长保留时间。每条复制的消息会重新计时，因此会保留得更久。',
     maxInactivity_other: '{{count}} 个通道会在不活动时被删除。对应的流则会一直保留，直到手动删除。',
     notDurable_other: '{{count}} 个订阅不是持久订阅，没有可迁移的位置。其应用需自行创建消费者。',

@@ -1,5 +1,10 @@
 import { isAtPosition } from './durables';
-import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from './move';
+import type { ChannelPlan, MovedDurable, MovePlan, MoveTrouble, SwitchHindrance } from './move';
+
+/** Whether trying again can help. A standby that is taking over may not list a channel yet. */
+export function isPassing({ kind }: MoveTrouble): boolean {
+  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'targetSilent' || kind === 'channelGone';
+}
 
 /** The channels that a switch has yet to handle. */
 export function unswitched({ channels }: MovePlan): readonly ChannelPlan[] {

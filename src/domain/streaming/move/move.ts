@@ -93,6 +93,8 @@ export type MoveCaveat =
   | { readonly kind: 'clientIds' }
   /** `count`: of the channels whose `max_age` starts again. */
   | { readonly kind: 'maxAge'; readonly count: number }
+  /** `count`: of the channels with a byte limit. JetStream reserves those `bytes` for each replica. */
+  | { readonly kind: 'byteLimits'; readonly count: number; readonly bytes: number }
   /** `count`: of the channels that would delete themselves, which streams do not. */
   | { readonly kind: 'maxInactivity'; readonly count: number }
   /** `count`: of the subscriptions that are not durable, and so have no position to keep. */

@@ -1,16 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { streamName } from '../../base/ids';
-import { streamConfig } from '../../config/stream/fields';
+import { streamConfig, type StreamConfig } from '../../config/stream/fields';
 import { readStreamConfig } from '../../config/stream/wire';
+import type { StreamingChannel } from '../system/channel';
 import { copyingStream, streamWithInFlight, switchedStream } from './configs';
 import { consumerStart, planConsumers, rangesText } from './durables';
 import { hindrancesBetween } from './hindrances';
 import { readStreamMark } from './marks';
-import { paceOf, withSample } from './pace';
-import { caveatsOf, copiesAmong, planChannels } from './plan';
+import type { MovedDurable, MovePlan } from './move';
+import { paceOf, withSample, type PaceSample } from './pace';
+import { caveatsOf, copiesAmong, planChannels, type TargetStream } from './plan';
 
 const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
-const channel = (name, more = {}) => ({
+const channel = (name: string, more = {}) => ({
   ...{ name, messages: 10, bytes: 100, firstSeq: 11, lastSeq: 20, subscriptions: [], monitor: 'http://a', limits },
   ...more,
 });
@@ -18,16 +20,16 @@ const subscription = (more = {}) => ({
   ...{ clientId: 'app', durable: 'work', queue: null, isOffline: true, isStalled: false },
   ...{ maxInFlight: 10, ackWait: 30_000, lastSent: 15, pending: 0, ...more },
 });
-const stream = (config, more = {}) => ({
-  ...{ name: streamName(config.name), config: streamConfig(config) },
+const stream = (config: Partial<StreamConfig>, more = {}) => ({
+  ...{ name: streamName(config.name ?? ''), config: streamConfig(config) },
   ...{ firstSeq: 11, lastSeq: 15, messages: 5, bytes: 900, ...more },
 });
-const plan = (channels, streams = [], choices = {}) =>
+const plan = (channels: StreamingChannel[], streams: TargetStream[] = [], choices = {}) =>
   planChannels({ prefix: '', skipped: [], ...choices }, 'old', channels, streams);
-const created = (text, more) => stream(readStreamConfig(JSON.parse(text)).config, more);
-const copyOf = (one, more) =>
-  created(copyingStream(plan([one])[0], { clusterId: 'old', replicas: 3, needsMaxBytes: false }), more);
-const marked = (copy) => [...copiesAmong([copy], 'old').values()][0];
+const created = (text: string, more = {}) => stream(readStreamConfig(JSON.parse(text)).config, more);
+const copyOf = (one: StreamingChannel, more = {}) =>
+  created(copyingStream(plan([one])[0]!, { clusterId: 'old', replicas: 3, needsMaxBytes: false }), more);
+const marked = (copy: TargetStream) => [...copiesAmong([copy], 'old').values()][0]!;
 const proof = { switchedAt: 'then', firstSeq: 11, lastSeq: 20, messages: 10, channelDigest: 'd', streamDigest: 'd' };
 
 describe('the plan of a move', () => {
@@ -77,6 +79,12 @@ describe('the plan of a move', () => {
       ['maxAge', 'notDurable', 'redeliveries', 'queueLimit'].map((kind) => ({ kind, count: 1 })),
     );
   });
+
+  it('says how much storage the byte limits will reserve', () => {
+    const empty = { messages: 0, limits: { ...limits, maxBytes: 1000 } };
+    const channels = [channel('a', empty), channel('b', empty), channel('c')];
+    expect(caveatsOf(plan(channels), channels)).toContainEqual({ kind: 'byteLimits', count: 2, bytes: 2000 });
+  });
 });
 
 describe('a stream', () => {
@@ -91,7 +99,7 @@ describe('a stream', () => {
 
   it('then gets limits that remove nothing, and shows what the channel receives later', () => {
     const copy = copyOf(limited, { messages: 10, bytes: 9000 });
-    const switched = created(switchedStream(plan([limited])[0], marked(copy), proof));
+    const switched = created(switchedStream(plan([limited])[0]!, marked(copy), proof));
     expect(switched.config).toMatchObject({
       subjects: ['a'],
       subjectTransform: null,
@@ -99,7 +107,7 @@ describe('a stream', () => {
       maxBytes: 9000,
       maxAge: 5e9,
     });
-    expect(plan([{ ...limited, lastSeq: 23 }], [switched])[0].progress).toEqual({
+    expect(plan([{ ...limited, lastSeq: 23 }], [switched])[0]?.progress).toEqual({
       kind: 'switched',
       through: 20,
       late: 3,
@@ -110,8 +118,10 @@ describe('a stream', () => {
     const members = ['a', 'b'].map((clientId) => subscription({ clientId, queue: 'q', isOffline: false }));
     const copy = copyOf(channel('a', { subscriptions: members }));
     const [later] = plan([channel('a', { subscriptions: [subscription({ queue: 'q', maxInFlight: 1 })] })], [copy]);
-    expect(later.consumers).toMatchObject([{ consumer: 'q_work', clientId: null, maxAckPending: 20, isOnline: false }]);
-    expect(streamWithInFlight(later, marked(copy))).toBeNull();
+    expect(later?.consumers).toMatchObject([
+      { consumer: 'q_work', clientId: null, maxAckPending: 20, isOnline: false },
+    ]);
+    expect(streamWithInFlight(later!, marked(copy))).toBeNull();
   });
 });
 
@@ -136,10 +146,11 @@ describe('a durable', () => {
 });
 
 it('a switch is hindered by a new message, a new channel, and a durable that is online or has moved on', () => {
-  const whole = (...channels) => ({ channels: plan(channels) });
-  const withDurable = (more) => whole(channel('a', { subscriptions: [subscription(more)] }));
-  const kinds = (now, moved = null) => hindrancesBetween(withDurable(), now, moved).map(({ kind }) => kind);
-  const moved = new Map([['a', [{ consumer: 'app_work', lastSent: 15, pending: 0 }]]]);
+  const whole = (...channels: StreamingChannel[]) => ({ channels: plan(channels) }) as MovePlan;
+  const withDurable = (more = {}) => whole(channel('a', { subscriptions: [subscription(more)] }));
+  const kinds = (now: MovePlan, moved: Map<string, MovedDurable[]> | null = null) =>
+    hindrancesBetween(withDurable(), now, moved).map(({ kind }) => kind);
+  const moved = new Map([['a', [{ consumer: 'app_work', lastSent: 15, pending: 0 } as MovedDurable]]]);
   expect(kinds(withDurable(), moved)).toEqual([]);
   expect(kinds(whole(channel('a', { lastSeq: 21 }), channel('b')))).toEqual(['stillPublishing', 'stillPublishing']);
   expect(kinds(withDurable({ isOffline: false }))).toEqual(['durableOnline']);
@@ -147,7 +158,7 @@ it('a switch is hindered by a new message, a new channel, and a durable that is 
 });
 
 it('the time left allows for publishers, and is unknown while they are faster', () => {
-  const pace = (...samples) => paceOf(samples.reduce(withSample, []));
+  const pace = (...samples: PaceSample[]) => paceOf(samples.reduce<readonly PaceSample[]>(withSample, []));
   const start = { at: 20_000, copied: 0, left: 9000 };
   expect(pace(start)).toEqual({ rate: null, timeLeft: null });
   expect(pace({ ...start, at: 0 }, start, { at: 22_000, copied: 4000, left: 6000 })).toEqual({

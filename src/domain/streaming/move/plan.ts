@@ -101,7 +101,9 @@ export function caveatsOf(plans: readonly ChannelPlan[], channels: readonly Stre
   const names = new Set(moved.map(({ channel }) => channel));
   const consumers = moved.flatMap((plan) => plan.consumers);
   const subscriptions = channels.flatMap(({ name, subscriptions: all }) => (names.has(name) ? all : []));
+  const byteLimits = moved.map(({ maxBytes }) => maxBytes).filter((maxBytes) => maxBytes > 0);
   const counted = [
+    { kind: 'byteLimits', count: byteLimits.length, bytes: byteLimits.reduce((sum, bytes) => sum + bytes, 0) },
     { kind: 'maxAge', count: moved.filter(({ limits }) => limits.maxAge > 0).length },
     { kind: 'maxInactivity', count: moved.filter(({ limits }) => limits.maxInactivity > 0).length },
     {
