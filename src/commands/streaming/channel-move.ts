@@ -8,7 +8,7 @@ import { err, ok } from '../../lib/result';
 import { ChannelSource } from './channel-source';
 import { targetSilent, type Attempt, type MoveContext } from './context';
 import { copyRange, purgePlaceholders, trim, type CopyCounts, type CopyEnds } from './copy-range';
-import { emptyProof, extendProof, type Proof } from './proof';
+import { emptyProof, extendProof, type RangeProof } from './proof';
 import { StreamApi } from './target-stream';
 
 /** Sequences in one turn, so that a long channel does not keep the others waiting while they expire. */
@@ -26,7 +26,7 @@ export class ChannelMove {
   step: ChannelProgress['step'];
   trouble: MoveTrouble | null = null;
   readonly #counts: CopyCounts;
-  #proof: Proof | null = null;
+  #proof: RangeProof | null = null;
   #seen: Pick<ChannelReport, 'firstSeq' | 'lastSeq'>;
   #trimmedTo: number;
   #hasCaughtUp = false;
@@ -56,7 +56,7 @@ export class ChannelMove {
     return this.plan.channel;
   }
 
-  get proof(): Proof | null {
+  get proof(): RangeProof | null {
     return this.#proof;
   }
 

@@ -1,5 +1,7 @@
 import '../../testing/engine/websocket';
 import { createHash } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
@@ -184,6 +186,29 @@ describeLines('2.12', '2.10')('a move from NATS Streaming to nats-server %s', (l
     );
     expect(sequencesOf(await delivered('ticks', 'slow_d'))).toEqual(range(20_051, 20_100));
     expect((await streamInfo('brief')).state).toMatchObject({ messages: 0, last_seq: 5 });
+  });
+
+  it('skips the sequences that a channel has lost with a file of its store', async () => {
+    const old = await group({ size: 1, clusterId: 'damaged', streamingConfig: 'file { slice_max_msgs: 10 }' });
+    await publishMany(old, 'holed', 40);
+    await leaveDurable(old, { channel: 'holed', clientId: 'app', durable: 'd', lastSent: 25, unacknowledged: [4, 22] });
+    await old.stop('stan-1');
+    for (const file of ['msgs.2.dat', 'msgs.2.idx']) rmSync(join(old.server('stan-1').storeDir, 'holed', file));
+    await old.start('stan-1');
+    await old.waitForActive();
+    const move = await open(signInTo(old));
+    await move.copy();
+    const { channels, report, hindrances } = await move.switchOver();
+    expect({ hindrances, channels }).toMatchObject({ hindrances: [], channels: [{ copied: 30, gaps: 10 }] });
+    expect(report?.channels).toMatchObject([{ firstSeq: 1, lastSeq: 40, messages: 30 }]);
+    expect(await delivered('holed')).toEqual(
+      [...range(1, 10), ...range(21, 40)].map((sequence) => ({
+        sequence,
+        subject: 'holed',
+        data: `holed ${sequence}`,
+      })),
+    );
+    expect(sequencesOf(await delivered('holed', 'app_d'))).toEqual([4, 22, ...range(26, 40)]);
   });
 
   it('moves the channels of several partitions, except one that two of them have', async () => {

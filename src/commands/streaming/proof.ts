@@ -10,19 +10,19 @@ import { targetSilent, type Attempt } from './context';
 import type { CopyEnds } from './copy-range';
 
 /** The sequences from `firstSeq` to `lastSeq` were read from the channel and from the stream, and are the same. */
-export interface Proof {
+export interface RangeProof {
   readonly firstSeq: number;
   readonly lastSeq: number;
   readonly ofChannel: MessageDigest;
   readonly ofStream: MessageDigest;
 }
 
-export function emptyProof(firstSeq: number): Proof {
+export function emptyProof(firstSeq: number): RangeProof {
   return { firstSeq, lastSeq: firstSeq - 1, ofChannel: new MessageDigest(), ofStream: new MessageDigest() };
 }
 
 /** Extends a proof to `to`. It starts anew wherever the channel's limits have removed what it had not reached. */
-export async function extendProof(ends: CopyEnds, proof: Proof, to: number): Attempt<Proof> {
+export async function extendProof(ends: CopyEnds, proof: RangeProof, to: number): Attempt<RangeProof> {
   const channel = await ends.source.look();
   if (!channel.ok) return channel;
   const { firstSeq } = channel.value;
@@ -40,9 +40,9 @@ export async function extendProof(ends: CopyEnds, proof: Proof, to: number): Att
 /** `base`: the proof that `ofChannel` extends. */
 function digestChannel(
   { source }: CopyEnds,
-  proof: Proof,
+  proof: RangeProof,
   to: number,
-): Attempt<{ readonly base: Proof; readonly ofChannel: MessageDigest }> {
+): Attempt<{ readonly base: RangeProof; readonly ofChannel: MessageDigest }> {
   return source.read(proof.lastSeq + 1, async (reader) => {
     let [base, ofChannel, next] = [proof, proof.ofChannel.copy(), proof.lastSeq + 1];
     while (next <= to) {

@@ -112,7 +112,7 @@ const bullets = (lines: readonly string[]): string => lines.map((line) => `- ${l
 /** A code span that the text cannot end, so that nothing in it is read as Markdown or HTML. */
 function code(text: string): string {
   const shown = literal(text);
-  const longest = (shown.match(/`+/gu) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
+  const longest = (shown.match(/`+/gu) ?? []).reduce((longestRun, run) => Math.max(longestRun, run.length), 0);
   const fence = '`'.repeat(longest + 1);
   return longest === 0 && shown !== '' ? `${fence}${shown}${fence}` : `${fence} ${shown} ${fence}`;
 }

@@ -112,6 +112,8 @@ describe('a stream', () => {
       through: 20,
       late: 3,
     });
+    const recreated = { ...limited, firstSeq: 1, lastSeq: 2, messages: 2 };
+    expect(plan([recreated], [switched])[0]?.progress).toMatchObject({ late: 2 });
   });
 
   it('remembers the limit of a queue group whose members have left', () => {

@@ -64,11 +64,16 @@ export function planChannels(
   });
 }
 
-function progressOf({ lastSeq }: StreamingChannel, copy: ChannelCopy | undefined): ChannelPlan['progress'] {
+function progressOf({ lastSeq, messages }: StreamingChannel, copy: ChannelCopy | undefined): ChannelPlan['progress'] {
   if (copy === undefined) return { kind: 'new' };
   const { proof } = copy.mark;
   if (proof === null) return { kind: 'begun', through: copy.stream.lastSeq };
-  return { kind: 'switched', through: proof.lastSeq, late: Math.max(0, lastSeq - proof.lastSeq) };
+  // A channel that was deleted and published to again has started over, so nothing in it was copied.
+  return {
+    kind: 'switched',
+    through: proof.lastSeq,
+    late: lastSeq < proof.lastSeq ? messages : lastSeq - proof.lastSeq,
+  };
 }
 
 function obstacleOf(
