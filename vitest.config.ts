@@ -35,8 +35,8 @@ export default defineConfig({
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: 3 } },
       // `npm run check:repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
-      // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build.
-      { extends: true, test: { name: 'streaming', include: [streaming], maxWorkers: 2, testTimeout: 120_000 } },
+      // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build. They print times.
+      { extends: true, test: { name: 'streaming', include: [streaming], maxWorkers: 1, testTimeout: 120_000 } },
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,

@@ -33,7 +33,8 @@ for (const version of ['0.22.1', '0.16.2']) {
     await expect(members('standby')).toHaveCount(1);
     await old.kill('stan-1');
     await expect(members('gone')).toHaveCount(1);
-    await expect(members('active')).toContainText(new URL(old.server('stan-2').monitorUrl).host);
+    await expect(members('active')).toHaveCount(1);
+    await expect(members('standby')).toHaveCount(0);
 
     await goTo(page, 'streaming?system=old&tab=move');
     await press(page, 'Copy 10 channels');

@@ -8,7 +8,7 @@ export interface Pipe {
   readonly inbox: Subject;
   /** Replies arrive at the inbox. */
   request(message: ClientMessage): void;
-  publish(subject: Subject, body: Uint8Array): void;
+  publish(message: ClientMessage): void;
   close(): void;
 }
 
@@ -46,7 +46,7 @@ export function openPipe(transport: Transport, handler: PipeHandler): Result<Pip
   return ok({
     inbox,
     request: (message) => send(message, inbox),
-    publish: (subject, body) => send({ subject, body, headers: [] }, null),
+    publish: (message) => send(message, null),
     close: () => undo.forEach((one) => one()),
   });
 }

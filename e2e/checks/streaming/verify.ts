@@ -65,10 +65,12 @@ export async function expectMoved(cluster: Cluster, { stored, durables, acknowle
 /** Everything that a consumer delivers, acknowledged as an application would. */
 async function drain(consumer: Consumer): Promise<readonly JsMsg[]> {
   const messages: JsMsg[] = [];
+  const { num_pending: unsent, num_ack_pending: handedBack } = await consumer.info();
+  if (unsent + handedBack === 0) return messages;
   for await (const message of await consumer.consume({ max_messages: 1000 })) {
     messages.push(message);
     message.ack();
-    if (message.info.pending === 0) break;
+    if (messages.length === unsent + handedBack) break;
   }
   return messages;
 }

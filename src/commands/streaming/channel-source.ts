@@ -64,8 +64,8 @@ export class ChannelSource {
   }
 }
 
-/** At least one message. */
-export async function nextBatch({ messages }: ChannelReader): Attempt<readonly ChannelMessage[]> {
-  const batch = await messages.take(patience);
+/** At least one message. Handled one by one, each would cost a write to the socket, which is most of the work. */
+export async function nextBatch({ messages, maxInFlight }: ChannelReader): Attempt<readonly ChannelMessage[]> {
+  const batch = await messages.take(patience, maxInFlight / 4);
   return batch.ok && batch.value.length === 0 ? err(sourceSilent) : batch;
 }

@@ -1,3 +1,4 @@
+import type { ChannelMessage } from '../../domain/streaming/move/digest';
 import { gapSubject } from '../../domain/streaming/move/names';
 import { err, ok } from '../../lib/result';
 import { nextBatch, type ChannelSource } from './channel-source';
@@ -27,8 +28,7 @@ export async function copyRange(ends: CopyEnds, counts: CopyCounts, to: number):
   const read = await ends.source.read(counts.through + 1, (reader) => {
     const stored = (sequence: number) => {
       counts.copied += sequence - counts.through;
-      counts.through = sequence;
-      reader.acknowledge(sequence);
+      while (counts.through < sequence) reader.acknowledge((counts.through += 1));
     };
     const listener = { stored, failed: reader.messages.fail.bind(reader.messages) };
     return withWriter(ends.context, ends.stream, listener, (writer) => relay(ends, counts, to, reader, writer));
@@ -49,10 +49,12 @@ async function relay(
   while (next <= to) {
     const batch = await nextBatch(reader);
     if (!batch.ok) return batch.error.kind === 'sourceSilent' && writer.isBusy() ? err(targetSilent) : batch;
+    const run: ChannelMessage[] = [];
     for (const message of batch.value) {
       // A standby that takes over sends again what was not acknowledged.
       if (message.sequence < next || next > to) continue;
       if (message.sequence > next) {
+        writer.write(run.splice(0));
         const flushed = await writer.flush();
         const channel = flushed.ok ? await ends.source.look() : flushed;
         if (!channel.ok) return channel;
@@ -60,9 +62,10 @@ async function relay(
         const trimmed = await trim(ends.stream, counts, message.sequence);
         if (!trimmed.ok) return trimmed;
       }
-      writer.write(message);
+      run.push(message);
       next = message.sequence + 1;
     }
+    writer.write(run);
   }
   const flushed = await writer.flush();
   return flushed.ok ? ok('done') : flushed;
@@ -93,9 +96,9 @@ async function bridgeGap({ context, source, stream }: CopyEnds, counts: CopyCoun
     counts.through = sequence;
   };
   const written = await withWriter(context, stream, { stored, failed: () => undefined }, async (writer) => {
-    for (let sequence = counts.through + 1; sequence <= end; sequence += 1) {
-      writer.writePlaceholder(sequence);
-      const flushed = sequence === end || sequence % source.window === 0 ? await writer.flush() : ok(null);
+    while (counts.through < end) {
+      writer.writePlaceholders(counts.through + 1, Math.min(end, counts.through + source.window));
+      const flushed = await writer.flush();
       if (!flushed.ok) return flushed;
     }
     return ok(null);

@@ -3,6 +3,8 @@ import type { DurationMs } from '../../domain/base/time';
 import type { MoveTrouble } from '../../domain/streaming/move/move';
 import { err, ok, type Result } from '../../lib/result';
 
+const linger: DurationMs = 20;
+
 /** Hands what arrives in callbacks to one reader. The first failure ends it. */
 export class Mailbox<Item> {
   #items: Item[] = [];
@@ -21,20 +23,26 @@ export class Mailbox<Item> {
     this.#wake();
   }
 
-  /** Everything that has arrived. Empty: nothing did within `patience`. */
-  async take(patience: DurationMs): Promise<Result<readonly Item[], MoveTrouble>> {
-    if (this.#items.length === 0 && this.#trouble === null) {
-      await new Promise<void>((resolve) => {
-        const cancel = this.clock.after(patience, resolve);
-        this.#wake = () => {
-          cancel();
-          resolve();
-        };
-      });
-      this.#wake = () => undefined;
-    }
+  /** Everything that has arrived. Empty: nothing did within `patience`. Waits a moment longer for `wanted` items. */
+  async take(patience: DurationMs, wanted = 1): Promise<Result<readonly Item[], MoveTrouble>> {
+    await this.#until(1, patience);
+    if (this.#items.length > 0) await this.#until(wanted, linger);
     const items = this.#items;
     this.#items = [];
     return this.#trouble === null ? ok(items) : err(this.#trouble);
+  }
+
+  async #until(count: number, timeout: DurationMs): Promise<void> {
+    const isOver = () => this.#items.length >= count || this.#trouble !== null;
+    if (isOver()) return;
+    await new Promise<void>((resolve) => {
+      const cancel = this.clock.after(timeout, resolve);
+      this.#wake = () => {
+        if (!isOver()) return;
+        cancel();
+        resolve();
+      };
+    });
+    this.#wake = () => undefined;
   }
 }

@@ -53,10 +53,13 @@ export class Mover {
   }
 
   async #act(command: Command): Promise<Outcome> {
-    // The model may not have the stream yet that was created a moment ago.
     const account = accountOf(command);
-    if (account !== null && command.kind !== 'streamCreate') await this.deps.read({ kind: 'account', account });
-    const plan = await this.actions.plan(command);
+    let plan = await this.actions.plan(command);
+    if (plan.permit.kind === 'refused' && account !== null) {
+      // The model may be too old, or not have the stream yet that was created a moment ago.
+      await this.deps.read({ kind: 'account', account });
+      plan = await this.actions.plan(command);
+    }
     // Only what may be sent is recorded, or a long election would fill the audit log.
     if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
     const ran = await this.actions.run(plan, new AbortController().signal, this.#person);

@@ -7,6 +7,7 @@ import type { ConsumerPlan, MovedDurable } from '../../domain/streaming/move/mov
 import type { TargetStream } from '../../domain/streaming/move/plan';
 import { err, ok } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
+import { openPipe } from '../../transport/pipe';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
 import { failureOf } from '../account/api-request';
 import { targetSilent, type Attempt } from './context';
@@ -16,11 +17,11 @@ import { targetTrouble } from './target-stream';
 
 /** While a consumer is being placed, nothing may be redelivered (ms). */
 const placingAckWait: DurationMs = 3_600_000;
-const maxBatch = 256;
+const maxBatch = 1024;
 
 /**
- * Creates a consumer that delivers the durable's unacknowledged messages and then those that it was never sent. Only
- * when its state has been checked does it get the mark that says so.
+ * Creates a consumer that delivers the durable's unacknowledged messages and then those that it was never sent. If
+ * its acks have gaps, it gets the mark that says so only when they have been made and checked.
  */
 export async function placeConsumer(
   ends: CopyEnds,
@@ -32,10 +33,15 @@ export async function placeConsumer(
   const { consumer, durable, clientId, queue } = plan;
   const { lastSent, unacknowledged } = position;
   const { start, lastAcknowledged } = consumerStart(position);
+  const counts = { lastSent, pending: unacknowledged.length, pendingRanges: rangesText(unacknowledged) };
+  const moved = { consumer, durable, clientId, queue, ...counts };
+  const finished = movedConsumer(plan, start, moved);
+  const hasGaps = lastAcknowledged >= start;
   const roomy = { consumer, ackWait: placingAckWait, maxAckPending: unacknowledged.length + maxBatch };
-  const config = movedConsumer(lastAcknowledged < start ? plan : roomy, start, 'unfinished');
+  const config = hasGaps ? movedConsumer(roomy, start, 'unfinished') : finished;
   const created = await stream.act(consumer, { kind: 'consumerCreate', stream: stream.key, config });
   if (!created.ok) return created;
+  if (!hasGaps) return ok(moved);
   const replayed = await replay(ends, consumer, position, Math.max(start, copy.firstSeq), lastAcknowledged);
   if (!replayed.ok) return replayed;
   const info = await stream.consumerInfo(consumer, consumerInfoReply);
@@ -45,14 +51,8 @@ export async function placeConsumer(
   const gaps = copy.messages === 0 ? 0 : copy.lastSeq + 1 - copy.firstSeq - copy.messages;
   const { pending = -1, ackPending } = info.value?.facts ?? {};
   if (ackPending !== handedBack || pending > undelivered || pending < undelivered - gaps) return err(targetSilent);
-  const counts = { lastSent, pending: unacknowledged.length, pendingRanges: rangesText(unacknowledged) };
-  const moved = { consumer, durable, clientId, queue, ...counts };
   const key = consumerKey(stream.key, consumerName(consumer));
-  const marked = await stream.act(consumer, {
-    kind: 'consumerUpdate',
-    consumer: key,
-    config: movedConsumer(plan, start, moved),
-  });
+  const marked = await stream.act(consumer, { kind: 'consumerUpdate', consumer: key, config: finished });
   return marked.ok ? ok(moved) : marked;
 }
 
@@ -92,15 +92,17 @@ async function replay(
   return ok({ handedBack: held.length, next });
 }
 
+/** Only the last is confirmed. A consumer handles them in order, and one that was lost shows in its count afterwards. */
 async function settle({ context, stream }: CopyEnds, replies: readonly string[], verdict: string): Attempt {
-  const transport = stream.connection();
-  if (!transport.ok) return transport;
   const body = new TextEncoder().encode(verdict);
-  const answers = await Promise.all(
-    replies
-      .flatMap((reply) => subjectOf(reply) ?? [])
-      .map((subject) => sendOnce(transport.value, context.deps.clock, { subject, body, headers: [] }, patience)),
-  );
-  const failed = answers.find((answer) => !answer.ok);
-  return failed?.ok === false ? err(targetTrouble(failureOf(failed.error))) : ok(null);
+  const acks = replies.flatMap((reply) => subjectOf(reply) ?? []).map((subject) => ({ subject, body, headers: [] }));
+  const [transport, last] = [stream.connection(), acks.pop()];
+  if (!transport.ok) return transport;
+  if (last === undefined) return ok(null);
+  const pipe = openPipe(transport.value, { message: () => undefined, failed: () => undefined });
+  if (!pipe.ok) return err(targetSilent);
+  for (const ack of acks) pipe.value.publish(ack);
+  pipe.value.close();
+  const answer = await sendOnce(transport.value, context.deps.clock, last, patience);
+  return answer.ok ? ok(null) : err(targetTrouble(failureOf(answer.error)));
 }

@@ -12,8 +12,9 @@ import { patience } from './streaming-client';
 import { targetTrouble, type StreamApi } from './target-stream';
 
 export interface StreamWriter {
-  readonly write: (message: ChannelMessage) => void;
-  readonly writePlaceholder: (sequence: number) => void;
+  /** Of consecutive sequences. */
+  readonly write: (messages: readonly ChannelMessage[]) => void;
+  readonly writePlaceholders: (from: number, to: number) => void;
   /** Whether anything that was written is not stored yet. */
   readonly isBusy: () => boolean;
   /** Resolves once everything that was written is stored. */
@@ -21,13 +22,30 @@ export interface StreamWriter {
 }
 
 export interface WriterListener {
+  /** Everything up to this sequence. */
   readonly stored: (sequence: number) => void;
   readonly failed: (trouble: MoveTrouble) => void;
 }
 
+interface Outgoing {
+  readonly sequence: number;
+  readonly body: Uint8Array;
+  readonly headers: readonly (readonly [string, string])[];
+}
+
+const expectedHeader = 'Nats-Expected-Last-Sequence';
+
+const copyOf = ({ sequence, body, timestamp }: ChannelMessage): Outgoing => ({
+  sequence,
+  body,
+  headers: [[timestampHeader, String(timestamp)]],
+});
+const placeholder = (sequence: number): Outgoing => ({ sequence, body: new Uint8Array(), headers: [] });
+
 /**
- * Publishes without waiting for each acknowledgement. Every message names the sequence before its own, so the stream
- * refuses whatever follows a lost one, and anything that it has already.
+ * Every message names the sequence before its own, so the stream refuses whatever follows a lost one, and anything that
+ * it has already. The acknowledgement of a batch's last message thus vouches for all. A writer's first message asks for
+ * one too: if a refusal has ended the previous writer, that one gets the reason.
  */
 export async function withWriter<Value>(
   { deps }: MoveContext,
@@ -57,15 +75,23 @@ export async function withWriter<Value>(
   if (!opened.ok) return err(targetSilent);
   const pipe = opened.value;
   const [copies, gaps] = [subject(...tokens(copySubject(stream.name))), subject(...tokens(gapSubject(stream.name)))];
-  const send = (to: Subject, sequence: number, body: Uint8Array, more: readonly [string, string][]) => {
-    state.written = sequence;
-    pipe.request({ subject: to, body, headers: [['Nats-Expected-Last-Sequence', String(sequence - 1)], ...more] });
+  const send = (to: Subject, records: readonly Outgoing[]) => {
+    for (const [at, { sequence, body, headers }] of records.entries()) {
+      const message = { subject: to, body, headers: [[expectedHeader, String(sequence - 1)] as const, ...headers] };
+      if (state.written === 0 || at === records.length - 1) pipe.request(message);
+      else pipe.publish(message);
+      state.written = sequence;
+    }
   };
   const isBusy = () => state.stored < state.written;
   try {
     return await use({
-      write: ({ sequence, body, timestamp }) => send(copies, sequence, body, [[timestampHeader, String(timestamp)]]),
-      writePlaceholder: (sequence) => send(gaps, sequence, new Uint8Array(), []),
+      write: (messages) => send(copies, messages.map(copyOf)),
+      writePlaceholders: (from, to) =>
+        send(
+          gaps,
+          Array.from({ length: to - from + 1 }, (_, at) => placeholder(from + at)),
+        ),
       isBusy,
       flush: async () => {
         while (isBusy()) {

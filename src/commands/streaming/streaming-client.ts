@@ -23,6 +23,7 @@ export const patience: DurationMs = 4000;
 
 export interface ChannelReader {
   readonly messages: Mailbox<ChannelMessage>;
+  readonly maxInFlight: number;
   readonly acknowledge: (sequence: number) => void;
 }
 
@@ -63,10 +64,11 @@ export async function withSubscription<Value>(
     const subscribed = await ask(client.value.subscribeTo, wish, subscriptionResponse);
     const ackInbox = subjectOf(subscribed.ok ? subscribed.value.ackInbox : '');
     const acknowledge = (sequence: number) => {
-      if (ackInbox !== null) deliveries.value.publish(ackInbox, acknowledgement(options.channel, sequence));
+      if (ackInbox !== null)
+        deliveries.value.publish({ subject: ackInbox, body: acknowledgement(options.channel, sequence), headers: [] });
     };
     if (context.signal.aborted) abort();
-    const result = subscribed.ok ? await read({ messages, acknowledge }) : subscribed;
+    const result = subscribed.ok ? await read({ messages, acknowledge, maxInFlight: options.maxInFlight }) : subscribed;
     await ask(client.value.closeTo, closeRequest(clientId), () => ({ error: '' }));
     return result;
   } finally {
@@ -78,7 +80,7 @@ export async function withSubscription<Value>(
 
 function publish(pipe: Pipe, to: string, body: Uint8Array): void {
   const subject = subjectOf(to);
-  if (subject !== null) pipe.publish(subject, body);
+  if (subject !== null) pipe.publish({ subject, body, headers: [] });
 }
 
 function asker({ deps }: MoveContext, transport: Transport) {
