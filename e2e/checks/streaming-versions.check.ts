@@ -4,7 +4,7 @@ import { startStreamingGroup } from '../../scripts/streaming/system.mjs';
 import { goTo } from '../support/console';
 import { openStreamingConsole, startMoveTarget } from '../support/streaming';
 import { expect, test } from '../support/test';
-import { download, press, switchOver } from './streaming/move-tab';
+import { download, patient, press, switchOver } from './streaming/move-tab';
 import { channels, durablesOf, fill } from './streaming/old-system';
 import { expectMoved } from './streaming/verify';
 
@@ -38,8 +38,9 @@ for (const version of ['0.22.1', '0.16.2']) {
 
     await goTo(page, 'streaming?system=old&tab=move');
     await press(page, 'Copy 10 channels');
-    await expect(page.getByTestId('move-copy')).toHaveAttribute('data-state', 'following', { timeout: 120_000 });
+    await expect(page.getByTestId('move-copy')).toHaveAttribute('data-state', 'following', patient);
     await switchOver(page);
+    await expect(page.getByTestId('move-report')).toContainText('Published after the switch0', patient);
     const report: unknown = JSON.parse(await download(page, 'Download as JSON'));
     const stored = new Map<string, Awaited<ReturnType<typeof readChannel>>>();
     for (const channel of channels) stored.set(channel, await readChannel(old, channel, size));

@@ -1,5 +1,6 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { act, render, screen } from '@testing-library/react';
+import type { ComponentType } from 'react';
 import { createStore, useStore } from 'zustand';
 import { accountId, domainName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
@@ -15,7 +16,6 @@ import type {
 } from '../domain/streaming/move/move';
 import type { StreamingChannel } from '../domain/streaming/system/channel';
 import type { ChannelList, StreamingSystem } from '../domain/streaming/system/system';
-import { StreamingMove } from '../flows/streaming-move/streaming-move';
 import { err, ok } from '../lib/result';
 import type { EngineClient } from '../state/engine-client';
 import { EngineProvider } from '../state/engine-context';
@@ -107,7 +107,10 @@ function engineOf(fake: FakeMove): EngineClient {
 }
 
 /** Shows the tab of the system `old` with a fake engine. */
-export async function openMove(given: Partial<FakeMove> = {}) {
+export async function showMove(
+  StreamingMove: ComponentType<{ system: StreamingSystem }>,
+  given: Partial<FakeMove> = {},
+) {
   const fake: FakeMove = {
     ...{ home: 'service', isConnected: true, isReachable: true, channels: [planned('orders'), planned('audit')] },
     ...{ version: '2.10.0', report: null, planRefusal: null, refusal: null, run: null, requests: [], ...given },

@@ -7,8 +7,18 @@ import { moveMessages } from '../../app/i18n/move-messages';
 import { queries } from '../../state/queries';
 import { workInProgress } from '../../state/work-in-progress';
 import { loadEnglishMessages } from '../../testing/messages';
-import { choices, listed, moved, openMove, planned, progress, running } from '../../testing/streaming-move';
+import {
+  choices,
+  listed,
+  moved,
+  planned,
+  progress,
+  running,
+  showMove,
+  type FakeMove,
+} from '../../testing/streaming-move';
 import { stubWindowSize } from '../../testing/window-size';
+import { StreamingMove } from './streaming-move';
 
 beforeAll(async () => {
   stubWindowSize();
@@ -31,6 +41,7 @@ afterEach(() => {
   localStorage.clear();
 });
 
+const openMove = (given?: Partial<FakeMove>) => showMove(StreamingMove, given);
 const textOf = async (testId: string) => (await screen.findByTestId(testId)).textContent;
 const statesOf = (testId: string) => screen.queryAllByTestId(testId).map(({ dataset }) => dataset['state']);
 
