@@ -1,8 +1,8 @@
 import type { ChannelMessage } from '../../domain/streaming/move/digest';
 import { gapSubject } from '../../domain/streaming/move/names';
-import { err, ok } from '../../lib/result';
+import { ok } from '../../lib/result';
 import { nextBatch, type ChannelSource } from './channel-source';
-import { targetSilent, type Attempt, type MoveContext } from './context';
+import type { Attempt, MoveContext } from './context';
 import { withWriter, type StreamWriter } from './stream-writer';
 import type { ChannelReader } from './streaming-client';
 import type { StreamApi } from './target-stream';
@@ -48,7 +48,11 @@ async function relay(
   let next = counts.through + 1;
   while (next <= to) {
     const batch = await nextBatch(reader);
-    if (!batch.ok) return batch.error.kind === 'sourceSilent' && writer.isBusy() ? err(targetSilent) : batch;
+    if (!batch.ok) {
+      // A channel also falls silent when the stream does not store what is in flight.
+      const flushed = await writer.flush();
+      return flushed.ok ? batch : flushed;
+    }
     const run: ChannelMessage[] = [];
     for (const message of batch.value) {
       // A standby that takes over sends again what was not acknowledged.

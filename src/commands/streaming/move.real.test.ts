@@ -54,9 +54,9 @@ describeLines(...inMatrix('2.10'))('a move from a simulated NATS Streaming serve
     const next = sequencesOf(await delivered('a_holed', 'app_work'));
     // An election in between would change the order of the redeliveries.
     expect(next.sort((a, b) => a - b)).toEqual([12, 47, ...range(63, 90)]);
-    const audit = await move.page.watch('audit').until((rows) => rows.length >= 6, 'the audit log');
-    expect(new Set(audit.map(({ command }) => command.kind))).toEqual(
-      new Set(['streamCreate', 'consumerCreate', 'consumerUpdate', 'streamUpdate']),
-    );
+    const audited = ['streamCreate', 'consumerCreate', 'consumerUpdate', 'streamUpdate'];
+    await move.page
+      .watch('audit')
+      .until((rows) => audited.every((kind) => rows.some(({ command }) => command.kind === kind)), 'all are audited');
   }, 240_000);
 });

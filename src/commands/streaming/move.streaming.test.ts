@@ -136,6 +136,8 @@ describeLines('2.12', '2.10')('a move from NATS Streaming to nats-server %s', (l
       first.until(`${count} are copied`, ({ channels }) => (channels[0]?.through ?? 0) > count);
     await passes(2000);
     await old.kill(await old.waitForActive());
+    const { channels } = await first.until('the copy waits', (run) => run.channels[0]?.trouble !== null);
+    expect(channels[0]?.trouble?.kind).toMatch(/^(source|monitor)Silent$/);
     await passes(9000);
     const leader = (await streamInfo('events')).cluster?.leader ?? '';
     await cluster.kill(leader);

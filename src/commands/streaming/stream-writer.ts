@@ -15,8 +15,6 @@ export interface StreamWriter {
   /** Of consecutive sequences. */
   readonly write: (messages: readonly ChannelMessage[]) => void;
   readonly writePlaceholders: (from: number, to: number) => void;
-  /** Whether anything that was written is not stored yet. */
-  readonly isBusy: () => boolean;
   /** Resolves once everything that was written is stored. */
   readonly flush: () => Attempt;
 }
@@ -83,7 +81,6 @@ export async function withWriter<Value>(
       state.written = sequence;
     }
   };
-  const isBusy = () => state.stored < state.written;
   try {
     return await use({
       write: (messages) => send(copies, messages.map(copyOf)),
@@ -92,9 +89,8 @@ export async function withWriter<Value>(
           gaps,
           Array.from({ length: to - from + 1 }, (_, at) => placeholder(from + at)),
         ),
-      isBusy,
       flush: async () => {
-        while (isBusy()) {
+        while (state.stored < state.written) {
           const acks = await drained.take(patience);
           if (!acks.ok) return acks;
           if (acks.value.length === 0) return err(targetSilent);

@@ -255,7 +255,7 @@ export default {
     skipped: 'Left out',
     skippedBody: 'Left out, and still only in NATS Streaming: {{channels}}.',
     digests:
-      'Each channel and its stream were read back separately. A digest is the SHA-256 of every message’s sequence, original time, length and body.',
+      'Each channel and its stream were read back separately. A digest is the SHA-256 of every message’s sequence, original time, length and body. It covers the sequences listed, even if limits have since removed the first of them.',
     match: 'Match',
     differ: 'Differ',
     saveMarkdown: 'Download the report',

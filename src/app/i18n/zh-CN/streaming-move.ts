@@ -200,7 +200,8 @@ export default {
       'JetStream 会为字节限额预留存储空间，而剩余空间不足以容纳 {{channels}} 的限额。请编辑各个流，设置合适的限额。',
     skipped: '已排除',
     skippedBody: '已排除，仍然只存在于 NATS Streaming 中：{{channels}}。',
-    digests: '每个通道及其流均经过分别回读。摘要是对每条消息的序列号、原始时间、长度和消息体计算的 SHA-256。',
+    digests:
+      '每个通道及其流均经过分别回读。摘要是对每条消息的序列号、原始时间、长度和消息体计算的 SHA-256。它涵盖所列的序列号，即使其中最早的消息此后已因限额被移除。',
     match: '一致',
     differ: '不一致',
     saveMarkdown: '下载报告',
