@@ -71,7 +71,7 @@ const checks = {
   embed: { files: ['embed.check'], kind: 'browser' },
   // NATS Streaming and the move to JetStream, on real servers: in Node, then in the browser.
   streaming: [
-    { files: [], kind: 'streaming' },
+    { files: [], env: everyVariant, kind: 'streaming' },
     { files: ['checks/streaming-'], kind: 'browser' },
   ],
   // The variants of which `npm test` runs one: faults of actions, release lines, themes, states and sizes.
