@@ -76,7 +76,7 @@ export class RunningMove {
     const { clock } = context.deps;
     const startedAt = clock.now();
     await this.#lookAtChannels();
-    // A copy may follow for days, so listing many channels gets a tenth of the time at most.
+    // A copy may follow for days, so it lists the channels less often if that takes long.
     const pause = Math.min(Math.max(roundPause, 10 * (clock.now() - startedAt)), maxRoundPause);
     const all = [...this.#moves.values()];
     const due = all.filter((move) => move.isDue(false));
