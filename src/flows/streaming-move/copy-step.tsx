@@ -52,6 +52,7 @@ export function CopyStep({ run, onReplan, children }: CopyStepProps) {
     const tone = isPassing(trouble) ? ('warn' as const) : ('crit' as const);
     return [{ name, state: trouble.kind, tone, text: describeTrouble(t, trouble) }];
   });
+  const isHeldUp = troubles.length > 0 && (phase === 'copying' || phase === 'following');
   return (
     <>
       <Panel
@@ -91,7 +92,11 @@ export function CopyStep({ run, onReplan, children }: CopyStepProps) {
           data-rate={run.rate}
         >
           <div role="status" className="type-strong">
-            <Status mark={marks[phase]} word={t(`streaming-move:phase.${phase}`)} />
+            {isHeldUp ? (
+              <Status mark="warn" word={t('streaming-move:copy.heldUp', { count: troubles.length })} />
+            ) : (
+              <Status mark={marks[phase]} word={t(`streaming-move:phase.${phase}`)} />
+            )}
           </div>
           <Bar
             label={t('streaming-move:copy.counted', { copied, total: copied + left })}
@@ -124,8 +129,9 @@ export function CopyStep({ run, onReplan, children }: CopyStepProps) {
   );
 }
 
-function timeLeftOf(t: Translate, { phase, timeLeft }: MoveRun): string {
-  if (phase === 'following') return t('streaming-move:progress.caughtUp');
+function timeLeftOf(t: Translate, { phase, timeLeft, channels }: MoveRun): string {
+  if (phase === 'following' && channels.every(({ trouble }) => trouble === null))
+    return t('streaming-move:progress.caughtUp');
   return phase === 'copying' && timeLeft !== null ? formatAge(timeLeft) : unknownText;
 }
 

@@ -130,6 +130,12 @@ describe('the copy', () => {
     expect(fake.requests).toEqual([{ kind: 'pause' }, { kind: 'copy', choices }]);
   });
 
+  it('is not called caught up while a channel cannot be copied', async () => {
+    const channels = [progress('orders'), progress('audit', { left: 52, trouble: { kind: 'monitorSilent' } })];
+    await openMove({ run: running({ channels }) });
+    expect(await textOf('move-copy')).toMatch(/^1 channel is not being copied.*Time left—/);
+  });
+
   it('keeps the last state, and says so, while the engine does not respond', async () => {
     const { fake, poll } = await openMove({ run: running() });
     fake.isReachable = false;

@@ -159,6 +159,8 @@ export default {
   copy: {
     home: 'The copy runs in this browser tab, so keep it open. If it is closed, you can continue later from where it stopped.',
     home_service: 'The copy runs in the Conclave service, so you can close this page.',
+    heldUp_one: '{{count}} channel is not being copied',
+    heldUp_other: '{{count}} channels are not being copied',
     counted: '{{copied}} of {{total}} messages copied',
     since: 'Copied since {{time}}',
     rate: 'Rate',

@@ -123,6 +123,7 @@ export default {
   copy: {
     home: '复制在此浏览器标签页中运行，请保持其打开。如果关闭，之后可从中断处继续。',
     home_service: '复制在 Conclave 服务中运行，可以关闭此页面。',
+    heldUp_other: '{{count}} 个通道目前未在复制',
     counted: '已复制 {{copied}} 条消息，共 {{total}} 条',
     since: '自 {{time}} 起已复制',
     rate: '速率',
