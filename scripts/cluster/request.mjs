@@ -82,8 +82,19 @@ function readReply(received, subject) {
       const status = /^NATS\/1\.0 (.+)/.exec(received.toString('utf8', from, bodyAt))?.[1];
       if (status?.startsWith('503')) return new NoResponders(`${subject}: no responders`);
       if (status !== undefined) return new Error(`${subject}: status ${status}`);
-      return { reply: JSON.parse(received.toString('utf8', bodyAt, from + size)) };
-    }
-    start = end + 2;
+      const reply = JSON.parse(received.toString('utf8', bodyAt, from + size));
+      if (!isRollback(reply, subject)) return { reply };
+      start = from + size + 2;
+    } else start = end + 2;
   }
+}
+
+/**
+ * If the assigned server refuses a new stream or consumer, the meta leader deletes the assignment. The response to that
+ * deletion goes to the same inbox as the refusal, says `success`, and may arrive first.
+ * @param {any} reply
+ * @param {string} subject
+ */
+function isRollback(reply, subject) {
+  return subject.includes('.CREATE.') && /_delete_response$/.test(reply?.type);
 }

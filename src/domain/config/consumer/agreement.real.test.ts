@@ -81,12 +81,7 @@ describeLines('2.11')('consumer validation agrees with nats-server %s', (line) =
         consumerContext(tried, limits[accountOf(tried.home)], world.cluster.version),
       );
       const errors = problems.filter(({ severity }) => severity === 'error');
-      let answer = await attempt(tried);
-      // Under load, 2.11 occasionally accepts a work queue consumer that it otherwise rejects. One rejection proves the
-      // rule.
-      for (let again = 0; again < 3 && errors.length > 0 && answer.error === null; again += 1)
-        answer = await attempt(tried);
-      results.push({ tried, errors, answer });
+      results.push({ tried, errors, answer: await attempt(tried) });
     }
   }, 300_000);
   afterAll(() => world.cluster.dispose());
