@@ -53,6 +53,7 @@ export function picture(more: Partial<StreamingSystem> = {}): StreamingSystem {
     at,
     link: 'live',
     problem: null,
+    hasConnected: true,
     clusterId: 'prod',
     seenClusterIds: ['prod'],
     service: { kind: 'served', since: at },

@@ -35,9 +35,9 @@ export class StreamingLink {
 
   get facts(): StreamingLinkFacts {
     const [transport, problem, since] = [this.#transport, this.#problem, this.#since];
-    if (transport) return { state: transport.state, problem: transport.problem, since };
+    if (transport) return { state: transport.state, problem: transport.problem, since, hasConnected: true };
     const state = problem === null ? 'connecting' : refusals.includes(problem.code) ? 'refused' : 'reconnecting';
-    return { state, problem, since };
+    return { state, problem, since, hasConnected: false };
   }
 
   close(): void {

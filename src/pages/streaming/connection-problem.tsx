@@ -7,11 +7,22 @@ import { literal } from '../../widgets/literal';
 /** The advice for the other problems is about the system account, or ends in a sample of configuration. */
 const withAdvice: readonly ConnectProblemCode[] = ['invalidUrl', 'mixedContent', 'blockedByPolicy', 'badCredentials'];
 
+interface ConnectionProblemProps {
+  readonly problem: ConnectProblem;
+  readonly hasConnected?: boolean;
+}
+
 /** Why there is no connection to the NATS servers of a system. */
-export function ConnectionProblem({ problem }: { readonly problem: ConnectProblem }) {
+export function ConnectionProblem({ problem, hasConnected = false }: ConnectionProblemProps) {
   const { t } = useTranslation();
   const isBrowser = useEngine().home === 'worker';
   const { code, cause = code, url, detail } = problem;
+  if (hasConnected && cause === 'unreachable')
+    return (
+      <Notice tone="warn" announce title={t('streaming:lost.title')}>
+        {t('streaming:lost.next')}
+      </Notice>
+    );
   return (
     <div data-problem={code} className="wrap-anywhere">
       <Notice tone="warn" announce title={t(`problems:connect.${cause}.title`, { url: literal(url ?? '') })}>

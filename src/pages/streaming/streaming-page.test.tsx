@@ -64,6 +64,15 @@ async function enter(label: string, text: string) {
   await userEvent.paste(text);
 }
 
+it.each([
+  [false, /no websocket block/],
+  [true, /was lost/],
+])('blames the set-up only for a connection that has never worked (worked: %s)', async (hasConnected, shown) => {
+  const problem = { code: 'unreachable', url: 'ws://stan-1:8080', detail: null } as const;
+  await show(picture({ link: 'reconnecting', problem, hasConnected }));
+  expect((await screen.findByRole('alert')).textContent).toMatch(shown);
+});
+
 it('starts the form with a system that was found, and stores the address without its credentials', async () => {
   const asked = await show(null);
   expect(screen.getByText(/cluster ID prod are connected to this cluster, in account STAN/)).toBeDefined();

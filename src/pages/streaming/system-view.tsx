@@ -33,7 +33,7 @@ export function SystemView({ system, noMove }: { readonly system: StreamingSyste
   return (
     <>
       <Headline system={system} isStale={isStale} />
-      {system.problem !== null && <ConnectionProblem problem={system.problem} />}
+      {system.problem !== null && <ConnectionProblem problem={system.problem} hasConnected={system.hasConnected} />}
       <LinkTabs
         label={t('streaming:tabs')}
         current={tab}

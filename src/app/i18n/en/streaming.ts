@@ -49,6 +49,10 @@ export default {
     explanation:
       'Replace stan with a nats CLI context whose user is in the account of the streaming servers. List the monitoring port of every server, standbys included.',
   },
+  lost: {
+    title: 'The connection to this system’s NATS servers was lost',
+    next: 'Check that they are running, and the network to them. Conclave reconnects automatically.',
+  },
   headline: {
     servedSince: '{{name}} has been active since {{time}}',
     served_one: '{{names}} is serving clients',

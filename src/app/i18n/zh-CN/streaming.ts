@@ -47,6 +47,10 @@ export default {
     explanation:
       '请将 stan 替换为一个 nats CLI 上下文，其用户须位于 Streaming 服务器所在的账户。请列出每台服务器（包括备用服务器）的监控端口。',
   },
+  lost: {
+    title: '与此系统的 NATS 服务器的连接已断开',
+    next: '请检查这些服务器是否在运行，以及到它们的网络。Conclave 会自动重新连接。',
+  },
   headline: {
     servedSince: '{{name}} 自 {{time}} 起处于活动状态',
     served_other: '{{names}} 正在为客户端提供服务',

@@ -39,7 +39,7 @@ const [a, b] = [monitor('a', 'active'), monitor('b', 'standby')];
 const healthy: StreamingFacts = {
   address: { name: 'legacy', clusterId: 'shop', urls: [], monitors: [] },
   watchedSince: at(1000),
-  link: { state: 'live', since: at(1000), problem: null },
+  link: { state: 'live', since: at(1000), problem: null, hasConnected: true },
   ...{ ping: ping('replied'), vacantAt: null, heartbeats: [], processes: null, monitors: [a, b] },
 };
 const vacant = { ping: ping('noResponders'), vacantAt: at(9500) };

@@ -31,7 +31,8 @@ export function assembleSystem(facts: StreamingFacts, previous: StreamingSystem 
   const members = judged.map(({ member }) => member);
   const before = previous !== null && previous.at >= facts.watchedSince ? previous.service : null;
   return {
-    ...{ address, at: now, link: link.state, problem: link.problem, clusterId, seenClusterIds, monitors },
+    ...{ address, at: now, clusterId, seenClusterIds, monitors },
+    ...{ link: link.state, problem: link.problem, hasConnected: link.hasConnected },
     service: before && stateOf(before) === stateOf(service) ? { ...service, since: before.since } : service,
     members: [...members, ...unseenFrozen(service, members, monitors)].sort((a, b) => compareNames(a.name, b.name)),
     partitions: partitionsOf(shares).toSorted((a, b) => compareNames(a.member, b.member)),

@@ -28,6 +28,7 @@ export interface StreamingLinkFacts {
   readonly state: ConnectionState;
   readonly since: LocalMs;
   readonly problem: ConnectProblem | null;
+  readonly hasConnected: boolean;
 }
 
 export interface PingFacts {

@@ -25,6 +25,8 @@ export interface StreamingSystem {
   readonly at: LocalMs;
   readonly link: ConnectionState;
   readonly problem: ConnectProblem | null;
+  /** Whether the connection has ever been open, which proves the address and the listener. */
+  readonly hasConnected: boolean;
   /** The address's, or else the only one found. `null`: none or several were found. */
   readonly clusterId: string | null;
   /** All that were seen at this address, to correct a wrong one with. */
