@@ -7,13 +7,16 @@ const login = { user: 'app', password: 'only-here' };
 const deleted = { type: 'io.nats.jetstream.api.v1.consumer_delete_response', success: true };
 const refused = { type: 'io.nats.jetstream.api.v1.consumer_create_response', error: { err_code: 10100 } };
 
-/** The port of a server that sends these replies to any request. */
+/**
+ * The port of a server that sends these replies to any request.
+ * @param {...object} replies
+ */
 async function replying(...replies) {
   const frames = replies.map((reply) => JSON.stringify(reply)).map((text) => `MSG in 1 ${text.length}\r\n${text}\r\n`);
   const server = createServer((socket) => socket.once('data', () => socket.end(frames.join(''))));
   onTestFinished(() => void server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  return server.address().port;
+  return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }
 
 test('the refusal of a creation is returned even if the response to its rollback arrives first', async () => {
