@@ -12,6 +12,7 @@ import { goTo } from '../support/console';
 import { openStreamingConsole, startMoveTarget, type StreamingConsoleOptions } from '../support/streaming';
 import { expect, test } from '../support/test';
 import type { World } from '../support/world';
+import { patient, press } from './streaming/move-tab';
 
 let world: World;
 let binary: string;
@@ -86,6 +87,8 @@ for (const mode of ['page', 'service'] as const) {
 
       await time(page, mode, 'all stopped', () => system.stop(last), /^No streaming server is running/);
       await expect(members(page, 'active')).toHaveCount(0);
+      await expect(page.getByText(mode === 'page' ? 'NATS servers was lost' : 'Nothing listens at')).toBeVisible();
+      await expectCleanInBothThemes(page, 'all stopped');
       await time(page, mode, 'one started', () => system.start('stan-1'), /^stan-1 has been active/);
     });
 
@@ -144,6 +147,36 @@ for (const mode of ['page', 'service'] as const) {
       await expect(page.locator('main img, main b')).toHaveCount(0);
       await expectCleanInBothThemes(page, 'subscriptions');
       await online.close();
+    });
+
+    test('a copy waits for a second active server to stop, and markup in names stays text', async ({ page }) => {
+      const system = await kept(startStreamingGroup({ binary, size: 2, separateStores: true, routes: false }));
+      await system.stop('stan-2');
+      const [channel, durable] = [`<img+src=x+onerror=alert(1)+${mode}`, '<b>bold</b>'];
+      await publishMany(system, channel, 30);
+      await leaveDurable(system, { channel, clientId: 'billing', durable, lastSent: 20, unacknowledged: [7] });
+      await open(page, { mode, systems: { legacy: system } });
+      await tab(page, 'Move to JetStream').click();
+      const markup = page.locator('main img, main b');
+      await expect(page.getByTestId('move-planned-durable')).toContainText(durable, patient);
+      await expect(markup).toHaveCount(0);
+      await press(page, 'Copy 1 channel');
+      const copy = page.getByTestId('move-copy');
+      await expect(copy).toHaveAttribute('data-state', 'following', patient);
+
+      await system.start('stan-2');
+      await expect(page.getByTestId('move-trouble')).toHaveAttribute('data-state', 'twoActive');
+      await expect(copy).toContainText(/^1 channel is not being copied.*Left—/);
+      await expect(markup).toHaveCount(0);
+      await expectCleanInBothThemes(page, 'held up');
+      await system.stop('stan-2');
+      await expect(copy).toContainText(/^Caught up.*Left0/);
+
+      await press(page, 'Switch to JetStream…');
+      await press(page, 'Switch 1 channel');
+      await expect(page.getByTestId('move-report')).toContainText('1 channel has moved', patient);
+      await expect(page.getByTestId('move')).toContainText(channel);
+      await expect(markup).toHaveCount(0);
     });
 
     test('a wrong cluster ID is shown with the right one', async ({ page }) => {

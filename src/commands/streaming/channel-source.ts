@@ -3,7 +3,7 @@ import { ownClientPrefix } from '../../domain/streaming/move/plan';
 import type { ChannelReport } from '../../domain/streaming/system/channel';
 import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';
-import { sourceSilent, type Attempt, type MoveContext } from './context';
+import { sourceSilent, twoActive, type Attempt, type MoveContext } from './context';
 import { patience, withSubscription, type ChannelReader } from './streaming-client';
 
 /** Messages and bytes on their way at once. This is all that a move holds in memory for a channel. */
@@ -36,7 +36,7 @@ export class ChannelSource {
     if (!reports.ok) return err({ kind: 'monitorSilent' });
     const [report, second] = reports.value;
     if (report === undefined) return err({ kind: 'channelGone' });
-    if (second !== undefined) return err({ kind: 'obstacle', obstacle: { kind: 'servedTwice' } });
+    if (second !== undefined) return err(twoActive);
     this.#averageBytes = report.bytes / Math.max(1, report.messages);
     return ok(report);
   }

@@ -18,6 +18,7 @@ export interface MoveContext {
 export type Attempt<Value = null> = Promise<Result<Value, MoveTrouble>>;
 
 export const sourceSilent: MoveTrouble = { kind: 'sourceSilent', detail: null };
+export const twoActive: MoveTrouble = { kind: 'twoActive' };
 export const targetSilent: MoveTrouble = { kind: 'targetSilent' };
 
 /** Resolves after this long (ms), or when the move is paused. */

@@ -20,6 +20,7 @@ export async function makePlan(deps: PipelineDeps, source: StreamingSource, choi
   const refusal = targetRefusal(deps, choices);
   if (refusal !== null) return err(refusal);
   const { service, clusterId, channels: list } = await source.refresh();
+  if (service.kind === 'twoActive') return err({ kind: 'twoActive' });
   if (service.kind !== 'served' || clusterId === null) return err({ kind: 'notServed' });
   if (list?.isComplete !== true) return err({ kind: 'noChannelList' });
   const streams = await pages(deps, choices, ['STREAM', 'LIST'], targetStreamPage, new AbortController().signal);

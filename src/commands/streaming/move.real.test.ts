@@ -37,6 +37,9 @@ describeLines(...inMatrix('2.10'))('a move from a simulated NATS Streaming serve
     expect(await move.copy()).toBeNull();
     await move.following();
     await move.control({ kind: 'pause' });
+    const paused = await move.until('the copy is paused', ({ phase }) => phase === 'paused');
+    await move.plan();
+    expect(await move.until('its state is read again', () => true), 'as old as the pause').toEqual(paused);
     channels['b.outrun'].sequences = range(501, 510);
     expect(await move.copy()).toBeNull();
     const { report, hindrances, channels: progress } = await move.switchOver();

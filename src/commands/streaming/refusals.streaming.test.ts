@@ -1,4 +1,6 @@
 import '../../testing/engine/websocket';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { choosePort } from '../../../scripts/cluster/ports.mjs';
@@ -98,6 +100,37 @@ it('a frozen server that keeps the lock halts the copy until a standby has taken
   expect((await move.switchOver()).report?.channels).toMatchObject([{ messages: 35 }]);
 });
 
+it('the copy follows the standby that took the lock of a frozen server, also when that server wakes up', async () => {
+  const old = await start({ size: 2 });
+  const move = await open(signInTo(old));
+  await move.copy();
+  await move.following();
+  await old.freeze('stan-1');
+  rmSync(join(old.dir, 'store', '.rootdir.lck'));
+  await old.waitForActive();
+  await old.resume('stan-1');
+  // They hear each other's heartbeats, and one of them ends itself.
+  await expect.poll(() => old.servers.filter(({ state }) => state === 'running')).toHaveLength(1);
+  await publishMany(old, 'orders', 5);
+  expect((await move.switchOver()).report?.channels).toMatchObject([{ messages: 35 }]);
+});
+
+it('a second active server halts the copy until it is stopped, and none of its messages is copied', async () => {
+  const old = await start({ size: 2, separateStores: true, routes: false });
+  await publishMany({ ...old, servers: [old.server('stan-2')] }, 'orders', 40, () => 'of the second');
+  await old.stop('stan-2');
+  const move = await open(signInTo(old));
+  await move.copy();
+  await move.following();
+  await old.start('stan-2');
+  const halted = await move.until('the copy has noticed', ({ channels }) => channels[0]?.trouble !== null);
+  expect(halted.channels).toMatchObject([{ trouble: { kind: 'twoActive' }, through: 30 }]);
+  await old.stop('stan-2');
+  await publishMany(old, 'orders', 5);
+  expect((await move.switchOver()).report?.channels).toMatchObject([{ messages: 35 }]);
+  expect((await delivered('orders')).filter(({ data }) => data === 'of the second')).toEqual([]);
+});
+
 it('nothing is planned with a wrong cluster id, a closed monitoring port, or two active servers', async () => {
   const old = await start();
   const refusal = async (...signIn: Parameters<typeof signInTo>) => (await open(signInTo(...signIn))).tryPlan;
@@ -106,7 +139,7 @@ it('nothing is planned with a wrong cluster id, a closed monitoring port, or two
   await expect.poll(await refusal(old, closed)).toEqual({ ok: false, error: { kind: 'noChannelList' } });
   const split = await startStreamingGroup({ binary, size: 2, separateStores: true, routes: false });
   onTestFinished(() => split.dispose());
-  await expect.poll(await refusal(split)).toEqual({ ok: false, error: { kind: 'notServed' } });
+  await expect.poll(await refusal(split)).toEqual({ ok: false, error: { kind: 'twoActive' } });
 });
 
 it('a byte limit for which JetStream has no room is dropped, and the report says so', async () => {

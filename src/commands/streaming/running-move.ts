@@ -3,7 +3,7 @@ import { unswitched } from '../../domain/streaming/move/hindrances';
 import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '../../domain/streaming/move/move';
 import { paceOf, withSample, type PaceSample } from '../../domain/streaming/move/pace';
 import { ChannelMove } from './channel-move';
-import { inParallel, rest, type MoveContext } from './context';
+import { inParallel, rest, sourceSilent, twoActive, type MoveContext } from './context';
 import { makePlan } from './make-plan';
 import { switchOver } from './switch-over';
 
@@ -17,9 +17,12 @@ export class RunningMove {
   readonly ended: Promise<void>;
   readonly #context: MoveContext;
   readonly #paused = new AbortController();
+  /** Cuts the pause after a round short. */
+  #woken = new AbortController();
   readonly #moves = new Map<string, ChannelMove>();
   readonly #startedAt: LocalMs;
   #end: 'paused' | 'switched' | 'failed' | null = null;
+  #endedAt: LocalMs | null = null;
   #isSwitching = false;
   #hindrances: readonly SwitchHindrance[] = [];
   #report: MoveReport | null = null;
@@ -33,6 +36,7 @@ export class RunningMove {
     this.#sample();
     this.ended = this.#run().finally(() => {
       this.#end ??= this.#paused.signal.aborted ? 'paused' : 'failed';
+      this.#endedAt = context.deps.clock.now();
       this.#stopSampling();
     });
   }
@@ -42,10 +46,11 @@ export class RunningMove {
   }
 
   get state(): MoveRun {
+    const { choices, deps } = this.#context;
     const moves = [...this.#moves.values()];
     const isFollowing = moves.every((move) => move.isOver || move.isFollowing);
     return {
-      ...{ choices: this.#context.choices, startedAt: this.#startedAt, at: this.#context.deps.clock.now() },
+      ...{ choices, startedAt: this.#startedAt, at: this.#endedAt ?? deps.clock.now() },
       phase: this.#end ?? (this.#isSwitching ? 'switching' : isFollowing ? 'following' : 'copying'),
       channels: moves.map(({ progress }) => progress),
       ...(this.isRunning ? paceOf(this.#samples) : { rate: null, timeLeft: null }),
@@ -55,12 +60,14 @@ export class RunningMove {
 
   pause(): void {
     this.#paused.abort();
+    this.#woken.abort();
   }
 
   /** Begins after the turns that are under way. */
   switch(): void {
     this.#isSwitching = true;
     this.#hindrances = [];
+    this.#woken.abort();
   }
 
   async #run(): Promise<void> {
@@ -75,11 +82,12 @@ export class RunningMove {
     const context = this.#context;
     const { clock } = context.deps;
     const startedAt = clock.now();
-    await this.#lookAtChannels();
+    this.#woken = new AbortController();
+    const mayRead = await this.#lookAtChannels();
     // A copy may follow for days, so it lists the channels less often if that takes long.
     const pause = Math.min(Math.max(roundPause, 10 * (clock.now() - startedAt)), maxRoundPause);
     const all = [...this.#moves.values()];
-    const due = all.filter((move) => move.isDue(false));
+    const due = all.filter((move) => mayRead && move.isDue(false));
     await inParallel(due, async (move) => {
       if (!context.signal.aborted && !this.#isSwitching) await move.turn(false);
     });
@@ -87,24 +95,28 @@ export class RunningMove {
     if (all.every(({ step }) => step === 'switched')) this.#isSwitching = true;
     else if (all.every(({ isOver }) => isOver)) this.#end = 'failed';
     const isBusy = due.some((move) => move.trouble === null && !move.isFollowing);
-    const until = isBusy || this.#end !== null ? 0 : clock.now() + pause;
-    while (clock.now() < until && !this.#isSwitching && !context.signal.aborted) await rest(context, 100);
+    if (!isBusy && !this.#isSwitching && this.#end === null)
+      await rest({ deps: context.deps, signal: this.#woken.signal }, pause);
   }
 
-  /** One list for all channels, so that an idle one costs no request of its own. */
-  async #lookAtChannels(): Promise<void> {
+  /** One list for all channels, so that an idle one costs no request of its own. `false`: none may be read now. */
+  async #lookAtChannels(): Promise<boolean> {
     const { deps, source, choices } = this.#context;
     const { channels: list, service } = await source.refresh();
+    if (service.kind === 'twoActive') {
+      for (const move of this.#moves.values()) if (!move.isOver) move.trouble = twoActive;
+      return false;
+    }
     const listed = new Map(list?.isComplete === true ? list.channels.map((channel) => [channel.name, channel]) : []);
     for (const move of this.#moves.values()) {
       const channel = listed.get(move.channel);
       if (channel !== undefined) move.see(channel);
-      else if (!move.isOver)
-        move.trouble ??= service.kind === 'served' ? { kind: 'monitorSilent' } : { kind: 'sourceSilent', detail: null };
+      else if (!move.isOver) move.trouble ??= service.kind === 'served' ? { kind: 'monitorSilent' } : sourceSilent;
     }
-    if ([...listed.keys()].every((name) => this.#moves.has(name) || choices.skipped.includes(name))) return;
+    if ([...listed.keys()].every((name) => this.#moves.has(name) || choices.skipped.includes(name))) return true;
     const plan = await makePlan(deps, source, choices);
     if (plan.ok) this.#movesFor(plan.value);
+    return true;
   }
 
   async #switch(): Promise<void> {

@@ -90,6 +90,7 @@ async function currentPlan(context: MoveContext): Outcome<MovePlan> {
     const made = await makePlan(context.deps, context.source, context.choices);
     if (made.ok) return made;
     const { kind } = made.error;
+    if (kind === 'twoActive') return err({ kind });
     return err(
       kind === 'notServed' ? sourceSilent : kind === 'noChannelList' ? { kind: 'monitorSilent' } : targetSilent,
     );

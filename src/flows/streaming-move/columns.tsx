@@ -1,4 +1,5 @@
-import type { MovedDurable } from '../../domain/streaming/move/move';
+import { hidesChannel } from '../../domain/streaming/move/hindrances';
+import type { ChannelProgress, MovedDurable } from '../../domain/streaming/move/move';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
 import type { Translate } from '../../ui/translate';
@@ -77,6 +78,11 @@ export function durableColumns<Row extends DurableRow>(t: Translate): readonly C
 export function sequenceColumn<Row>(field: string, of: (row: Row) => number) {
   const { align, first, cell, value, compare } = figureColumn(field, of);
   return { align, first, cell, value, compare };
+}
+
+/** `null`: unknown. */
+export function leftOf({ left, trouble }: ChannelProgress): number | null {
+  return trouble !== null && hidesChannel(trouble) ? null : left;
 }
 
 export function sumOf<Row>(rows: readonly Row[], of: (row: Row) => number): number {

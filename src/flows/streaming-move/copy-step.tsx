@@ -16,7 +16,7 @@ import { formatAge, formatCount, formatRateParts, joinValueAndUnit, unknownText 
 import { Status } from '../../widgets/status';
 import { GuardedButton } from '../guard/guarded-button';
 import { nameList } from '../name-list';
-import { sumOf } from './columns';
+import { leftOf, sumOf } from './columns';
 import { ChannelNotices, FailureNotice, maxNamesShown } from './move-notices';
 import { describeTrouble } from './move-text';
 import { ProgressTable } from './progress-table';
@@ -45,7 +45,8 @@ export function CopyStep({ run, onReplan, children }: CopyStepProps) {
   const { send, waiting, failure } = useMoveRequest();
   const { phase, channels } = run;
   const copied = sumOf(channels, (one) => one.copied);
-  const left = sumOf(channels, (one) => one.left);
+  const left = channels.some((one) => leftOf(one) === null) ? null : sumOf(channels, (one) => one.left);
+  const isAllCopied = left === 0 && phase !== 'copying';
   const resume = t('streaming-move:copy.continue');
   const troubles = channels.flatMap(({ channel: name, trouble }) => {
     if (trouble === null) return [];
@@ -99,9 +100,13 @@ export function CopyStep({ run, onReplan, children }: CopyStepProps) {
             )}
           </div>
           <Bar
-            label={t('streaming-move:copy.counted', { copied, total: copied + left })}
-            used={left === 0 && phase !== 'copying' ? 1 : copied}
-            limit={left === 0 && phase !== 'copying' ? 1 : copied + left}
+            label={
+              left === null
+                ? t('streaming-move:copy.uncounted')
+                : t('streaming-move:copy.counted', { copied, total: copied + left })
+            }
+            used={isAllCopied ? 1 : copied}
+            limit={isAllCopied ? 1 : left === null ? null : copied + left}
           />
           <StatRow
             items={[
@@ -114,7 +119,7 @@ export function CopyStep({ run, onReplan, children }: CopyStepProps) {
                 label: t('streaming-move:copy.rate'),
                 value: joinValueAndUnit(formatRateParts(isMoving(run) ? run.rate : null)),
               },
-              { label: t('streaming-move:copy.timeLeft'), value: timeLeftOf(t, run) },
+              { label: t('streaming-move:copy.timeLeft'), value: left === null ? unknownText : timeLeftOf(t, run) },
             ]}
           />
           {isMoving(run) && <p className="text-text-2">{t('streaming-move:copy.home')}</p>}

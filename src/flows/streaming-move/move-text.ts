@@ -51,6 +51,7 @@ export function describeTrouble(t: Translate, trouble: MoveTrouble): string {
     case 'obstacle':
       return describeObstacle(t, trouble.obstacle);
     case 'monitorSilent':
+    case 'twoActive':
     case 'targetSilent':
     case 'channelGone':
     case 'differs':

@@ -6,7 +6,7 @@ import type { Tone } from '../../ui/tone';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { figureColumn } from '../../widgets/figure-column';
 import { Status } from '../../widgets/status';
-import { channelColumns, channelKey, channelText, sequenceColumn } from './columns';
+import { channelColumns, channelKey, channelText, leftOf, sequenceColumn } from './columns';
 import { TablePanel } from './table-panel';
 
 export function ProgressTable({ channels }: { readonly channels: readonly ChannelProgress[] }) {
@@ -61,7 +61,7 @@ function columnsOf(t: Translate): readonly Column<ChannelProgress>[] {
     width: '6rem',
     priority,
     isOptional: id === 'gaps',
-    ...figureColumn<ChannelProgress>(id, (row) => row[id]),
+    ...figureColumn<ChannelProgress>(id, id === 'left' ? leftOf : (row) => row[id]),
   });
   return [
     ...channelColumns<ChannelProgress>(t),

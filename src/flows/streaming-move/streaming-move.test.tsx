@@ -118,22 +118,22 @@ describe('the copy', () => {
   it('shows totals, trouble and expired messages, and pauses and continues', async () => {
     const channels = [
       progress('orders', { step: 'copying', copied: 3000, left: 7000, expired: 12 }),
-      progress('audit', { trouble: { kind: 'sourceSilent', detail: null } }),
+      progress('audit', { trouble: { kind: 'targetSilent' } }),
       progress('mail', { trouble: { kind: 'differs' } }),
     ];
     const { fake } = await openMove({ run: running({ phase: 'copying', channels, rate: 500, timeLeft: 14_000 }) });
     expect(await textOf('move-copy')).toMatch(/3,200Left7,000Rate500\s?\/sTime left14\ss/);
-    expect(statesOf('move-trouble')).toEqual(['differs', 'sourceSilent']);
+    expect(statesOf('move-trouble')).toEqual(['differs', 'targetSilent']);
     expect(await textOf('move-expired')).toMatch(/^12 messages expired.*The limits of orders removed/);
     await press('Pause');
     await press('Continue');
     expect(fake.requests).toEqual([{ kind: 'pause' }, { kind: 'copy', choices }]);
   });
 
-  it('is not called caught up while a channel cannot be copied', async () => {
+  it('is not called caught up while a channel cannot be read, and what is left is unknown', async () => {
     const channels = [progress('orders'), progress('audit', { left: 52, trouble: { kind: 'monitorSilent' } })];
     await openMove({ run: running({ channels }) });
-    expect(await textOf('move-copy')).toMatch(/^1 channel is not being copied.*Time left—/);
+    expect(await textOf('move-copy')).toMatch(/^1 channel is not being copied.*Left—.*Time left—/);
   });
 
   it('keeps the last state, and says so, while the engine does not respond', async () => {

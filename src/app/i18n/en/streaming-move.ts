@@ -107,6 +107,8 @@ export default {
       'Publishing to a new name no longer creates a channel. Create a stream before an application uses a new subject.',
   },
   refused: {
+    twoActive:
+      'Two servers of one group are active, and their messages may differ. The Group tab shows which. The move can continue once only one is active.',
     notServed:
       'No NATS Streaming server is serving this system. The Group tab shows why. The move can continue once one is active.',
     noChannelList:
@@ -162,6 +164,7 @@ export default {
     heldUp_one: '{{count}} channel is not being copied',
     heldUp_other: '{{count}} channels are not being copied',
     counted: '{{copied}} of {{total}} messages copied',
+    uncounted: 'How many messages are left is unknown',
     since: 'Copied since {{time}}',
     rate: 'Rate',
     timeLeft: 'Time left',
@@ -179,6 +182,8 @@ export default {
     detail: 'Its last error: {{text}}',
     monitorSilent:
       'The monitoring port of the active server is not responding. The copy continues automatically once it does. If this lasts, see the Group tab.',
+    twoActive:
+      'Two active servers claim this channel, and their messages may differ, so nothing is read from either. The copy continues automatically once only one does. See the Group and Partitions tabs.',
     targetSilent:
       'The stream or the connection to its account is not responding, as during a leader election. The copy continues automatically once it does. If this lasts, check the stream’s health.',
     targetRefused:

@@ -77,6 +77,8 @@ export default {
     newChannels: '向新名称发布不再会自动创建通道。应用使用新主题之前，请先创建流。',
   },
   refused: {
+    twoActive:
+      '同一容错组中有两台服务器处于活动状态，它们的消息可能不同，详见“容错组”标签页。只剩一台活动服务器后即可继续迁移。',
     notServed:
       '没有 NATS Streaming 服务器在为此系统提供服务，原因见“容错组”标签页。有服务器处于活动状态后即可继续迁移。',
     noChannelList: '无法完整列出通道。请确保 Conclave 能访问每台活动服务器的监控端口。',
@@ -125,6 +127,7 @@ export default {
     home_service: '复制在 Conclave 服务中运行，可以关闭此页面。',
     heldUp_other: '{{count}} 个通道目前未在复制',
     counted: '已复制 {{copied}} 条消息，共 {{total}} 条',
+    uncounted: '剩余消息数未知',
     since: '自 {{time}} 起已复制',
     rate: '速率',
     timeLeft: '剩余时间',
@@ -140,6 +143,8 @@ export default {
       'NATS Streaming 无响应，可能正在故障转移。恢复响应后会自动继续复制。如果持续如此，请查看“容错组”标签页。',
     detail: '最近一次错误：{{text}}',
     monitorSilent: '活动服务器的监控端口无响应。恢复响应后会自动继续复制。如果持续如此，请查看“容错组”标签页。',
+    twoActive:
+      '有两台活动服务器都在提供此通道，它们的消息可能不同，因此不会从任何一台读取。只剩一台后会自动继续复制。请查看“容错组”和“分区”标签页。',
     targetSilent:
       '流或其账户的连接无响应，可能正在选举领导者。恢复响应后会自动继续复制。如果持续如此，请检查流的健康状况。',
     targetRefused: 'JetStream 拒绝了请求，此通道已停止。请检查账户的限额及其用户的权限，然后暂停并继续复制。',

@@ -1,9 +1,14 @@
 import { isAtPosition } from './durables';
 import type { ChannelPlan, MovedDurable, MovePlan, MoveTrouble, SwitchHindrance } from './move';
 
+/** Whether the channel cannot be read, so that it may have grown unseen. */
+export function hidesChannel({ kind }: MoveTrouble): boolean {
+  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'twoActive';
+}
+
 /** Whether trying again can help. A standby that is taking over may not list a channel yet. */
-export function isPassing({ kind }: MoveTrouble): boolean {
-  return kind === 'sourceSilent' || kind === 'monitorSilent' || kind === 'targetSilent' || kind === 'channelGone';
+export function isPassing(trouble: MoveTrouble): boolean {
+  return hidesChannel(trouble) || trouble.kind === 'targetSilent' || trouble.kind === 'channelGone';
 }
 
 /** The channels that a switch has yet to handle. */

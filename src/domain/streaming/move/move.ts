@@ -109,6 +109,7 @@ export type MoveCaveat =
 export type MoveRefusal =
   /** No system of that name is connected, or nobody serves it. */
   | { readonly kind: 'notServed' }
+  | { readonly kind: 'twoActive' }
   /** The channels cannot be listed in full without the monitoring port of every active server. */
   | { readonly kind: 'noChannelList' }
   /** A stream can begin at any sequence only from 2.10. */
@@ -157,11 +158,13 @@ export interface ChannelProgress {
   readonly trouble: MoveTrouble | null;
 }
 
-/** The first three and `channelGone` are tried again for as long as they last. The others end the channel's copy. */
+/** Those that `isPassing` names are tried again for as long as they last. The others end the channel's copy. */
 export type MoveTrouble =
   /** NATS Streaming does not respond, as during a failover. `detail`: its error, if it sent one. */
   | { readonly kind: 'sourceSilent'; readonly detail: string | null }
   | { readonly kind: 'monitorSilent' }
+  /** A subscription could reach either server, and their messages may differ. */
+  | { readonly kind: 'twoActive' }
   /** The stream or the account's connection does not respond, as during an election. */
   | { readonly kind: 'targetSilent' }
   | { readonly kind: 'targetRefused'; readonly failure: AccountQueryFailure }
