@@ -88,12 +88,12 @@ async function messagesOf(name: string): Promise<number | null> {
   return messages;
 }
 
-async function upload(page: Page, path: string, upTo: number) {
+async function upload(page: Page, path: string, upTo: number, bytesPerSecond?: number) {
   await goTo(page, 'objects/APP/files');
   await page.getByRole('button', { name: 'Upload file…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('File').setInputFiles(path);
-  const held = relay.holdAfter(upTo);
+  const held = relay.holdAfter(upTo, bytesPerSecond);
   await dialog.getByRole('button', { name: 'Upload', exact: true }).click();
   return held;
 }
@@ -131,7 +131,8 @@ test('closing the page or disconnecting during an upload asks for confirmation',
   await writeFile(file, randomBytes(12_000_000));
   await openDemo(page, demo);
   await connectApp(page);
-  await upload(page, file, 5_000_000);
+  // Slow enough to last most of a minute, and fast enough for the connection to stay alive.
+  await upload(page, file, 5_000_000, 150_000);
   // A newer build is deployed in the meantime, so this build's files no longer exist.
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
   await page.getByRole('button', { name: isServiceMode() ? 'Sign out' : 'Disconnect' }).click();

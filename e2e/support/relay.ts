@@ -6,15 +6,25 @@ export interface Relay {
   readonly url: string;
   /** Call before the first connection. The first port that accepts a connection is used. */
   leadTo(ports: readonly number[]): void;
-  /** Stalls the first connection that sends this many more bytes, until it ends. Resolves with its target port. */
-  holdAfter(bytes: number): Promise<number>;
+  /**
+   * Stalls the first connection that sends this many more bytes, until it ends. Resolves with its target port.
+   * `bytesPerSecond` still pass: without any, the sender soon gives the connection up.
+   */
+  holdAfter(bytes: number, bytesPerSecond?: number): Promise<number>;
   close(): Promise<void>;
+}
+
+interface Hold {
+  readonly bytes: number;
+  readonly bytesPerSecond: number;
+  readonly sent: Map<Socket, number>;
+  readonly onHeld: (port: number) => void;
 }
 
 export async function startRelay(): Promise<Relay> {
   const sockets = new Set<Socket>();
   let ports: readonly number[] = [];
-  let hold: { bytes: number; sent: Map<Socket, number>; onHeld: (port: number) => void } | null = null;
+  let hold: Hold | null = null;
   const keep = (socket: Socket) => {
     sockets.add(socket);
     socket.on('error', () => undefined);
@@ -31,16 +41,16 @@ export async function startRelay(): Promise<Relay> {
       to.socket.on('close', () => page.destroy());
       page.on('close', () => to.socket.destroy());
       to.socket.pipe(page);
-      let isHeld = false;
+      let enqueue: ((bytes: Buffer) => void) | null = null;
       // Keep reading: a socket that is not read never reports that it has closed.
-      page.on('data', (bytes) => {
-        if (isHeld) return;
+      page.on('data', (bytes: Buffer) => {
+        if (enqueue !== null) return enqueue(bytes);
         to.socket.write(bytes);
         if (hold === null) return;
         const sent = (hold.sent.get(page) ?? 0) + bytes.length;
         hold.sent.set(page, sent);
         if (sent < hold.bytes) return;
-        isHeld = true;
+        enqueue = trickleTo(to.socket, hold.bytesPerSecond);
         hold.onHeld(to.port);
         hold = null;
       });
@@ -51,12 +61,24 @@ export async function startRelay(): Promise<Relay> {
   return {
     url: `ws://127.0.0.1:${String((server.address() as AddressInfo).port)}`,
     leadTo: (targets) => (ports = targets),
-    holdAfter: (bytes) => new Promise((onHeld) => (hold = { bytes, sent: new Map(), onHeld })),
+    holdAfter: (bytes, bytesPerSecond = 0) =>
+      new Promise((onHeld) => (hold = { bytes, bytesPerSecond, sent: new Map(), onHeld })),
     close: () => {
       for (const socket of sockets) socket.destroy();
       return new Promise((resolve) => server.close(() => resolve()));
     },
   };
+}
+
+/** Returns a function that queues bytes, which are written at this rate until the socket closes. */
+function trickleTo(socket: Socket, bytesPerSecond: number): (bytes: Buffer) => void {
+  let queued = Buffer.alloc(0);
+  const timer = setInterval(() => {
+    socket.write(queued.subarray(0, bytesPerSecond / 10));
+    queued = queued.subarray(bytesPerSecond / 10);
+  }, 100);
+  socket.once('close', () => clearInterval(timer));
+  return (bytes) => void (queued = Buffer.concat([queued, bytes]));
 }
 
 async function firstOf(ports: readonly number[]) {
