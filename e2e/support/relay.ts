@@ -44,7 +44,10 @@ export async function startRelay(): Promise<Relay> {
       let enqueue: ((bytes: Buffer) => void) | null = null;
       // Keep reading: a socket that is not read never reports that it has closed.
       page.on('data', (bytes: Buffer) => {
-        if (enqueue !== null) return enqueue(bytes);
+        if (enqueue !== null) {
+          enqueue(bytes);
+          return;
+        }
         to.socket.write(bytes);
         if (hold === null) return;
         const sent = (hold.sent.get(page) ?? 0) + bytes.length;

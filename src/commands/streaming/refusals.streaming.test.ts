@@ -117,7 +117,13 @@ it('the copy follows the standby that took the lock of a frozen server, also whe
 
 it('a second active server halts the copy until it is stopped, and none of its messages is copied', async () => {
   const old = await start({ size: 2, separateStores: true, routes: false });
-  await publishMany({ ...old, servers: [old.server('stan-2')] }, 'orders', 40, () => 'of the second');
+  const { clusterId, user, password, natsUrl } = old;
+  await publishMany(
+    { clusterId, user, password, natsUrl, servers: [old.server('stan-2')] },
+    'orders',
+    40,
+    () => 'of the second',
+  );
   await old.stop('stan-2');
   const move = await open(signInTo(old));
   await move.copy();
