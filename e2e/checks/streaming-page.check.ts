@@ -150,7 +150,9 @@ for (const mode of ['page', 'service'] as const) {
     });
 
     test('a copy waits for a second active server to stop, and markup in names stays text', async ({ page }) => {
-      const system = await kept(startStreamingGroup({ binary, size: 2, separateStores: true, routes: false }));
+      // Both modes move to one account, where a report covers all channels of its cluster ID.
+      const split = { binary, size: 2, separateStores: true, routes: false, clusterId: mode };
+      const system = await kept(startStreamingGroup(split));
       await system.stop('stan-2');
       const [channel, durable] = [`<img+src=x+onerror=alert(1)+${mode}`, '<b>bold</b>'];
       await publishMany(system, channel, 30);
