@@ -338,7 +338,9 @@ describeLines(...inMatrix('2.10'), '2.9')('on five %s servers', (line) => {
     await cluster.freeze(target);
     try {
       // Sent directly: the meta leader still considers the target available, whereas the console would refuse.
-      await request(port, admin, '$JS.API.ACCOUNT.STREAM.MOVE.APP.HELD', { server: home, tags: ['az:c'] });
+      const move = { server: home, tags: ['az:c'] };
+      // Nobody replies during an election, and the frozen server may have won one since it was checked.
+      await waitFor(() => request(port, admin, '$JS.API.ACCOUNT.STREAM.MOVE.APP.HELD', move), { what: 'the move' });
       const stuck = isAtLeast(line, 2, 11) ? 'catchingUp' : 'noQuorum';
       await until((stream) => stream.health === stuck, 'HELD', 'a move that does not go on');
       const outcome = await run(page, { kind: 'streamCancelMove', stream: row('HELD')!.key });
