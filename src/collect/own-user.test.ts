@@ -49,3 +49,10 @@ it('asks again if only another server has responded in time', async () => {
     value: { user: { permissions: { publish: { deny: ['secret'] } } } },
   });
 });
+
+it('keeps asking while another server wins the only reply, as on a busy 2.10 cluster', async () => {
+  const lost = Array.from({ length: 10 }, () => [wordOf('PEER', [])]);
+  expect(await ask(...lost, [wordOf('HUB', ['secret'])])).toMatchObject({
+    value: { user: { permissions: { publish: { deny: ['secret'] } } } },
+  });
+});

@@ -11,8 +11,11 @@ export interface OwnUser {
   readonly at: LocalMs;
 }
 
-/** How long each attempt waits for our own server's reply after another server's (ms). */
-const quietTimes: readonly DurationMs[] = [300, 1000];
+/**
+ * How long each attempt waits for our own server's reply after another server's (ms). On 2.10 the first reply is mostly
+ * the only one, and under load one in three is another server's. So there are many quick attempts before the patient ones.
+ */
+const quietTimes: readonly DurationMs[] = [...Array.from({ length: 14 }, () => 20), 300, 1000];
 
 /**
  * Requests the authenticated user and its permissions. Works in every account from 2.10 on. A leaf node that binds the
