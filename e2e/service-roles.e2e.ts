@@ -23,7 +23,7 @@ import { goTo, waitForOverview } from './support/console';
 import { attempts, attemptWatch, backUp, visit, type Targets, type Visitor } from './support/operations';
 import { addressFor, signInAs } from './support/people';
 import { clientUrl } from './support/service';
-import { ask, knock, openSocket, signIn } from './support/service-client';
+import { ask, buildOf, knock, openSocket, signIn } from './support/service-client';
 import { expect, test } from './support/test';
 import { allowedPlan } from './support/two-accounts';
 import { createWall } from './support/walls';
@@ -62,8 +62,7 @@ test.beforeAll(async () => {
   const started = await serveCluster({ folder, urls, login, accounts: [app], pages: demoBuild.directory });
   service = { ...started, stateFolder: join(folder, 'state') };
   const headers = await signInAs(service, 'administrator', 'Witness');
-  const { messages } = await openSocket(service, headers, 'unknown');
-  ({ build } = await waitFor(() => messages.find((message) => message.type === 'hello'), { what: 'hello' }));
+  build = await buildOf(service, headers);
   witness = await visit(service, headers, build);
   for (const topic of ['incidents', 'audit', 'activity', 'evacuation', 'expectedStatus'] as const)
     await witness.watch(topic);
@@ -213,7 +212,12 @@ test('a job belongs to its page, and a viewer’s message must be small', async 
   expect(await witness.value('accountQuery', read)).toMatchObject({ report: { kind: 'keys' } });
 
   const viewer = await visitAs('viewer');
-  viewer.socket.send(new Codec().encode({ type: 'req', id: 1, op: 'accounts', args: 'a'.repeat(70_000) }));
+  // The service is then still compressing these rows, and its close frame has to wait for them.
+  for (let id = 1; id <= 20; id += 1)
+    viewer.socket.send(new Codec().encode({ type: 'watch', id, topic: 'streams', filter: {} }), { compress: false });
+  viewer.socket.send(new Codec().encode({ type: 'req', id: 1, op: 'accounts', args: 'a'.repeat(70_000) }), {
+    compress: false,
+  });
   expect(await viewer.closeCode).toBe(1009);
 });
 

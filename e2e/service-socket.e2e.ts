@@ -7,7 +7,7 @@ import { Codec } from '../src/engine/codec';
 import { expect, test } from './pages/test';
 import { scriptedLogin, type ScriptedWorld } from './support/scripted';
 import { startService, type TestService } from './support/service';
-import { ask, codeOf, openSocket, signIn, type RequestHeaders } from './support/service-client';
+import { ask, buildOf, codeOf, openSocket, signIn, type RequestHeaders } from './support/service-client';
 
 let world: ScriptedWorld;
 let service: TestService;
@@ -18,8 +18,7 @@ test.beforeEach(async ({ start }) => {
   world = await start();
   service = await startService(world.serviceOptions('admin'));
   browser = await signIn(service, service.oneTimeAddress);
-  const { messages } = await openSocket(service, browser, 'unknown');
-  ({ build } = await waitFor(() => messages.find((message) => message.type === 'hello'), { what: 'hello' }));
+  build = await buildOf(service, browser);
 });
 
 const openPage = (headers = browser) => openSocket(service, headers, build);

@@ -77,6 +77,12 @@ export async function openSocket({ url }: Listener, headers: RequestHeaders, bui
   return { socket, messages, received, closeCode, send, call };
 }
 
+/** The build that a page must have, as the service tells a page of another one. */
+export async function buildOf(service: Listener, headers: RequestHeaders): Promise<string> {
+  const { messages } = await openSocket(service, headers, 'unknown');
+  return (await waitFor(() => messages.find((message) => message.type === 'hello'), { what: 'hello' })).build;
+}
+
 async function read(response: IncomingMessage): Promise<HttpReply> {
   return { status: response.statusCode, headers: response.headers, body: await text(response) };
 }

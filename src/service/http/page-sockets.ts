@@ -67,7 +67,8 @@ export class PageSockets {
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
       for (const sign of ['pong', 'message']) socket.on(sign, () => page.admission.noteContact?.());
-      socket.on('error', () => socket.terminate());
+      // The library has begun to close it. Its close frame, with the reason, may wait behind a message being compressed.
+      socket.on('error', () => cutOffSoon(socket));
       socket.on('close', () => this.#pages.delete(socket));
     });
   }
@@ -137,6 +138,10 @@ function socketServer(maxPayload: number): WebSocketServer {
 /** From now on, the page runs nothing. The page asks why, and comes back if it may. */
 function expel(socket: WebSocket, page: OpenPage): void {
   page.close(1008, 'the session has ended or changed');
+  cutOffSoon(socket);
+}
+
+function cutOffSoon(socket: WebSocket): void {
   setTimeout(() => socket.terminate(), closeTimeout).unref();
 }
 
