@@ -32,6 +32,7 @@ import { isAtLeast, serverVersion } from './version.mjs';
  * @property {import('./config.mjs').Certificate} [certificate] for the WebSocket listeners, which then use `wss:`
  * @property {boolean} [websocket] false: the servers have no `websocket` block, and nothing listens at their `wsUrl`
  * @property {import('./config.mjs').ClientTls} [clientTls] for the client ports; `remove` and `request` then do not work
+ * @property {number} [leafRelayPort] where leaf nodes connect instead of to the hub
  * @property {string} [extraConfig] lines added to every server's configuration
  * @property {string} [jetstream] lines added to every server's `jetstream` block, such as `limits { max_ack_pending: 500 }`
  * @property {Record<string, string[]>} [tags] by server name; defaults to `az:a`, `az:b`, `az:c` in turn
@@ -351,6 +352,7 @@ export class Cluster {
       certificate: this.#options.certificate,
       websocket: this.hasWebSocket,
       clientTls: this.clientTls,
+      leafRelayPort: this.#options.leafRelayPort,
       extra: this.#options.extraConfig,
       jetstream: this.#options.jetstream,
     });

@@ -21,6 +21,7 @@
  * @property {Certificate | undefined} [certificate] for the WebSocket listener; unencrypted by default
  * @property {boolean | undefined} [websocket] false: no WebSocket listener
  * @property {ClientTls | undefined} [clientTls]
+ * @property {number | undefined} [leafRelayPort] where a leaf node connects instead of to the hub
  * @property {string | undefined} [extra] additional top-level lines
  * @property {string | undefined} [jetstream] additional lines for the `jetstream` block
  */
@@ -104,10 +105,11 @@ ${clusters.map((name) => `    { name: ${quote(name)}, urls: ${quote(urls(others,
  * `APP`, whose streams can then be replicated between the domains.
  * @param {ServerConfig} config
  */
-function leafRemotes({ others, clusters: [hub = ''], logins }) {
+function leafRemotes({ others, clusters: [hub = ''], logins, leafRelayPort }) {
+  const hubs = leafRelayPort === undefined ? urls(others, hub, 'leaf') : [`nats://127.0.0.1:${leafRelayPort}`];
   const bound = { $SYS: logins.admin, APP: logins.app };
   const remotes = Object.entries(bound).map(([account, { user, password }]) => {
-    const places = urls(others, hub, 'leaf').map((url) => url.replace('//', `//${user}:${password}@`));
+    const places = hubs.map((url) => url.replace('//', `//${user}:${password}@`));
     return `    { urls: ${quote(places)}, account: ${quote(account)} }`;
   });
   return `leafnodes {\n  remotes: [\n${remotes.join('\n')}\n  ]\n}\n`;

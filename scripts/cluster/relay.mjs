@@ -1,5 +1,6 @@
 // @ts-check
 import { connect, createServer } from 'node:net';
+import { pipeSlowly } from './slow-line.mjs';
 
 /**
  * Forwards connections to another port on 127.0.0.1 while open. Like the servers, it does not keep this process alive.
@@ -12,9 +13,14 @@ export class Relay {
   #isOpen = true;
   #listener;
   #target;
+  #speed;
 
-  /** @param {number} target */
-  constructor(target) {
+  /**
+   * @param {number} target
+   * @param {() => import('./slow-line.mjs').LineSpeed} [speed] makes it a slow link
+   */
+  constructor(target, speed) {
+    this.#speed = speed;
     this.#target = target;
     this.#listener = createServer({ noDelay: true }, (near) => this.#pass(near)).unref();
     /** @type {Promise<number>} the listening port */
@@ -73,7 +79,11 @@ export class Relay {
     }
     const far = connect({ host: '127.0.0.1', port: this.#target, noDelay: true });
     this.#directions.set(far, 'forward').set(near, 'back');
-    near.pipe(far).pipe(near);
+    if (this.#speed === undefined) near.pipe(far).pipe(near);
+    else {
+      pipeSlowly(near, far, this.#speed);
+      pipeSlowly(far, near, this.#speed);
+    }
     this.#endWith(near, far);
     this.#endWith(far, near);
   }

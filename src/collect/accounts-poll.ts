@@ -19,7 +19,7 @@ import {
 import type { Family } from '../wire/decoded';
 import { body, jszBody } from '../wire/requests';
 import type { ApiRoute } from './account-access-probe';
-import { askServer, deadlineMs, failureOf, type ScreenPollDeps } from './screen-poll';
+import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll';
 
 export interface AccountsPollDeps extends ScreenPollDeps {
   /** `null`: the account's API is unreachable in that domain. */
@@ -148,7 +148,7 @@ export class AccountsPoll {
     const replies = new Map<ServerName, PerAccountReply<Entry>>();
     const narrowed = new Set<ServerName>();
     const gathered = await transport.gather(subject(...tokens), request, {
-      deadlineMs,
+      deadlineMs: deadlineOf(this.deps),
       gzip: true,
       expect: ({ payload }) => {
         const reply = family.read(payload);
@@ -170,7 +170,9 @@ export class AccountsPoll {
         const route = apiRoute(id, domain);
         if (route === null) return [];
         const read = async () => {
-          const answer = await route.transport.request(subject(...route.prefix, 'INFO'), '', { deadlineMs });
+          const answer = await route.transport.request(subject(...route.prefix, 'INFO'), '', {
+            deadlineMs: deadlineOf(this.deps),
+          });
           const info = answer.ok ? accountInfoReply.read(answer.value.payload) : null;
           return info?.ok === true && info.value.domain === domain
             ? { at: clock.now(), tiers: info.value.tiers }

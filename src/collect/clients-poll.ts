@@ -11,7 +11,7 @@ import { subject as subjectOf } from '../transport/subject';
 import type { Reply } from '../transport/transport';
 import { connzReply } from '../wire/connz';
 import { connzBody, maxConnzPage, type ConnzPage } from '../wire/connz-request';
-import { askServer, deadlineMs, failureOf, type ScreenPollDeps } from './screen-poll';
+import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll';
 
 export interface ClientsPollDeps extends ScreenPollDeps {
   /** Whether this is a connection that was added for an account. */
@@ -82,7 +82,11 @@ async function askForTenant(
     return own.length > 0;
   };
   const body = connzBody({ ...page, offset: 0, server });
-  const gathered = await deps.transport.gather(subjectOf(...tokens), body, { deadlineMs, gzip: true, expect });
+  const gathered = await deps.transport.gather(subjectOf(...tokens), body, {
+    deadlineMs: deadlineOf(deps),
+    gzip: true,
+    expect,
+  });
   if (!gathered.ok) return err(failureOf(deps, gathered.error));
   return own[0] === undefined ? err('noResponse') : ok(own[0]);
 }

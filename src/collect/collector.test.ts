@@ -270,7 +270,7 @@ describe('polling a large cluster', () => {
 });
 
 describe('liveness', () => {
-  it('ends a poll as soon as all servers respond, or after 1 s if one does not', async () => {
+  it('ends a poll as soon as all servers respond, or after 0.8 s if one does not', async () => {
     const { clock, cluster, seen } = await running();
     await clock.advance(4000);
     nodeOf(cluster, 'n4').up = false;
@@ -279,15 +279,15 @@ describe('liveness', () => {
       observation.kind === 'round' && observation.round.request === 'liveness' ? [observation.round] : [],
     );
     expect(rounds[0]!.endedAt - rounds[0]!.startedAt).toBe(0);
-    expect(rounds.at(-1)!.endedAt - rounds.at(-1)!.startedAt).toBe(1000);
+    expect(rounds.at(-1)!.endedAt - rounds.at(-1)!.startedAt).toBe(800);
     expect(rounds.at(-1)!.answered).not.toContain('n4');
     expect(rounds.at(-1)!.interrupted).toBe(false);
   });
 
-  it('reports a crash to the model urgently within 3 s and polls the other servers immediately', async () => {
+  it('reports a crash to the model urgently within 3 s and polls the other servers within 5 s', async () => {
     const { clock, cluster, seen, transport, since } = await running();
     await clock.advance(10_000);
-    const [from, news] = [transport.requests.length, seen.length];
+    const news = seen.length;
     nodeOf(cluster, 'n4').up = false;
     await clock.advance(3010);
     const reported = seen
@@ -296,6 +296,8 @@ describe('liveness', () => {
         ({ observation }) => observation.kind === 'round' && !observation.round.answered.some((name) => name === 'n4'),
       );
     expect(reported?.urgent).toBe(true);
+    const from = transport.requests.length;
+    await clock.advance(1990);
     expect(whole(since(from)).length + summaries(since(from)).length).toBeGreaterThanOrEqual(2);
   });
 

@@ -6,7 +6,7 @@ import type { Decoded, ReplyProblem } from '../wire/decoded';
 import { offlineReason } from '../wire/stream-names';
 import { decodeEvent } from './decode-event';
 import { decodeNames } from './decode-names';
-import { decodeReply } from './decode-reply';
+import { decodeReply, type ServerReply } from './decode-reply';
 import type { IntakeEntry } from './intake';
 
 /** The decoded content of one intake entry. */
@@ -24,6 +24,11 @@ interface OpenRound {
   readonly undecodable: Undecodable[];
 }
 
+interface EndedRound {
+  readonly round: OpenRound;
+  readonly end: IntakeEntry & { kind: 'roundEnd' };
+}
+
 const nothing: DecodedEntry = { observations: [], server: null, problem: null };
 
 /** Maximum undecodable replies kept per round. Further ones are dropped. */
@@ -32,6 +37,8 @@ const maxUndecodable = 100;
 /** Decodes the intake log entry by entry. The only path from raw input to observations, both live and in a replay. */
 export class IntakeDecoder {
   readonly #open = new Map<number, OpenRound>();
+  /** A late reply still counts for its round until the next one of that request has ended. */
+  readonly #latest = new Map<RequestKind, EndedRound>();
 
   take(entry: IntakeEntry): DecodedEntry {
     switch (entry.kind) {
@@ -63,18 +70,19 @@ export class IntakeDecoder {
   }
 
   #reply(entry: IntakeEntry & { kind: 'reply' }): DecodedEntry {
-    const round = this.#open.get(entry.round);
-    const decoded = decodeReply(entry.family, entry.payload, entry.at);
-    if (decoded.ok) {
-      noteResponse(round, decoded.value.server, entry.at);
-      return { observations: decoded.value.observations, server: decoded.value.server, problem: null };
-    }
-    const problem = decoded.error;
-    const server = problem.kind === 'refused' ? problem.refusal.server : problem.undecodable.server;
-    if (server !== null) noteResponse(round, server, entry.at);
+    const decoded = fromReply(decodeReply(entry.family, entry.payload, entry.at));
+    const { server, problem } = decoded;
+    const open = this.#open.get(entry.round);
+    const ended = open ? undefined : [...this.#latest.values()].find(({ end }) => end.round === entry.round);
+    const round = open ?? ended?.round;
     // A refusal is a valid response, not a decoding failure.
-    if (problem.kind === 'undecodable') keep(round, problem.undecodable);
-    return { observations: [], server, problem };
+    if (problem?.kind === 'undecodable') keep(round, problem.undecodable);
+    if (server === null) return decoded;
+    noteResponse(round, server, entry.at);
+    if (open) return decoded;
+    const late: Observation = { kind: 'lateReply', at: entry.at, server };
+    const amended = ended ? [roundOf(ended)] : [];
+    return { ...decoded, observations: [...decoded.observations, late, ...amended] };
   }
 
   /** Skips a round whose start was not recorded, because its list of responders is incomplete. */
@@ -85,20 +93,33 @@ export class IntakeDecoder {
     for (let i = 0; i < entry.damaged; i += 1) {
       keep(round, { what: round.request, reason: 'could not be unpacked', server: null });
     }
-    return observed({
-      kind: 'round',
-      round: {
-        id: entry.round,
-        request: round.request,
-        startedAt: round.startedAt,
-        endedAt: entry.at,
-        answered: [...round.responseTimes.keys()],
-        responseTimes: round.responseTimes,
-        undecodable: round.undecodable,
-        interrupted: entry.interrupted,
-      },
-    });
+    const ended = { round, end: entry };
+    this.#latest.set(round.request, ended);
+    return observed(roundOf(ended));
   }
+}
+
+function roundOf({ round, end }: EndedRound): Observation {
+  return {
+    kind: 'round',
+    round: {
+      id: end.round,
+      request: round.request,
+      startedAt: round.startedAt,
+      endedAt: end.at,
+      answered: [...round.responseTimes.keys()],
+      responseTimes: new Map(round.responseTimes),
+      undecodable: [...round.undecodable],
+      interrupted: end.interrupted,
+    },
+  };
+}
+
+function fromReply(decoded: Decoded<ServerReply>): DecodedEntry {
+  if (decoded.ok) return { ...decoded.value, problem: null };
+  const problem = decoded.error;
+  const server = problem.kind === 'refused' ? problem.refusal.server : problem.undecodable.server;
+  return { observations: [], server, problem };
 }
 
 function reasonsOf(infos: Extract<IntakeEntry, { kind: 'untold' }>['infos']): ReadonlyMap<StreamName, string> {

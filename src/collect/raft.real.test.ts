@@ -62,7 +62,10 @@ describeLines('2.9')('Raft logs reported by nats-server %s', (line) => {
   });
 
   function ask(spec: Omit<RoundSpec, 'expected'>) {
-    return runRound({ transport, clock, take, signal: new AbortController().signal }, withExpected(everybody, spec));
+    return runRound(
+      { transport, clock, take, allowanceOf: () => 0, signal: new AbortController().signal },
+      withExpected(everybody, spec),
+    );
   }
 
   /** The name of the stream's Raft group, as reported by its leader. */

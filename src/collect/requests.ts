@@ -6,8 +6,8 @@ import type { RoundSpec } from './round';
 /** A round spec without the expected servers, which are determined when it is sent. */
 type Spec = Omit<RoundSpec, 'expected'>;
 
-/** A liveness round ends when all known servers have responded, or after this long (ms). */
-const livenessDeadline = 1000;
+/** A liveness round ends when all known servers have responded, or this long after they were due (ms). */
+const livenessDeadline = 800;
 
 const heavyDeadline = 10_000;
 

@@ -1,15 +1,11 @@
 import type { DomainName, ServerName } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { isAtLeast, type Version } from '../domain/base/version';
+import { missesUntilDown } from '../domain/cluster/model/presence';
 import type { JszReply } from '../domain/replies/jsz';
 import type { Observation } from '../domain/replies/observation';
 import type { ServerInfo } from '../domain/replies/server';
-
-/** What a liveness round changed. */
-export interface RosterChange {
-  readonly missing: readonly ServerName[];
-  readonly returned: readonly ServerName[];
-}
+import { RoundTrips } from './round-trips';
 
 /** Rounds in which a new JetStream server is expected to join a meta group. It joins within seconds of starting. */
 const joiningRounds = 3;
@@ -20,11 +16,14 @@ const joiningRounds = 3;
  */
 const loadMaxAge: DurationMs = 15_000;
 
-/** The servers seen since this connection began, and which of them responded in the latest round. */
+/** The servers seen since this connection began, and which of them are worth waiting for. */
 export class Roster {
   /** Peers of each meta group as listed by its leader, including those never seen. */
   readonly #members = new Map<DomainName, ReadonlySet<ServerName>>();
-  readonly #known = new Map<ServerName, { version: string | null; responding: boolean }>();
+  readonly #known = new Map<ServerName, { version: string | null; responding: boolean; hasLeft?: true }>();
+  /** Liveness rounds that each server has missed since its last reply. */
+  readonly #missed = new Map<ServerName, number>();
+  readonly #roundTrips = new RoundTrips();
   /** Remaining rounds in which each new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
@@ -38,6 +37,10 @@ export class Roster {
 
   /** Records the server that sent an observation. A departure event is not a sign of life. */
   observe(observation: Observation): void {
+    if (observation.kind === 'departure' && observation.how === 'shutdown') {
+      const leaving = this.#known.get(observation.server.name);
+      if (leaving) leaving.hasLeft = true;
+    }
     const info = senderOf(observation);
     if (!info) return;
     if (observation.kind === 'summary') this.#noteMembers(observation.reply);
@@ -68,25 +71,34 @@ export class Roster {
     return late.length > 0;
   }
 
-  liveness(answered: ReadonlySet<ServerName>): RosterChange {
-    const missing: ServerName[] = [];
-    const returned: ServerName[] = [];
-    for (const name of answered)
-      if (!this.#known.has(name)) this.#known.set(name, { version: null, responding: false });
-    for (const [name, state] of this.#known) {
-      const answers = answered.has(name);
-      if (state.responding && !answers) missing.push(name);
-      if (!state.responding && answers) returned.push(name);
-      state.responding = answers;
-    }
-    for (const name of missing) this.#onUnresponsive.forEach((listener) => listener(name));
-    return { missing, returned };
+  /** Notes a reply to the liveness poll, however late. Returns whether the server is back from an absence. */
+  replied(name: ServerName, tookMs: DurationMs): boolean {
+    const known = this.#known.get(name);
+    this.#known.set(name, { version: known?.version ?? null, responding: true });
+    this.#roundTrips.add(name, tookMs);
+    this.#missed.delete(name);
+    return known?.responding !== true;
   }
 
-  /** Stops waiting for a server that was removed from the cluster. */
-  forget(name: ServerName): void {
-    this.#known.delete(name);
-    this.#joining.delete(name);
+  /** Notes the servers that missed a liveness round. Returns whether any has thereby stopped responding. */
+  missed(names: readonly ServerName[]): boolean {
+    let isAnyLost = false;
+    for (const name of names) {
+      const count = (this.#missed.get(name) ?? 0) + 1;
+      this.#missed.set(name, count);
+      const known = this.#known.get(name);
+      if (!known?.responding || (count < missesUntilDown && !known.hasLeft)) continue;
+      known.responding = false;
+      isAnyLost = true;
+      this.#onUnresponsive.forEach((listener) => listener(name));
+    }
+    return isAnyLost;
+  }
+
+  /** The extra time that a server gets for its distance. None once it is down: a late reply still brings it back. */
+  allowanceOf(name: ServerName): DurationMs {
+    const isDown = this.#missed.has(name) && this.#known.get(name)?.responding !== true;
+    return isDown ? 0 : this.#roundTrips.allowanceOf(name);
   }
 
   /** All servers that may respond in a round. */

@@ -3,7 +3,7 @@ import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import type { RequestKind } from '../domain/replies/observation';
 import type { Subject } from '../transport/subject';
-import type { Transport, TransportError } from '../transport/transport';
+import type { Reply, Transport, TransportError } from '../transport/transport';
 import type { Ingest } from './ingest';
 import type { ReplyFamily } from './intake';
 
@@ -21,6 +21,8 @@ export interface RoundSpec {
   readonly gzip?: boolean;
   /** Shows the results immediately instead of batching them. */
   readonly urgent?: boolean;
+  /** Told of every reply, also of one that comes after the round from a server that nobody waited for. */
+  readonly onReply?: (server: ServerName, tookMs: DurationMs) => void;
 }
 
 export interface RoundResult {
@@ -42,6 +44,8 @@ export interface RoundDeps {
   readonly clock: Clock;
   readonly take: Ingest;
   readonly signal: AbortSignal;
+  /** How much longer than the deadline a server may take, because of its distance. */
+  readonly allowanceOf: (server: ServerName) => DurationMs;
   /** Reports servers that stop responding during the round, which are then no longer awaited. */
   readonly onUnresponsive?: (listener: (server: ServerName) => void) => () => void;
 }
@@ -61,9 +65,17 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const begun = clock.now();
   let latest = begun;
   let replies = 0;
+  /** Until the first reply, the request may not even have left the connected server. */
+  let firstReplyAfter = 0;
   const stopListening = deps.onUnresponsive?.((server) => {
     if (waiting.delete(server) && waiting.size === 0) enough.abort();
   });
+  const isComplete = () => spec.expected.size > 0 && waiting.size === 0;
+  const ingest = ({ receivedAt: at, payload }: Reply) => {
+    const { server } = take({ kind: 'reply', at, round, family: spec.family, payload }, urgent);
+    if (server !== null) spec.onReply?.(server, Math.max(at - begun, 0));
+    return server;
+  };
   take({ kind: 'roundBegin', at: begun, round, request: spec.request, subject: spec.subject, body: spec.body }, urgent);
   const gathered = await deps.transport.gather(spec.subject, spec.body, {
     deadlineMs: spec.deadlineMs,
@@ -71,17 +83,20 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
     enough: enough.signal,
     gzip: spec.gzip ?? false,
     ...(spec.quietMs === undefined ? {} : { quietMs: spec.quietMs }),
+    extraMs: () => Math.max(firstReplyAfter, ...[...waiting].map(deps.allowanceOf)),
+    late: {
+      isPossible: () => !isComplete() || spec.onReply !== undefined,
+      take: (reply) => void (deps.signal.aborted || ingest(reply)),
+    },
     expect(reply) {
+      if (replies === 0) firstReplyAfter = reply.receivedAt - begun;
       replies += 1;
       latest = reply.receivedAt;
-      const { server } = take(
-        { kind: 'reply', at: reply.receivedAt, round, family: spec.family, payload: reply.payload },
-        urgent,
-      );
+      const server = ingest(reply);
       if (server === null) return false;
       answered.add(server);
       waiting.delete(server);
-      return spec.expected.size > 0 && waiting.size === 0;
+      return isComplete();
     },
   });
   stopListening?.();

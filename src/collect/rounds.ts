@@ -14,7 +14,7 @@ const unavailable: RoundResult = {
 /** Runs the polling rounds of a session. */
 export class Rounds {
   constructor(
-    private readonly deps: Omit<RoundDeps, 'onUnresponsive'>,
+    private readonly deps: Omit<RoundDeps, 'onUnresponsive' | 'allowanceOf'>,
     private readonly roster: Roster,
     /** Replaces a round with the one that this user can make. */
     private readonly narrow: (spec: RoundSpec) => RoundSpec | null = (spec) => spec,
@@ -34,8 +34,9 @@ export class Rounds {
     return this.#run({ ...this.deps, onUnresponsive }, withExpected(this.roster.responding(), spec));
   }
 
-  #run(deps: RoundDeps, spec: RoundSpec): Promise<RoundResult> {
+  #run(deps: Omit<RoundDeps, 'allowanceOf'>, spec: RoundSpec): Promise<RoundResult> {
     const narrowed = this.narrow(spec);
-    return narrowed === null ? Promise.resolve(unavailable) : runRound(deps, narrowed);
+    if (narrowed === null) return Promise.resolve(unavailable);
+    return runRound({ ...deps, allowanceOf: (server) => this.roster.allowanceOf(server) }, narrowed);
   }
 }

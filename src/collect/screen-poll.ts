@@ -9,6 +9,7 @@ import { err, ok, type Result } from '../lib/result';
 import { isToken, subject } from '../transport/subject';
 import type { Transport, TransportError } from '../transport/transport';
 import type { Family } from '../wire/decoded';
+import { allowanceFor } from './round-trips';
 
 /**
  * For polls that a screen repeats while it is shown. Their replies bypass the intake, and so the model and the
@@ -23,7 +24,13 @@ export interface ScreenPollDeps {
   readonly tenant?: AccountId | undefined;
 }
 
-export const deadlineMs: DurationMs = 2000;
+const nearDeadline: DurationMs = 2000;
+
+/** The deadline of a request that any server may have to answer, the farthest included. */
+export function deadlineOf({ model }: Pick<ScreenPollDeps, 'model'>): DurationMs {
+  const roundTrips = [...model().servers.values()].map(({ responseTime }) => responseTime ?? 0);
+  return nearDeadline + allowanceFor(Math.max(0, ...roundTrips));
+}
 
 /** Sends a monitoring request to one server. */
 export async function askServer<Reply>(
@@ -36,7 +43,7 @@ export async function askServer<Reply>(
   if (server?.id == null || !isResponding(server.presence) || !isToken(server.id)) return err('noResponse');
   const tokens = ['$SYS', 'REQ', 'SERVER', server.id, family.name];
   if (!mayAskServers(deps.rights(), tokens)) return err('notPermitted');
-  const answer = await deps.transport.request(subject(...tokens), body, { deadlineMs, gzip: true });
+  const answer = await deps.transport.request(subject(...tokens), body, { deadlineMs: deadlineOf(deps), gzip: true });
   if (!answer.ok) return err(failureOf(deps, answer.error));
   const reply = family.read(answer.value.payload);
   return reply.ok ? ok(reply.value) : err('noResponse');

@@ -80,7 +80,7 @@ describe('links between servers', () => {
     const from = transport.requests.length;
     await clock.advance(10_000);
     expect(asked('ROUTEZ', from).length).toBeGreaterThanOrEqual(6);
-    await clock.advance(10_000);
+    await clock.advance(12_000);
     const settled = transport.requests.length;
     await clock.advance(20_000);
     expect(asked('ROUTEZ', settled)).toHaveLength(6);

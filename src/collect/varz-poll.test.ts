@@ -12,7 +12,7 @@ function replyOf(id: string, data: object = {}) {
 
 function polling(result: unknown) {
   const gather = vi.fn(() => Promise.resolve(result));
-  const deps = { transport: { gather }, rights: () => ({ permissions: null }) };
+  const deps = { transport: { gather }, model: () => ({ servers: new Map() }), rights: () => ({ permissions: null }) };
   return { gather, poll: varzPoll(deps as unknown as ScreenPollDeps) };
 }
 

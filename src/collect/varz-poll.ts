@@ -1,7 +1,7 @@
 import type { VarzReply } from '../domain/replies/servers';
 import { subject } from '../transport/subject';
 import { varzReply } from '../wire/varz';
-import { deadlineMs, mayAskServers, type ScreenPollDeps } from './screen-poll';
+import { deadlineOf, mayAskServers, type ScreenPollDeps } from './screen-poll';
 
 const tokens = ['$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'];
 
@@ -13,7 +13,7 @@ export function varzPoll(deps: ScreenPollDeps): () => Promise<readonly VarzReply
   let isDenied = false;
   return async () => {
     if (isDenied || !mayAskServers(deps.rights(), tokens)) return null;
-    const gathered = await deps.transport.gather(subject(...tokens), '', { deadlineMs, gzip: true });
+    const gathered = await deps.transport.gather(subject(...tokens), '', { deadlineMs: deadlineOf(deps), gzip: true });
     if (!gathered.ok) {
       isDenied = gathered.error.code === 'denied';
       return null;

@@ -21,14 +21,15 @@ import type { TransportError } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
 import { changeReplies } from '../wire/ops/change';
 import type { PipelineDeps, RereadScope } from './deps';
+import { freshRound } from './fresh-round';
 import { inTurn } from './group-queue';
 import { runPreflight } from './preflight';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 export const replyDeadline: DurationMs = 5000;
-/** Maximum data age right before sending (ms). Liveness may be one round old; everything else is re-read. */
+/** Maximum data age when the check before sending begins (ms). Liveness may be one round old; everything else is re-read. */
 const freshAge: DurationMs = 4000;
-/** How long to wait for a server before sending (ms). One that misses a round is seen again in the next, 2 s later. */
+/** How long to wait out a transient refusal before sending (ms). */
 const recheckTimeout: DurationMs = 5000;
 /** Pause between checks before sending (ms). */
 const recheckPause: DurationMs = 500;
@@ -60,7 +61,7 @@ function withConnection({ senders, tenant }: PipelineDeps, plan: Plan): Plan {
 }
 
 /**
- * Waits for its turn, re-reads and rechecks the plan, briefly waits out refusals that one slow round may have caused,
+ * Waits for its turn, re-reads and rechecks the plan, briefly waits out transient refusals,
  * sends once, and verifies the result by reading, unless it is cancelled in the meantime.
  */
 export function runCommand(
@@ -110,8 +111,10 @@ async function check(
   plan: ConfirmedPlan,
   scope: RereadScope,
 ): Promise<Result<Plan, RefusalReason | 'planChanged'>> {
-  const answered = await deps.read(scope);
-  const fresh = await planNow(deps, plan.command, freshAge);
+  const begun = deps.clock.now();
+  const answered = await freshRound(deps, scope);
+  if (answered === null) return err('dataTooOld');
+  const fresh = await planNow(deps, plan.command, freshAge + deps.clock.now() - begun);
   if (fresh.permit.kind === 'refused') return err(fresh.permit.reason);
   if (!isPlanStillValid(plan, fresh)) return err('planChanged');
   const { leader } = fresh.basis;

@@ -9,7 +9,7 @@ import { memoryDocumentStore, type ClusterDocuments } from './document-store';
 import { RememberedServers } from './remembered-servers';
 
 const core = serverName('core');
-const gone: Presence = { kind: 'silent', since: localMs(0), missed: 2, announced: 'shutdown' };
+const gone: Presence = { kind: 'silent', since: localMs(0), announced: 'shutdown' };
 const decided = (kind: string) =>
   readTriage([
     [

@@ -2,7 +2,7 @@ import { accountOf } from '../domain/actions/commands/account-of';
 import type { Command, LostStream, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { StreamKey } from '../domain/base/ids';
-import { isConfirmedDown } from '../domain/cluster/model/presence';
+import { isNotResponding } from '../domain/cluster/model/presence';
 import { useAccountNames } from '../state/use-account-names';
 import { useStream } from '../state/use-rows';
 import { useTenant } from '../state/use-tenant';
@@ -82,7 +82,7 @@ const causedByPeers: readonly RefusalReason[] = [
 function MissingPeers({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
   const missing = (useStream(stream)?.replicas ?? []).flatMap(({ server, presence }) =>
-    server !== null && isConfirmedDown(presence) ? [literal(server)] : [],
+    server !== null && isNotResponding(presence) ? [literal(server)] : [],
   );
   return missing.length > 0 && t('streams:unblock', { servers: formatList(missing) });
 }

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { runSteps, type AnyStep, type SequenceStepState, type StopReason } from '../domain/actions/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
-import { isConfirmedDown } from '../domain/cluster/model/presence';
+import { isNotResponding } from '../domain/cluster/model/presence';
 import type { ClusterRow } from '../engine/protocol';
 import { useCommand } from '../state/use-command';
 import { useCluster, useServers } from '../state/use-rows';
@@ -29,7 +29,7 @@ export function useSequence(kind: 'leaders' | 'streams') {
     unresponsive: new Set(),
   });
   useEffect(() => {
-    const notResponding = servers.flatMap(({ name, presence }) => (isConfirmedDown(presence) ? [name] : []));
+    const notResponding = servers.flatMap(({ name, presence }) => (isNotResponding(presence) ? [name] : []));
     seen.current = { cluster, unresponsive: new Set(notResponding) };
   }, [cluster, servers]);
   useEffect(() => () => void (stopRequested.current = true), []);

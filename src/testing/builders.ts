@@ -202,11 +202,23 @@ export class TestCluster {
     return this.state.servers.filter(({ up }) => up).map(({ name }) => serverName(name));
   }
 
-  /** One full poll: STATSZ, JSZ with streams, and the rounds that requested them. */
+  /** One full poll: STATSZ, JSZ with streams, and the rounds that requested them. Dead servers are then down. */
   poll(ms: number): readonly Observation[] {
+    return [...this.rollCall(ms), ...this.statsz(ms + 10), ...this.placement(ms + 20)];
+  }
+
+  /** Like `poll`, but as in real time: a dead server is late after one of these, and down after two. */
+  nextPoll(ms: number): readonly Observation[] {
     return [...this.liveness(ms), ...this.statsz(ms + 10), ...this.placement(ms + 20)];
   }
 
+  /** As many liveness rounds at once as it takes for the dead servers to be down. */
+  rollCall(ms: number): readonly Observation[] {
+    const isAnyDead = this.state.servers.some(({ up }) => !up);
+    return [...(isAnyDead ? this.liveness(ms, { id: ms * 10 - 1 }) : []), ...this.liveness(ms)];
+  }
+
+  /** One round, after which a server that has just died is only late. */
   liveness(ms: number, spec: Partial<PollRound> = {}): readonly Observation[] {
     return [this.round('liveness', ms, spec)];
   }

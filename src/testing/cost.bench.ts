@@ -69,7 +69,7 @@ test.each([1_000, 10_000])('bytes per tier and assembly time at %i streams', asy
       const before = transport.traffic().bytesIn;
       const expected = new Set(servers.map(serverName));
       const result = await runRound(
-        { transport, clock, take, signal: new AbortController().signal },
+        { transport, clock, take, allowanceOf: () => 0, signal: new AbortController().signal },
         withExpected(expected, spec),
       );
       expect(result.answered.size).toBe(servers.length);

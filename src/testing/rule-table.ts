@@ -51,7 +51,7 @@ export class Watch {
   keep(state: ClusterState, duration: number, stop = () => false): this {
     for (let elapsed = 0; elapsed < duration && !stop(); elapsed += 2000) {
       const now = state instanceof TestCluster ? state : state(this.ms, elapsed);
-      const { observations, sources = {} } = now instanceof TestCluster ? { observations: now.poll(this.ms) } : now;
+      const { observations, sources = {} } = now instanceof TestCluster ? { observations: now.nextPoll(this.ms) } : now;
       this.replay.sources = sources;
       this.replay.then(this.ms + 100, observations);
       this.ms += 2000;

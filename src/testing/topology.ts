@@ -204,9 +204,7 @@ function leafsOf(server: TestServer, link: TestLink, remote: TestServer, isFrom:
 
 function serverRow(server: TestServer): ServerModel {
   const presence: Presence =
-    server.presence === 'silent'
-      ? { kind: 'silent', since: at(0), missed: 3, announced: null }
-      : { kind: server.presence };
+    server.presence === 'silent' ? { kind: 'silent', since: at(0), announced: null } : { kind: server.presence };
   return {
     name: serverName(server.name),
     id: server.presence === 'neverHeard' ? null : idOf(server),

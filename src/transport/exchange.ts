@@ -1,11 +1,16 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
+import { Deadline } from './deadline';
 import type { LinkMessage, ServerLink } from './link';
+import { afterReading } from './silence';
 import type { StateHolder } from './state';
 import type { Subject } from './subject';
 import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
 import { unpack } from './unpack';
+
+/** How long an inbox stays open for late replies (ms). */
+const lateWindow: DurationMs = 10_000;
 
 /** What one exchange needs from its environment. */
 export interface ExchangeContext {
@@ -35,7 +40,10 @@ class Exchange {
   readonly #damaged: UnpackError[] = [];
   readonly #startedAt: LocalMs;
   readonly #undo: (() => void)[] = [];
+  readonly #deadline: Deadline;
+  #closeInbox: () => void = () => undefined;
   #interrupted: boolean;
+  #isLinkSilent = false;
   #complete = false;
   #over = false;
   #cancelQuiet: () => void = () => undefined;
@@ -50,18 +58,23 @@ class Exchange {
   ) {
     this.#startedAt = context.clock.now();
     this.#interrupted = context.states.state !== 'live';
+    this.#deadline = new Deadline(context.link, context.clock, (link) => {
+      this.#isLinkSilent = link === 'silent';
+      this.#finish();
+    });
   }
 
   start(subject: Subject, body: Uint8Array): void {
     const { link, inbox, states } = this.context;
-    const { deadlineMs, gzip = false, signal, enough } = this.options;
+    const { gzip = false, signal, enough } = this.options;
     const aborted = () => this.#fail({ code: 'aborted' });
     const finish = () => this.#finish();
+    this.#closeInbox = link.subscribe(inbox, {
+      message: (message) => this.#take(message),
+      denied: () => this.#fail({ code: 'denied', operation: 'subscribe' }),
+    });
+    this.#setDeadline();
     this.#undo.push(
-      link.subscribe(inbox, {
-        message: (message) => this.#take(message),
-        denied: () => this.#fail({ code: 'denied', operation: 'subscribe' }),
-      }),
       link.onDenied((denied) => denied === subject && this.#fail({ code: 'denied', operation: 'publish' })),
       states.onChange((state) => {
         this.#interrupted = true;
@@ -72,7 +85,7 @@ class Exchange {
         this.#interrupted = true;
         this.#finish();
       }),
-      this.#finishAfter(deadlineMs),
+      () => this.#deadline.cancel(),
       () => this.#cancelQuiet(),
     );
     signal?.addEventListener('abort', aborted);
@@ -82,17 +95,12 @@ class Exchange {
     link.publish({ subject, body, reply: inbox, gzip });
   }
 
-  /** Timers run before sockets are read, so yield once to take in what arrived while the program was busy. */
-  #finishAfter(delay: DurationMs): () => void {
-    const { clock } = this.context;
-    let cancel = clock.after(delay, () => {
-      cancel = clock.after(0, () => this.#finish());
-    });
-    return () => cancel();
+  #setDeadline(): void {
+    const { deadlineMs, extraMs } = this.options;
+    this.#deadline.allow(deadlineMs + (extraMs?.() ?? 0));
   }
 
   #take(message: LinkMessage): void {
-    if (this.#over) return;
     const { clock, received } = this.context;
     received(message.payload.byteLength);
     if (message.noResponders) {
@@ -101,18 +109,22 @@ class Exchange {
     }
     const receivedAt = clock.now();
     const { quietMs } = this.options;
-    if (quietMs !== undefined) {
+    if (quietMs !== undefined && !this.#over) {
       this.#cancelQuiet();
-      this.#cancelQuiet = this.#finishAfter(quietMs);
+      this.#cancelQuiet = afterReading(clock, quietMs, () => this.#finish());
     }
-    this.#unpacking = this.#unpacking.then(() => this.#unpack(message, receivedAt)).catch(this.reject);
+    const isOverdue = this.#over;
+    this.#unpacking = this.#unpacking.then(() => this.#unpack(message, receivedAt, isOverdue)).catch(this.reject);
   }
 
-  async #unpack(message: LinkMessage, receivedAt: LocalMs): Promise<void> {
-    if (this.#complete) return;
+  async #unpack(message: LinkMessage, receivedAt: LocalMs, isOverdue: boolean): Promise<void> {
+    const { late } = this.options;
+    const isLate = isOverdue || this.#complete;
+    if (isLate && late === undefined) return;
     const encoding = this.options.gzip === true ? message.headers.get('content-encoding') : undefined;
     const unpacked = await unpack(message.payload, encoding, this.context.maxReplyBytes);
     if (!unpacked.ok) {
+      if (isLate) return;
       this.#damaged.push(unpacked.error);
       if (typeof this.options.expect === 'number') this.#count();
       return;
@@ -127,10 +139,16 @@ class Exchange {
       ...(added === undefined ? {} : { added }),
       ...(earlier === undefined ? {} : { earlier }),
     };
+    if (isLate) late?.take(reply);
+    else this.#accept(reply);
+  }
+
+  #accept(reply: Reply): void {
     this.#replies.push(reply);
-    const { expect } = this.options;
+    const { expect, extraMs } = this.options;
     if (typeof expect === 'number') this.#count();
     else if (expect?.(reply)) this.#completed();
+    else if (extraMs) this.#setDeadline();
   }
 
   #count(): void {
@@ -146,10 +164,21 @@ class Exchange {
   #finish(): void {
     if (this.#over) return;
     this.#end();
+    if (this.options.late?.isPossible() === true) this.#linger();
+    else this.#closeInbox();
     const conclude = () => this.resolve(this.#conclusion());
     // Completed by the reply that is being decompressed, so there is nothing to wait for.
     if (this.#complete) conclude();
     else void this.#unpacking.then(conclude);
+  }
+
+  #linger(): void {
+    const { clock, link } = this.context;
+    const cancel = clock.after(lateWindow, () => {
+      forget();
+      this.#closeInbox();
+    });
+    const forget = link.onEnd(cancel);
   }
 
   #conclusion(): Result<Gathered, TransportError> {
@@ -160,7 +189,7 @@ class Exchange {
       replies: this.#replies,
       damaged: this.#damaged,
       complete: this.#complete,
-      interrupted: this.#interrupted,
+      interrupted: this.#interrupted || this.#isLinkSilent,
       startedAt: this.#startedAt,
       endedAt: this.context.clock.now(),
     });
@@ -169,6 +198,7 @@ class Exchange {
   #fail(error: TransportError): void {
     if (this.#over) return;
     this.#end();
+    this.#closeInbox();
     this.resolve(err(error));
   }
 

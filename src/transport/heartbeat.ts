@@ -1,13 +1,12 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import type { ServerLink } from './link';
+import { onSilence } from './silence';
 
 /** A link becomes stale when a PING gets no response for this long (ms). */
 const staleAfter: DurationMs = 2000;
 /** A stale link is dropped after this much longer without a response (ms). */
 const givenUpAfter: DurationMs = 3000;
-/** PONGs queue behind large replies, so incoming bytes count as a sign of life, but for at most this long (ms). */
-const maxPongDelay: DurationMs = 60_000;
 
 export interface HeartbeatHandler {
   answered(): void;
@@ -58,18 +57,9 @@ export class Heartbeat {
         cancel();
         resolve(result);
       };
-      /** Checks after `delay` whether anything has arrived, and calls `then` if not. */
-      const watch = (delay: DurationMs, then: () => void) => {
-        const receivedBefore = link.receivedCount();
-        cancel = clock.after(delay, () => {
-          const busy = link.receivedCount() !== receivedBefore && clock.now() - sentAt < maxPongDelay;
-          if (busy) watch(delay, then);
-          else then();
-        });
-      };
-      watch(staleAfter, () => {
+      cancel = onSilence(link, clock, sentAt, staleAfter, () => {
         if (!this.#stopped) this.handler.stale();
-        watch(givenUpAfter, () => {
+        cancel = onSilence(link, clock, sentAt, givenUpAfter, () => {
           end(null);
           if (!this.#stopped) this.handler.givenUp();
         });

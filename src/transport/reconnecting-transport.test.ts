@@ -111,7 +111,7 @@ describe('a gather', () => {
   it('times out without any reply, and the server is then pinged', async () => {
     link.answersPing = false;
     const gathering = session.gather(question, '', { deadlineMs: 1000 });
-    await clock.pass(1000);
+    await clock.pass(2000);
     expect(await gathering).toEqual(failed('timeout'));
     await clock.pass(2000);
     expect(session.state).toBe('stale');
@@ -135,6 +135,7 @@ describe('a gather', () => {
     void keeper.probe();
     const gathering = session.gather(question, '', { deadlineMs: 4000 });
     await clock.pass(2000);
+    link.answersPing = true;
     link.pong();
     link.reply('one');
     await clock.pass(2000);

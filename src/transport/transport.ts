@@ -64,7 +64,7 @@ export interface ConnectedServer {
 }
 
 export interface RequestOptions {
-  /** Measured from the call. A reply still in flight at the deadline is lost. */
+  /** Measured from the call. Time in which this process or its link was busy does not count: see `deadline.ts`. */
   readonly deadlineMs: DurationMs;
   /**
    * Requests a compressed reply. Only for large ones (above about 50 KiB), because it costs server CPU. Without it
@@ -87,6 +87,10 @@ export interface GatherOptions extends RequestOptions {
   readonly quietMs?: DurationMs;
   /** Abort this to end the gather with the replies received so far. */
   readonly enough?: AbortSignal;
+  /** Added to the deadline for distant servers. Asked again after each reply. */
+  readonly extraMs?: () => DurationMs;
+  /** Takes the replies that arrive in the 10 s after the end, if by then `isPossible` says that there may be some. */
+  readonly late?: { readonly isPossible: () => boolean; readonly take: (reply: Reply) => void };
 }
 
 /** A change cannot be aborted once it is sent, so it takes no signal. */

@@ -7,6 +7,7 @@ import type {
   ServerModel,
   StreamModel,
 } from '../domain/cluster/model/cluster-model';
+import { peerMark } from './presence';
 
 /**
  * A screen's state in machine-readable form. Truthfulness tests read these attributes from the page, not from the model
@@ -111,7 +112,7 @@ export function peerAttributes(
 ): DataAttributes {
   return {
     'data-server': server ?? '',
-    'data-state': mark,
+    'data-state': peerMark({ mark, presence }),
     'data-role': role,
     'data-presence': presence.kind,
     'data-ghost': String(ghost),

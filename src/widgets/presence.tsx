@@ -1,5 +1,6 @@
 import type { LocalMs } from '../domain/base/time';
-import type { Presence } from '../domain/cluster/model/cluster-model';
+import type { HealthMark, MetaPeer, Presence } from '../domain/cluster/model/cluster-model';
+import { isLate } from '../domain/cluster/model/presence';
 import { Message } from '../ui/message';
 import { useTranslation, type MessageKey } from '../ui/translate';
 import { Age } from './age';
@@ -7,8 +8,19 @@ import { Age } from './age';
 /** Returns the message key under `model:presence`. */
 export function presenceKey(presence: Presence) {
   if (presence.kind === 'silent') return presence.announced ?? 'silent';
-  if (presence.kind !== 'answering' || !presence.leaving) return presence.kind;
+  if (presence.kind !== 'answering') return presence.kind;
+  if (!presence.leaving) return presence.late ? 'late' : 'answering';
   return presence.leaving.since === null ? 'offline' : 'leaving';
+}
+
+/** Responding in time and not leaving, so there is nothing to say about it. */
+export function isUnremarkable(presence: Presence): boolean {
+  return presenceKey(presence) === 'answering';
+}
+
+/** A late peer loses its green on screen. The mark in the model stays, because checks rest on it. */
+export function peerMark({ mark, presence }: Pick<MetaPeer, 'mark' | 'presence'>): HealthMark {
+  return mark === 'ok' && isLate(presence) ? 'unknown' : mark;
 }
 
 /** The message for a state that has a start time, and that time; `null` for the other states. */

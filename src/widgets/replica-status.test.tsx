@@ -27,7 +27,7 @@ function seen(status: ReactNode): string {
 }
 
 const responding: Presence = { kind: 'answering' };
-const unresponsive: Presence = { kind: 'silent', since: localMs(now - 14_000), missed: 7, announced: null };
+const unresponsive: Presence = { kind: 'silent', since: localMs(now - 14_000), announced: null };
 const contact = (status: ContactStatus, presence: Presence = responding) =>
   seen(<ContactIndicator status={status} presence={presence} />);
 const log = (status: LogStatus) => seen(<RaftLogIndicator status={status} />);

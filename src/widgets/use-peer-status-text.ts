@@ -1,9 +1,9 @@
 import type { MetaPeer } from '../domain/cluster/model/cluster-model';
-import { isInLameDuck, isInService } from '../domain/cluster/model/presence';
+import { isInLameDuck } from '../domain/cluster/model/presence';
 import { useTranslation, type Translate } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { formatAge, formatLastSeen } from './format';
-import { presenceKey, presenceSince } from './presence';
+import { isUnremarkable, presenceKey, presenceSince } from './presence';
 
 export interface PeerStatusText {
   /** Whether the peer is responding and when the leader last saw it: `seen 0.3 s ago`, `not responding 14 s`. */
@@ -25,7 +25,7 @@ export function usePeerStatusText(peer: MetaPeer): PeerStatusText {
 }
 
 function describeContact(t: Translate, { presence, contact }: MetaPeer, now: number): string {
-  if (!isInService(presence)) {
+  if (!isUnremarkable(presence)) {
     const since = presenceSince(presence);
     if (since === null) return t(`model:presence.${presenceKey(presence)}`);
     return t(since.id, { age: formatAge(Math.max(now - since.at, 0)) });
@@ -48,7 +48,7 @@ function shortStatus(t: Translate, peer: MetaPeer, now: number): string {
   if (isInLameDuck(presence)) return t('meta:short.leaving');
   if (presence.kind === 'silent' && presence.announced !== 'shutdown')
     return t('meta:short.silent', { age: formatAge(Math.max(now - presence.since, 0)) });
-  if (presence.kind !== 'answering') return describeContact(t, peer, now);
+  if (!isUnremarkable(presence)) return describeContact(t, peer, now);
   if (log.kind === 'behind') return t('meta:short.behind', { entries: log.entries });
   return 'age' in contact ? formatLastSeen(contact.age) : describeContact(t, peer, now);
 }

@@ -24,13 +24,20 @@ export function RespondingServers() {
   const round = latest(cluster?.rounds ?? []);
   if (round === null) return null;
   const unread = recentUndecodable(cluster?.rounds ?? [], round.endedAt);
-  const all = round.unresponsive.length === 0 && round.answered.length >= round.expected;
+  const have = round.answered.length + round.late.length;
+  const all = round.unresponsive.length === 0 && have >= round.expected;
   const unknown = staleness !== null || round.interrupted;
-  const tone = unknown ? 'unknown' : all && unread.length === 0 ? 'ok' : 'warn';
+  const late = unknown ? [] : round.late;
+  const calm = late.length === 0 ? 'ok' : 'unknown';
+  const tone = unknown ? 'unknown' : all && unread.length === 0 ? calm : 'warn';
   const names = unknown ? '' : formatList(round.unresponsive.map(literal), 'comma');
-  const known = all ? t('shell:allResponded') : t('shell:notResponding', { names });
+  const missing = [
+    ...(all ? [] : [t('shell:notResponding', { names })]),
+    ...(late.length === 0 ? [] : [t('shell:lateServers', { names: formatList(late.map(literal), 'comma') })]),
+  ];
+  const known = missing.length === 0 ? [t('shell:allResponded')] : missing;
   const tooltipLines = [
-    unknown ? t('shell:respondingUnknown') : known,
+    ...(unknown ? [t('shell:respondingUnknown')] : known),
     ...unread.slice(0, maxUndecodableShown).map((reply) => t('shell:unreadReply', undecodableParams(reply))),
   ];
   return (
@@ -45,9 +52,10 @@ export function RespondingServers() {
       >
         <Chip tone={tone}>
           <span className="text-text-2">
-            {t('shell:responding', { have: formatCount(unknown ? null : round.answered.length), of: round.expected })}
+            {t('shell:responding', { have: formatCount(unknown ? null : have), of: round.expected })}
           </span>
           {!all && names !== '' && <span className="hidden max-w-48 truncate lg:inline">{names}</span>}
+          {late.length > 0 && <span className="hidden sm:inline">{t('shell:late', { servers: late.length })}</span>}
           {unread.length > 0 && <span className="hidden sm:inline">{t('shell:unread', { count: unread.length })}</span>}
         </Chip>
       </span>

@@ -9,6 +9,7 @@ const round = (request: RoundModel['request'], endedAt: number, unread = undecod
   endedAt: localMs(endedAt),
   expected: 3,
   answered: [],
+  late: [],
   unresponsive: [],
   undecodable: unread,
   interrupted: false,

@@ -12,7 +12,10 @@ import type { StatszReply } from './statsz';
  */
 export type Observation =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
+  /** Repeated under the same id when a late reply adds to it. */
   | { readonly kind: 'round'; readonly round: PollRound }
+  /** A reply after the end of its round, whatever it says. */
+  | { readonly kind: 'lateReply'; readonly at: LocalMs; readonly server: ServerName }
   | { readonly kind: 'statsz'; readonly at: LocalMs; readonly reply: StatszReply }
   /** JSZ `{}`: totals and meta group, no details. */
   | { readonly kind: 'summary'; readonly at: LocalMs; readonly reply: JszReply }

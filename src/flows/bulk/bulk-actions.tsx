@@ -3,7 +3,7 @@ import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bu
 import { mayRun } from '../../domain/actions/commands/command-rights';
 import type { ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isConfirmedDown } from '../../domain/cluster/model/presence';
+import { isNotResponding } from '../../domain/cluster/model/presence';
 import { compareStreams } from '../../domain/cluster/model/stream-order';
 import { useRights } from '../../state/use-person';
 import { Button } from '../../ui/button';
@@ -80,5 +80,5 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
 
 function deadPeersOf(streams: readonly StreamModel[]): readonly ServerName[] {
   const replicas = streams.flatMap((stream) => stream.replicas);
-  return [...new Set(replicas.flatMap(({ server, presence }) => (isConfirmedDown(presence) ? (server ?? []) : [])))];
+  return [...new Set(replicas.flatMap(({ server, presence }) => (isNotResponding(presence) ? (server ?? []) : [])))];
 }

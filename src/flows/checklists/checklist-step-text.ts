@@ -119,12 +119,14 @@ function describeReplicasStep(
 
 function describeStopStep(
   t: Translate,
-  { state, presence }: StepOf<'stop'>,
+  { presence }: StepOf<'stop'>,
   name: { readonly server: string },
   now: number,
 ): readonly string[] {
-  if (presence.kind === 'silent') return [describeNotResponding(t, presence, name, state === 'done', now)];
+  if (presence.kind === 'silent') return [describeNotResponding(t, presence, name, now)];
   if (presence.kind === 'answering' && presence.leaving) return [describeLameDuck(t, presence.leaving, name, now)];
+  if (presence.kind === 'answering' && presence.late)
+    return [t('checks:stop.missedPoll', { ...name, age: formatAge(Math.max(0, now - presence.late.since)) })];
   return [];
 }
 
@@ -137,12 +139,11 @@ function describeNotResponding(
   t: Translate,
   { since, announced }: Extract<Presence, { kind: 'silent' }>,
   name: { readonly server: string },
-  isSure: boolean,
   now: number,
 ): string {
   const texts = { ...name, age: formatAge(Math.max(0, now - since)) };
   if (announced !== null) return t(`checks:stop.${announced}`, texts);
-  return t(isSure ? 'checks:stop.stopped' : 'checks:stop.missedPoll', texts);
+  return t('checks:stop.stopped', texts);
 }
 
 /** Describes an unmet precondition. */

@@ -11,6 +11,7 @@ import { Crown } from '../../widgets/crown';
 import { peerAttributes } from '../../widgets/data-attributes';
 import { exportedContact, exportedLogLag, peerFields } from '../../widgets/exported';
 import { Name } from '../../widgets/name';
+import { peerMark } from '../../widgets/presence';
 import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
 
 export interface PeersTableProps {
@@ -55,7 +56,7 @@ function peerColumns(
       value: peerFields,
       cell: (peer) => (
         <span className="inline-flex items-center gap-2">
-          <Mark tone={peer.mark} label={t(`model:mark.${peer.mark}`)} />
+          <Mark tone={peerMark(peer)} label={t(`model:mark.${peerMark(peer)}`)} />
           <span className="type-strong">
             <Name text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })} />
           </span>

@@ -6,7 +6,7 @@ import { useCluster, useServers } from '../../state/use-rows';
 import { useRowTrends } from '../../state/use-trends';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
-import { presenceKey } from '../../widgets/presence';
+import { isUnremarkable, presenceKey } from '../../widgets/presence';
 import { formatRate } from './format-rate';
 import { PagedList } from './paged-list';
 import { WallRow } from './wall-row';
@@ -34,12 +34,12 @@ export function ServerList({ describe, className }: ServerListProps) {
       tone={state === 'leaving' || state === 'offline' ? 'busy' : 'unknown'}
       name={<Name text={name} />}
       value={t(`model:presence.${state}`)}
-      valueTone={state === 'unknown' ? undefined : 'warn'}
-      isHatched={state !== 'unknown'}
+      valueTone={state === 'unknown' || state === 'late' ? undefined : 'warn'}
+      isHatched={state !== 'unknown' && state !== 'late'}
     />
   );
   const rows = servers.map((server) =>
-    isInService(server.presence) ? (
+    isUnremarkable(server.presence) ? (
       <WallRow
         key={server.name}
         testId="wall-server"

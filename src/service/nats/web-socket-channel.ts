@@ -10,6 +10,8 @@ export function webSocketChannel(route: ChannelRoute, events: ChannelEvents): By
   const { listener, path } = route.address;
   const socket = new WebSocket(`${route.needsTls ? 'wss' : 'ws'}://${listener}${path}`, {
     perMessageDeflate: false,
+    // Servers send a browser frames of 4 KB. A large reply in one frame would make a slow link look silent.
+    headers: { 'user-agent': 'Mozilla/5.0 (compatible; Conclave)' },
     createConnection: () =>
       route.needsTls ? connectTls({ ...tcpOptions(route), ...tlsOptions(route) }) : connect(tcpOptions(route)),
   });

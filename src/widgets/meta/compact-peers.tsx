@@ -1,5 +1,6 @@
 import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { Mark } from '../../ui/mark';
+import { peerMark } from '../presence';
 import type { MetaDiagramContext } from './diagram-context';
 import { PeerNode } from './peer';
 import { ZoneLabel, ZoneResponding } from './zone-label';
@@ -46,7 +47,7 @@ function ZoneRow({ zone, name, use }: ZoneRowProps) {
       <span className="flex flex-wrap">
         {zone.peers.map((peer) => (
           <PeerNode key={peerKey(peer)} peer={peer} use={use} className="flex size-6 items-center justify-center">
-            <Mark tone={peer.mark} size={12} />
+            <Mark tone={peerMark(peer)} size={12} />
           </PeerNode>
         ))}
       </span>

@@ -8,6 +8,7 @@ import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { peerAttributes } from '../data-attributes';
 import { literal } from '../literal';
+import { peerMark } from '../presence';
 import { usePeerStatusText } from '../use-peer-status-text';
 import type { MetaDiagramContext } from './diagram-context';
 
@@ -98,7 +99,7 @@ export function PeerCircle({ peer, large = false }: PeerCircleProps) {
           className={clsx(
             peer.ghost ? 'fill-none' : 'fill-panel',
             large ? 'stroke-2' : 'stroke-[1.5]',
-            stroke[peer.mark],
+            stroke[peerMark(peer)],
           )}
         />
         {name.length <= fits && (
@@ -106,14 +107,17 @@ export function PeerCircle({ peer, large = false }: PeerCircleProps) {
             x={middle}
             y={middle + 4.5}
             textAnchor="middle"
-            className={clsx(peer.mark === 'unknown' ? 'fill-text-2' : 'fill-text', large ? 'type-strong' : 'type-body')}
+            className={clsx(
+              peerMark(peer) === 'unknown' ? 'fill-text-2' : 'fill-text',
+              large ? 'type-strong' : 'type-body',
+            )}
           >
             {name}
           </text>
         )}
       </svg>
       <span className="absolute -right-0.5 bottom-0 flex rounded-full bg-panel p-px">
-        <Mark tone={peer.mark} size={11} />
+        <Mark tone={peerMark(peer)} size={11} />
       </span>
     </span>
   );

@@ -4,6 +4,7 @@ import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../name';
+import { peerMark } from '../presence';
 import { usePeerStatusText } from '../use-peer-status-text';
 import type { MetaDiagramContext } from './diagram-context';
 import { PeerNode, peerTextClass } from './peer';
@@ -102,10 +103,10 @@ function ZonePeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDi
       use={use}
       className="grid min-h-6 pointer-coarse:min-h-9 grid-cols-[0.75rem_minmax(0,1fr)_auto] items-center gap-x-1.5 px-1"
     >
-      <Mark tone={peer.mark} size={10} />
+      <Mark tone={peerMark(peer)} size={10} />
       <Name
         text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })}
-        className={clsx('wrap-anywhere', peer.mark === 'unknown' && 'text-text-2')}
+        className={clsx('wrap-anywhere', peerMark(peer) === 'unknown' && 'text-text-2')}
       />
       <span className={clsx('type-small whitespace-nowrap', peerTextClass(peer))}>
         {peer.ghost ? t('meta:ghostShort') : short}

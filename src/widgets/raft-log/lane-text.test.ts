@@ -27,7 +27,7 @@ const time = formatClock(asOf);
 const leader = aLane('n1', { role: 'leader', entries: { kind: 'leader' }, messages: { kind: 'leader' } });
 const unresponsive = (messages: LaneSpec['messages']) =>
   aLane('n3', {
-    presence: { kind: 'silent', since: asOf, missed: 3, announced: null },
+    presence: { kind: 'silent', since: asOf, announced: null },
     mark: 'unknown',
     ...(messages ? { messages } : {}),
   });

@@ -1,15 +1,18 @@
 import { clsx } from 'clsx';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isInService, isResponding } from '../../domain/cluster/model/presence';
+import { isResponding } from '../../domain/cluster/model/presence';
 import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';
 import type { Translate } from '../../ui/translate';
 import { Crown } from '../crown';
 import { exportedPresence, exportedTime } from '../exported';
-import { unknownText } from '../format';
+import { formatDuration, unknownText } from '../format';
 import { Name } from '../name';
-import { PresenceLabel, presenceTextClass } from '../presence';
+import { isUnremarkable, PresenceLabel, presenceTextClass } from '../presence';
 import type { ServerColumn } from './number-column';
+
+/** From this round-trip time on, it is shown beside the name (ms). */
+const farAway = 250;
 
 export function nameColumn(t: Translate): ServerColumn {
   return {
@@ -26,13 +29,18 @@ export function nameColumn(t: Translate): ServerColumn {
     cell: (server) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />
-        <span className={clsx('type-strong truncate', !isInService(server.presence) && 'max-w-1/2 shrink-0')}>
+        <span className={clsx('type-strong truncate', !isUnremarkable(server.presence) && 'max-w-1/2 shrink-0')}>
           <Name text={server.name} />
         </span>
         {server.metaRole === 'leader' && <Crown />}
-        {!isInService(server.presence) && (
+        {!isUnremarkable(server.presence) && (
           <span className={clsx('truncate', presenceTextClass(server.presence))}>
             <PresenceLabel presence={server.presence} />
+          </span>
+        )}
+        {isUnremarkable(server.presence) && server.responseTime !== null && server.responseTime >= farAway && (
+          <span className="shrink-0 text-text-3" title={t('servers:response.help')}>
+            {t('servers:response.far', { time: formatDuration(server.responseTime) })}
           </span>
         )}
       </span>

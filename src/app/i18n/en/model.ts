@@ -16,6 +16,7 @@ export default {
   },
   presence: {
     answering: 'responding',
+    late: 'late',
     leaving: 'lame duck mode',
     offline: 'responding, offline to peers',
     silent: 'not responding',

@@ -29,6 +29,7 @@ export default {
   subscriptions: 'Subscriptions',
   uptime: 'Uptime',
   response: {
+    far: 'RTT {{time}}',
     title: 'Response time',
     help: 'Round trip from Conclave to this server and back: the median of the latest polls',
   },

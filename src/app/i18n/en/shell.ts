@@ -61,6 +61,8 @@ export default {
   },
   responding: '{{have}}/{{of}} responding',
   notResponding: 'Not responding: {{names}}',
+  late: '{{servers}} late',
+  lateServers: 'Late to respond: {{names}}',
   respondingUnknown: 'It is unknown which servers are responding',
   allResponded: 'All known servers responded to the last poll',
   unread_one: '{{count}} unreadable response',

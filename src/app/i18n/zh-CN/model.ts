@@ -15,6 +15,7 @@ export default {
   },
   presence: {
     answering: '有响应',
+    late: '响应迟缓',
     leaving: '跛脚鸭模式',
     offline: '有响应，对等节点视其为离线',
     silent: '无响应',

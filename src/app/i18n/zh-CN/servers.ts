@@ -26,7 +26,11 @@ export default {
   memory: '内存',
   subscriptions: '订阅数',
   uptime: '运行时长',
-  response: { title: '响应时间', help: '从 Conclave 到此服务器的往返时间：最近几次轮询的中位数' },
+  response: {
+    far: '往返 {{time}}',
+    title: '响应时间',
+    help: '从 Conclave 到此服务器的往返时间：最近几次轮询的中位数',
+  },
   total: { ofReplicas: '包含所有副本', partial: '合计（{{of}} 台中的 {{have}} 台）', replicas_other: '个副本' },
   tags: '标签',
   cluster: '集群',

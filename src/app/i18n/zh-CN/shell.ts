@@ -59,6 +59,8 @@ export default {
   },
   responding: '{{have}}/{{of}} 有响应',
   notResponding: '无响应：{{names}}',
+  late: '{{servers}} 台响应迟缓',
+  lateServers: '响应迟缓：{{names}}',
   respondingUnknown: '目前无法得知哪些服务器有响应',
   allResponded: '所有已知服务器均响应了最近一次轮询',
   unread_other: '{{count}} 个响应无法解析',

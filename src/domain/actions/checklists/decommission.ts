@@ -1,6 +1,6 @@
 import { domainName, type ServerName } from '../../base/ids';
 import type { MetaGroup, ServerModel } from '../../cluster/model/cluster-model';
-import { isConfirmedDown, isInService } from '../../cluster/model/presence';
+import { isInService, isNotResponding } from '../../cluster/model/presence';
 import { peerIdOf } from '../../cluster/raft/peer-id';
 import type { EvacuationCluster, EvacuationRow, EvacuationRun, EvacuationVerdict } from '../evacuation/evacuation';
 import { evacuation } from '../evacuation/plan';
@@ -151,7 +151,7 @@ function metaState({ name, presence }: ServerModel, meta: MetaGroup | undefined)
  */
 function removeState(server: ServerModel, meta: MetaGroup | undefined): ChecklistStepState {
   if (meta?.leadership.kind !== 'led') return 'blocked';
-  return isRemoved(server.name, meta) && isConfirmedDown(server.presence) ? 'done' : 'open';
+  return isRemoved(server.name, meta) && isNotResponding(server.presence) ? 'done' : 'open';
 }
 
 function healthyStep(cluster: EvacuationCluster, name: ServerName, meta: MetaGroup | undefined): ChecklistStep {

@@ -1,7 +1,7 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type { ServerModel } from '../../cluster/model/cluster-model';
-import { hasAnnouncedShutdown, isConfirmedDown, isInService } from '../../cluster/model/presence';
+import { hasAnnouncedShutdown, isInService, isNotResponding } from '../../cluster/model/presence';
 import { naturalKey } from '../../cluster/placement/natural-key';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { blockersOf } from './blockers';
@@ -74,7 +74,7 @@ function currentOf(
 
 /** Not responding, never seen by this page, or in lame duck mode. Its turn ends when it has restarted. */
 export function isDown({ presence }: ServerModel): boolean {
-  return isConfirmedDown(presence) || hasAnnouncedShutdown(presence);
+  return isNotResponding(presence) || hasAnnouncedShutdown(presence);
 }
 
 export function hasRestarted({ started }: ServerModel, since: ServerMs): boolean {
@@ -87,7 +87,7 @@ function stateOf(
   since: ServerMs | null,
   skipped: readonly ServerName[],
 ): RestartState {
-  if (isConfirmedDown(server.presence)) return 'down';
+  if (isNotResponding(server.presence)) return 'down';
   if (server === current) return 'current';
   if (skipped.includes(server.name)) return 'skipped';
   return since !== null && hasRestarted(server, since) ? 'restarted' : 'waiting';
@@ -133,7 +133,7 @@ function startStep(current: ServerModel, servers: readonly ServerModel[]): Check
   );
   return {
     id: 'start',
-    state: isConfirmedDown(current.presence) ? 'open' : 'locked',
+    state: isNotResponding(current.presence) ? 'open' : 'locked',
     presence: current.presence,
     others,
   };

@@ -1,5 +1,5 @@
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isConfirmedDown, isInLameDuck } from '../../cluster/model/presence';
+import { isInLameDuck, isLate, isNotResponding } from '../../cluster/model/presence';
 import { planLeadersOff } from '../balance/leaders';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { leaderOf } from '../preconditions/group';
@@ -43,8 +43,8 @@ export function stopStep({ presence }: ServerModel): StepWithId<'stop'> {
   return { id: 'stop', state: state(), presence };
 
   function state(): ChecklistStepState {
-    if (isConfirmedDown(presence)) return 'done';
+    if (isNotResponding(presence)) return 'done';
     if (presence.kind === 'unknown') return 'unknown';
-    return presence.kind === 'silent' || isInLameDuck(presence) ? 'busy' : 'open';
+    return isLate(presence) || isInLameDuck(presence) ? 'busy' : 'open';
   }
 }

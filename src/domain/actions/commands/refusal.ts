@@ -119,7 +119,7 @@ export type RefusalReason =
   /** The deliver policy does not allow starting at that sequence. */
   | 'resetNotAllowed';
 
-/** Refusals that one slow poll can cause in a healthy cluster, and that the next may clear. */
+/** Refusals that an election or a slow reply can cause in a healthy cluster, and that the next poll may clear. */
 const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'linkNotLive',
   'dataTooOld',
@@ -136,20 +136,6 @@ const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'messageUnread',
   'consumerUnread',
 ]);
-
-/** Refusals that count a server as absent. They are final only once no server has just missed a single poll. */
-const absenceReasons: ReadonlySet<RefusalReason> = new Set([
-  'notReported',
-  'noOtherMember',
-  'preferredUnfit',
-  'nobodyThere',
-  'noRoomElsewhere',
-  'tooFewServers',
-]);
-
-export function restsOnAbsence(reason: RefusalReason): boolean {
-  return absenceReasons.has(reason);
-}
 
 /** Whether it is worth retrying shortly. */
 export function isTransientRefusal(reason: RefusalReason): boolean {

@@ -73,12 +73,13 @@ describe('the next step of an evacuation', () => {
 
 describe('an alarm', () => {
   const known = evacuationOf(five);
-  const unresponsive = (missed: number) =>
-    changed(known.cluster, { n4: { presence: { kind: 'silent', since: 0 as never, missed, announced: null } } });
 
-  it('is raised when a server misses two polls; after one, no move starts', () => {
-    expect(within(known, unresponsive(2))).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n4' } });
-    expect(within(known, unresponsive(1))).toEqual({ kind: 'wait' });
+  it('is raised when a server is down, and not while it is late', () => {
+    const since = 0 as never;
+    const down = changed(known.cluster, { n4: { presence: { kind: 'silent', since, announced: null } } });
+    const late = changed(known.cluster, { n4: { presence: { kind: 'answering', late: { since } } } });
+    expect(within(known, down)).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n4' } });
+    expect(within(known, late)).toEqual(within(known, known.cluster));
   });
 
   it('is raised for a meta group peer with an unknown name', () => {
@@ -106,10 +107,12 @@ describe('an alarm', () => {
     const leads = five.withMetaLeader('n5').withStream('R1', ['n5'], { config: true });
     const after = (missed: number) => {
       const left = leads.kill('n5');
-      const { cluster } = evacuationIn(modelOf([...leads.poll(0), ...left.rounds(50, missed), ...left.poll(100)], 200));
+      const { cluster } = evacuationIn(
+        modelOf([...leads.poll(0), ...left.rounds(50, missed), ...left.nextPoll(100)], 200),
+      );
       return within(known, cluster);
     };
-    expect(after(0)).toMatchObject({ kind: 'stop', alarm: { kind: 'streamStopped' } });
+    expect(after(0)).toMatchObject({ kind: 'move' });
     expect(after(1)).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n5' } });
   });
 

@@ -1,6 +1,6 @@
 import type { DomainName, StreamKey } from '../../base/ids';
 import type { MetaGroup, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isConfirmedDown, isInService } from '../../cluster/model/presence';
+import { isInService, isNotResponding } from '../../cluster/model/presence';
 import { isChanging } from '../preconditions/group';
 import type { Evacuation, EvacuationAlarm, EvacuationCluster, EvacuationRun } from './evacuation';
 
@@ -55,7 +55,7 @@ export function alarmIn(
 ): EvacuationAlarm | null {
   if (cluster.link !== 'live') return { kind: 'linkNotLive' };
   const meta = metaOf(cluster, domain);
-  const notResponding = meta && metaServersOf(cluster, meta).find(({ presence }) => isConfirmedDown(presence));
+  const notResponding = meta && metaServersOf(cluster, meta).find(({ presence }) => isNotResponding(presence));
   if (notResponding) return { kind: 'serverSilent', server: notResponding.name };
   if (meta?.peers.some(({ server }) => server === null)) return { kind: 'memberUnknown' };
   if (!meta || meta.leadership.kind === 'noQuorum') return { kind: 'noMetaLeader' };
@@ -67,7 +67,7 @@ export function alarmIn(
   return stopped ? { kind: 'streamStopped', stream: stopped.key } : null;
 }
 
-/** Start nothing for now: an election is running, or a server missed one poll or is in lame duck mode. */
+/** Start nothing for now: an election is running, or a server is unknown or in lame duck mode. */
 function isUnstable(cluster: EvacuationCluster, domain: DomainName): boolean {
   const meta = metaOf(cluster, domain);
   if (meta?.leadership.kind !== 'led') return true;

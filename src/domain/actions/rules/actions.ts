@@ -1,12 +1,10 @@
 import { withDomainOption } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { isConfirmedDown } from '../../cluster/model/presence';
 import { accountAndDomainOf } from '../commands/account-of';
 import type { Action, PermitContext, ReplyKind, Verification } from '../commands/action';
 import type { Command, CommandKind, ConfirmedPlan, Effect, Plan } from '../commands/command';
 import { noPreflight, noPreflightResult, type Preflight, type PreflightResult } from '../commands/preflight';
-import { restsOnAbsence } from '../commands/refusal';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
@@ -58,21 +56,12 @@ const actions: Actions = {
 
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
-  const plan = waitingForSlowServers(model, planOf(model, command.kind, command, context));
+  const plan = planOf(model, command.kind, command, context);
   const place = accountAndDomainOf(command);
   if (place === null) return plan;
   const { cli, olderCli } = plan;
   const older = olderCli === undefined ? {} : { olderCli: withDomainOption(place.domain, olderCli) };
   return { ...plan, cli: withDomainOption(place.domain, cli), ...older };
-}
-
-/** One missed poll does not show that a server is gone, so a refusal that it may have caused waits for the next. */
-function waitingForSlowServers({ servers }: ClusterModel, plan: Plan): Plan {
-  if (plan.permit.kind === 'allowed' || !restsOnAbsence(plan.permit.reason)) return plan;
-  const isAnySlow = [...servers.values()].some(
-    ({ presence }) => presence.kind === 'silent' && !isConfirmedDown(presence),
-  );
-  return isAnySlow ? { ...plan, permit: { kind: 'refused', reason: 'dataTooOld' } } : plan;
 }
 
 /** Verifies a plan against the data read after the request. */

@@ -261,10 +261,10 @@ describe('a server that has missed a single poll', () => {
     ],
   ];
 
-  it.each(cases)('is waited for as %s, and refused after a second', (_, cluster, command, reason) => {
+  it.each(cases)('changes no plan as %s, and is refused after a second', (_, cluster, command, reason) => {
     const left = cluster.kill('n2');
-    const once = modelOf([live(), ...cluster.poll(0), ...left.poll(100)], 200);
-    expect(permit(once, command)).toEqual(refused('dataTooOld'));
+    const once = modelOf([live(), ...cluster.poll(0), ...left.liveness(100)], 200);
+    expect(permit(once, command)).toEqual(permit(after(cluster, cluster), command));
     expect(permit(after(cluster, left), command)).toEqual(refused(reason));
   });
 });

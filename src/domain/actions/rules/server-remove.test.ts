@@ -48,8 +48,8 @@ describe('removing a server', () => {
   });
 
   it('is refused after a single missed poll, since the server may just be slow', () => {
-    const slow = [...servers(5).poll(0), ...servers(5).kill('n5').poll(100)];
-    expect(plan(slow, remove('n5')).permit).toEqual(refused('dataTooOld'));
+    const slow = [...servers(5).poll(0), ...servers(5).kill('n5').nextPoll(100)];
+    expect(plan(slow, remove('n5')).permit).toEqual(refused('serverAnswers'));
   });
 
   it('is refused for a server that the meta leader has lost, while another one receives from it', () => {

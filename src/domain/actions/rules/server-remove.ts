@@ -1,7 +1,7 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import { natsCommand } from '../../base/shell';
 import type { ClusterModel, MetaGroup, MetaPeer } from '../../cluster/model/cluster-model';
-import { isConfirmedDown, isNotResponding } from '../../cluster/model/presence';
+import { isNotResponding } from '../../cluster/model/presence';
 import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
 import { commonRefusal, isTooOld, type Action, type PermitContext } from '../commands/action';
 import {
@@ -68,7 +68,6 @@ function refusal(
   const server = peer.server === null ? undefined : model.servers.get(peer.server);
   const presence = server?.presence;
   if (presence !== undefined && !isNotResponding(presence)) return 'serverAnswers';
-  if (presence !== undefined && !isConfirmedDown(presence)) return 'dataTooOld';
   if (server?.seenBy !== undefined || isSeenByLeader(peer, meta.asOf)) return 'heardElsewhere';
   if (meta.quorum.have < Math.max(effect.before.need, effect.after.need)) return 'noQuorum';
   for (const stream of model.streams.values())

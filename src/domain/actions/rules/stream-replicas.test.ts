@@ -49,7 +49,9 @@ describe('removing a dead replica', () => {
   });
 
   it('is refused after a single missed poll, since the server may just be slow', () => {
-    expect(plan([...five.poll(0), ...five.kill('n3').poll(100)], remove('n3')).permit).toEqual(refused('dataTooOld'));
+    expect(plan([...five.poll(0), ...five.kill('n3').nextPoll(100)], remove('n3')).permit).toEqual(
+      refused('copyAnswers'),
+    );
   });
 
   it('is refused for an unresponsive replica that its leader has contact with, since it is running', () => {

@@ -3,7 +3,7 @@ import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isMetaHidden } from '../../cluster/model/hidden-meta';
-import { isConfirmedDown, isInService, isNotResponding } from '../../cluster/model/presence';
+import { isInService, isNotResponding } from '../../cluster/model/presence';
 import { isSeenByLeader } from '../../cluster/model/seen-by-leader';
 import { constraintsOf, placementContext } from '../../cluster/placement/constraints';
 import { candidatesFor } from '../../cluster/placement/explain';
@@ -102,8 +102,6 @@ function peerRemoveRefusal(model: ClusterModel, command: PeerRemove, context: Pe
   const replica = stream.replicas.find(({ server }) => server === command.server);
   if (!replica) return 'notACopy';
   if (!isNotResponding(replica.presence)) return 'copyAnswers';
-  // One slow poll does not mean that the server is dead.
-  if (!isConfirmedDown(replica.presence)) return 'dataTooOld';
   if (isSeenByLeader(replica, stream.asOf) || model.servers.get(command.server)?.seenBy !== undefined)
     return 'heardElsewhere';
   if (!stream.replicas.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';

@@ -83,8 +83,8 @@ describe('changing the replica count', () => {
     const dead = [...three.poll(0), ...four.rounds(50, 1), ...four.poll(100)];
     expect(planned(dead, 5).permit).toEqual(refused('tooFewServers'));
     expect(planned(dead, 4).permit).toEqual({ kind: 'allowed' });
-    // One missed poll is inconclusive.
-    expect(planned([...three.poll(0), ...four.poll(100)], 5).permit).toEqual(refused('dataTooOld'));
+    // A late server still counts.
+    expect(planned([...three.poll(0), ...four.nextPoll(100)], 5).permit).toEqual({ kind: 'allowed' });
   });
 
   it('is refused when the candidates share a value of the unique tag', () => {

@@ -91,7 +91,7 @@ describe('a leader that was killed', () => {
     expect(dead).toMatchObject({
       mark: 'unknown',
       leads: null,
-      presence: { kind: 'silent', missed: 1, since: at(20) },
+      presence: { kind: 'silent', since: at(20) },
     });
   });
 });

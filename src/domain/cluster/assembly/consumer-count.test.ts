@@ -85,7 +85,7 @@ describe('the consumers of a stream', () => {
   });
 
   it('include those on a server that has stopped responding', () => {
-    const dead = three.kill('n3').liveness(2_000);
+    const dead = three.kill('n3').rollCall(2_000);
     const row = streamIn(modelOf([...poll(0, measured, true), ...dead], 2_100), 'S');
     expect(row).toMatchObject({ health: 'reduced', consumers: { count: 7, complete: true } });
   });

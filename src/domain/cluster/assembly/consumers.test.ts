@@ -24,7 +24,7 @@ function poll(ms: number, up: readonly string[], leader: string): readonly Obser
     });
   const down = peers.filter((name) => !up.includes(name));
   const cluster = (name: string) => three.withStream('S', peers, { consumers: [seenBy(name)] }).kill(...down);
-  return [...three.kill(...down).liveness(ms), ...up.flatMap((name) => [cluster(name).placementOf(name, ms + 20)])];
+  return [...three.kill(...down).rollCall(ms), ...up.flatMap((name) => [cluster(name).placementOf(name, ms + 20)])];
 }
 
 const only = (observations: readonly Observation[], ms: number) => [...modelOf(observations, ms).consumers.values()][0];
@@ -200,7 +200,7 @@ describe('unchanged consumers', () => {
   it('get new rows when a server stops responding or the leader changes', () => {
     const replay = watch();
     const before = rows(replay);
-    replay.then(2_100, three.kill('n2').liveness(2_000));
+    replay.then(2_100, three.kill('n2').rollCall(2_000));
     expect(rows(replay)[0]).not.toBe(before[0]);
     expect(rows(replay)[0]).toMatchObject({ mark: 'busy', group: { leadership: { kind: 'electing', last: 'n2' } } });
     replay.then(4_100, poll(4_000, ['n1', 'n3'], 'n3'));
@@ -209,7 +209,7 @@ describe('unchanged consumers', () => {
 
   it('lose quorum when their followers fail', () => {
     const replay = watch();
-    replay.then(2_100, three.kill('n1', 'n3').liveness(2_000));
+    replay.then(2_100, three.kill('n1', 'n3').rollCall(2_000));
     expect(rows(replay)[0]).toMatchObject({ mark: 'crit', group: { leadership: { kind: 'noQuorum', last: 'n2' } } });
   });
 

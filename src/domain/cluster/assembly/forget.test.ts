@@ -103,7 +103,7 @@ describe('a stream that its server no longer reports', () => {
   });
 
   it('is kept while the server is not responding', () => {
-    expect(forgotten([...denied, ...gone.kill('n1').liveness(9_000)])).toBe(false);
+    expect(forgotten([...denied, ...gone.kill('n1').rollCall(9_000)])).toBe(false);
   });
 
   it('is kept while our own connection is down', () => {
@@ -131,7 +131,7 @@ describe('a stream that its server no longer reports', () => {
   it('is kept until every server that held it confirms', () => {
     const holders = [serverName('n1'), serverName('n2')];
     expect(forgotten(denied, { holders })).toBe(true);
-    expect(forgotten([...denied, ...gone.kill('n2').liveness(9_000)], { holders })).toBe(false);
+    expect(forgotten([...denied, ...gone.kill('n2').rollCall(9_000)], { holders })).toBe(false);
   });
 
   it('is kept when no server is known to hold it', () => {
@@ -140,7 +140,7 @@ describe('a stream that its server no longer reports', () => {
 });
 
 describe('a stream whose server left the cluster', () => {
-  const dead = [...denied, ...gone.kill('n1').liveness(9_000)];
+  const dead = [...denied, ...gone.kill('n1').rollCall(9_000)];
 
   it("is forgotten once a leader's peer list omits the server after the stream was last seen", () => {
     expect(forgotten(dead, {}, view(101, 'n2', 'n3'))).toBe(true);
@@ -154,7 +154,7 @@ describe('a stream whose server left the cluster', () => {
 
   it('is kept while another of its servers is not responding', () => {
     const holders = [serverName('n1'), serverName('n2')];
-    const both = [...denied, ...gone.kill('n1', 'n2').liveness(9_000)];
+    const both = [...denied, ...gone.kill('n1', 'n2').rollCall(9_000)];
     expect(forgotten(both, { holders }, view(101, 'n2', 'n3'))).toBe(false);
     expect(forgotten(both, { holders }, view(101, 'n3'))).toBe(true);
   });

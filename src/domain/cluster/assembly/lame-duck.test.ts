@@ -75,10 +75,10 @@ describe('a server in lame duck mode that keeps responding', () => {
     const replay = announced();
     expect(restartOf(replay).current).toBe('n3');
     expect(states(replay)).toEqual({ whole: 'done', leaders: 'done', stop: 'busy', start: 'locked' });
-    replay.then(6_100, leaving.kill('n3').poll(6_000));
-    expect(serverOf(replay).presence).toMatchObject({ kind: 'silent', announced: 'lameduck' });
+    replay.then(6_100, leaving.kill('n3').nextPoll(6_000));
     expect(states(replay)).toMatchObject({ stop: 'busy', start: 'locked' });
-    replay.then(8_100, leaving.kill('n3').poll(8_000));
+    replay.then(8_100, leaving.kill('n3').nextPoll(8_000));
+    expect(serverOf(replay).presence).toMatchObject({ kind: 'silent', announced: 'lameduck' });
     expect(states(replay)).toMatchObject({ stop: 'done', start: 'open' });
     replay.then(20_100, three.restart('n3', 12_000).poll(20_000));
     expect(serverOf(replay).presence).toEqual({ kind: 'answering' });

@@ -13,6 +13,7 @@ import {
   allowForPartition,
   hasPartitionedPeer,
   lastSeenOf,
+  ownPresenceIn,
   presenceIn,
   type AssemblyContext,
   type ServerSnapshot,
@@ -145,7 +146,7 @@ function peersOf(
 }
 
 function leaderPeer(context: AssemblyContext, server: ServerName, peer: PeerId | null): MetaPeer {
-  const presence = presenceIn(context, server);
+  const presence = ownPresenceIn(context, server);
   const common = { server, peer, presence, ghost: false };
   return { ...common, role: 'leader', contact: { kind: 'self' }, log: { kind: 'leader' }, mark: 'ok' };
 }
@@ -158,7 +159,7 @@ function followerPeer(
   leader: MetaRecord | null,
   previous?: MetaGroup,
 ): MetaPeer {
-  const presence = presenceIn(context, server);
+  const presence = ownPresenceIn(context, server);
   const at = leader?.at ?? null;
   const contact = contactOf(presence, row, at);
   const known = previous?.peers.find((one) => one.server === server);

@@ -14,13 +14,15 @@ export function assembleRounds(
     if (!latest) continue;
     const { endedAt, undecodable, interrupted } = latest;
     const answered = [...latest.answered].sort();
-    const notResponding = interrupted ? [] : known.filter((name) => !answered.includes(name));
+    const missing = interrupted ? [] : known.filter((name) => !answered.includes(name));
+    const late = missing.filter((name) => request === 'liveness' && context.snapshots.get(name)?.responding);
     fresh.set(request, {
       request,
       endedAt,
       expected: known.length,
       answered,
-      unresponsive: notResponding,
+      late,
+      unresponsive: missing.filter((name) => !late.includes(name)),
       undecodable,
       interrupted,
     });

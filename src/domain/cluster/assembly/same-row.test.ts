@@ -57,10 +57,10 @@ describe('a row stays the same', () => {
     expect(sameReplica({ contact: { kind: 'late', age: 3_000 } })).toBe(false);
   });
 
-  it('when an unresponsive server misses another poll beyond the second', () => {
-    const unresponsive = (missed: number) => ({ kind: 'silent', since: at(0), missed, announced: null }) as const;
+  it('when an unresponsive server stays down since the same time', () => {
+    const unresponsive = (since: number) => ({ kind: 'silent', since: at(since), announced: null }) as const;
     const replicas = row.replicas.map((replica) => ({ ...replica, presence: unresponsive(2) }));
-    const later = replicas.map((replica) => ({ ...replica, presence: unresponsive(3) }));
+    const later = replicas.map((replica) => ({ ...replica, presence: unresponsive(2) }));
     const sooner = replicas.map((replica) => ({ ...replica, presence: unresponsive(1) }));
     expect(sameReplicas(replicas, later, 0)).toBe(true);
     expect(sameReplicas(sooner, replicas, 0)).toBe(false);
@@ -201,7 +201,7 @@ describe('idle streams', () => {
   it('are rebuilt when a server stops responding and when it responds again', () => {
     const replay = new Replay();
     rows(replay, 0);
-    replay.then(2_100, three.kill('n2').liveness(2_000));
+    replay.then(2_100, three.kill('n2').rollCall(2_000));
     expect(replay.stream('S')).toMatchObject({ health: 'reduced' });
     replay.then(4_100, three.liveness(4_000));
     expect(replay.stream('S')).toMatchObject({ health: 'healthy' });

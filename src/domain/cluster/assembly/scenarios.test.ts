@@ -26,7 +26,7 @@ describe('a graceful stop', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
     replay.then(600, [three.departureOf('n2', 500)]);
-    expect(presence(replay, 'n2')).toEqual({ kind: 'silent', since: at(500), missed: 0, announced: 'shutdown' });
+    expect(presence(replay, 'n2')).toEqual({ kind: 'silent', since: at(500), announced: 'shutdown' });
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', spare: 0 });
   });
 
@@ -41,11 +41,11 @@ describe('a graceful stop', () => {
 });
 
 describe('a server that is frozen and resumed', () => {
-  it('is not responding after one missed poll and back with its first response', () => {
+  it('is not responding after two missed polls and back with its first response', () => {
     const replay = new Replay();
     replay.then(100, three.poll(0));
-    replay.then(2_100, three.kill('n3').liveness(2_000));
-    expect(presence(replay, 'n3')).toMatchObject({ kind: 'silent', missed: 1, announced: null });
+    replay.then(2_100, three.kill('n3').rollCall(2_000));
+    expect(presence(replay, 'n3')).toMatchObject({ kind: 'silent', announced: null });
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'reduced', group: { leadership: { kind: 'led' } } });
     const frozen = replay.stream('ORDERS')?.replicas.find(({ server }) => server === 'n3');
     expect(frozen).toMatchObject({ mark: 'unknown', contact: { kind: 'unknown' }, store: { kind: 'unknown' } });
@@ -76,7 +76,7 @@ describe('a new connection', () => {
     expect(presence(replay, 'n1')).toEqual({ kind: 'unknown' });
     expect(replay.stream('ORDERS')).toMatchObject({ health: 'unknown', mark: 'unknown' });
     replay.then(4_300, three.kill('n1').poll(3_300));
-    expect(presence(replay, 'n1')).toMatchObject({ kind: 'silent', missed: 1 });
+    expect(presence(replay, 'n1')).toMatchObject({ kind: 'silent' });
     expect(presence(replay, 'n2')).toEqual({ kind: 'answering' });
   });
 
@@ -113,7 +113,7 @@ describe('a restart', () => {
     const replay = new Replay();
     const marks = () => [replay.stream('ORDERS')?.mark, replay.stream('LOCAL')?.mark];
     replay.then(100, cluster.poll(0));
-    replay.then(3_100, cluster.kill('n1').kill('n2').liveness(2_000));
+    replay.then(3_100, cluster.kill('n1').kill('n2').rollCall(2_000));
     expect(marks()).toEqual(['crit', 'crit']);
     replay.then(4_100, restarted.liveness(4_000));
     expect(marks()).toEqual(['unknown', 'unknown']);

@@ -23,10 +23,13 @@ export interface ServerSnapshot {
   readonly domain: DomainName;
   /** `null`: the server is only mentioned by others. */
   readonly facts: ServerFacts | null;
+  /** Never late, so that no stream or consumer changes with that. */
   readonly presence: Presence;
+  /** For the server's own row and its meta peer. */
+  readonly ownPresence: Presence;
   readonly responding: boolean;
   readonly lastSeen: LocalMs | null;
-  /** Of a responding server: when the last of the recent polls that it missed began. */
+  /** Of a responding server: when the last of the recent polls that it missed for good began. */
   readonly missedAt: LocalMs | null;
   /** Equal signatures mean no change for any row that shows this server. */
   readonly signature: string;
@@ -129,6 +132,11 @@ export function presenceIn(context: AssemblyContext, name: ServerName | null): P
   return known ?? neverSeenIn(context);
 }
 
+export function ownPresenceIn(context: AssemblyContext, name: ServerName | null): Presence {
+  const known = name === null ? undefined : context.snapshots.get(name)?.ownPresence;
+  return known ?? neverSeenIn(context);
+}
+
 /** When a server that no longer responds was last seen. */
 export function lastSeenOf({ snapshots }: AssemblyContext, name: ServerName | null): LocalMs | null {
   const snapshot = name === null ? undefined : snapshots.get(name);
@@ -146,6 +154,7 @@ function neverSeenSnapshot(name: ServerName, domain: DomainName, context: Assemb
     domain,
     facts: null,
     presence,
+    ownPresence: presence,
     responding: false,
     lastSeen: null,
     missedAt: null,
@@ -153,15 +162,28 @@ function neverSeenSnapshot(name: ServerName, domain: DomainName, context: Assemb
   };
 }
 
-function snapshot(server: ServerFacts, presence: Presence, rounds: readonly PollRound[]): ServerSnapshot {
+function withoutLateness(presence: Presence): Presence {
+  if (presence.kind !== 'answering' || !presence.late) return presence;
+  return presence.leaving ? { kind: 'answering', leaving: presence.leaving } : { kind: 'answering' };
+}
+
+/** The newest round that a server has missed, unless it is only late for it. */
+function lastMissed({ name }: ServerFacts, rounds: readonly PollRound[]): PollRound | undefined {
+  const isMissed = ({ answered }: PollRound) => !answered.includes(name);
+  const [, ...earlier] = rounds;
+  return (earlier[0] && isMissed(earlier[0]) ? rounds : earlier).find(isMissed);
+}
+
+function snapshot(server: ServerFacts, ownPresence: Presence, rounds: readonly PollRound[]): ServerSnapshot {
+  const presence = withoutLateness(ownPresence);
   const responding = isResponding(presence);
-  const missed = responding ? rounds.find(({ answered }) => !answered.includes(server.name)) : undefined;
-  const missedAt = missed?.startedAt ?? null;
+  const missedAt = responding ? (lastMissed(server, rounds)?.startedAt ?? null) : null;
   return {
     name: server.name,
     domain: domainOf(server),
     facts: server,
     presence,
+    ownPresence,
     responding,
     lastSeen: lastSeenAt(server),
     missedAt,

@@ -4,7 +4,7 @@ import type { DomainName, ServerName } from '../../base/ids';
 import { upSinceOf, type Alarms, type ServerFacts } from '../facts/facts';
 import type { HealthMark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/cluster-model';
 import { isUnhealthy } from '../model/health';
-import { isInLameDuck } from '../model/presence';
+import { isInLameDuck, isLate } from '../model/presence';
 import { isNearlyFull } from '../model/storage';
 import type { ServerTally, StreamTally } from '../model/tally';
 import { responseTimeOf } from './response-time';
@@ -33,7 +33,7 @@ function serverModel(
   own: ServerTally | undefined,
   before: ServerModel | undefined,
 ): ServerModel {
-  const { name, facts, presence, lastSeen, domain } = snapshot;
+  const { name, facts, ownPresence: presence, lastSeen, domain } = snapshot;
   const info = facts?.info ?? null;
   const statsz = facts?.statsz[0] ?? null;
   const metaRole = metaRoleOf(name, meta);
@@ -121,12 +121,17 @@ function metaRoleOf(name: ServerName, meta: MetaGroup | undefined): MetaRole {
   return meta.peers.some(({ server }) => server === name) ? 'member' : 'notMember';
 }
 
-function markOf({ presence, facts }: ServerSnapshot, metaRole: MetaRole, health: ServerHealth | null): HealthMark {
+function markOf(
+  { ownPresence: presence, facts }: ServerSnapshot,
+  metaRole: MetaRole,
+  health: ServerHealth | null,
+): HealthMark {
   if (presence.kind !== 'answering') return 'unknown';
   const stores = facts?.info?.jetstream === true;
   if (stores && (metaRole === 'notMember' || facts.disabled !== null)) return 'warn';
   const totals = facts?.totals?.value;
   if (totals && isNearlyFull(totals.storage, totals.maxStorage)) return 'warn';
   if (isUnhealthy(health)) return 'warn';
+  if (isLate(presence)) return 'unknown';
   return isInLameDuck(presence) ? 'busy' : 'ok';
 }

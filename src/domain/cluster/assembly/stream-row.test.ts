@@ -362,7 +362,7 @@ describe('the replicas of a stream', () => {
     const replies = (ms: number) => [two.placementOf('n1', ms), three.placementOf('n3', ms)];
     const dead = two.kill('n2');
     const stream = row(
-      [...two.poll(0), ...replies(50), ...dead.liveness(2_000), ...dead.statsz(2_010), ...replies(2_020)],
+      [...two.poll(0), ...replies(50), ...dead.rollCall(2_000), ...dead.statsz(2_010), ...replies(2_020)],
       2_100,
     );
     expect(stream.replicas.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);

@@ -57,7 +57,7 @@ describe('the streams of one account', () => {
     const replay = new Replay();
     replay.then(100, numerous.poll(0));
     const other = block(replay, '\nOTHER');
-    replay.then(2_100, numerous.kill('n1').liveness(2_000));
+    replay.then(2_100, numerous.kill('n1').rollCall(2_000));
     expect(block(replay, '\nOTHER')).not.toBe(other);
   });
 
@@ -289,7 +289,7 @@ describe('a stream that only its account lists', () => {
   it('stays unavailable when listed again before the next poll', () => {
     const replay = new Replay();
     replay.then(100, dead.poll(0), [names(10, 'S', 'HIDDEN')]);
-    replay.then(10_100, dead.liveness(8_000), dead.statsz(8_010), dead.placement(8_020), [
+    replay.then(10_100, dead.rollCall(8_000), dead.statsz(8_010), dead.placement(8_020), [
       names(10_000, 'S', 'HIDDEN'),
     ]);
     expect(replay.stream('HIDDEN')).toMatchObject({ source: 'named', health: 'unreachable' });

@@ -14,7 +14,7 @@ const three = aCluster()
 function polls(replay: Replay, cluster: TestCluster, from: number, count: number): readonly string[] {
   for (let index = 0; index < count; index += 1) {
     const ms = from + index * 2_000;
-    replay.then(ms + 100, cluster.poll(ms));
+    replay.then(ms + 100, cluster.nextPoll(ms));
   }
   return replay.findings.map(({ id }) => id);
 }

@@ -1,9 +1,11 @@
 import { keepIdentity } from '../../base/equality';
+import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
 import { compareSeverity, type Finding } from './finding';
 import type { ScheduledRule } from './finding-rule';
 import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
+import { allowForLateness, latenessOf, type Lateness } from './lateness';
 import type { RuleInput, RuleSources } from './rule-input';
 
 /** The worst and oldest are listed, and stay so. The others are only counted. */
@@ -32,6 +34,8 @@ export class Diagnosis {
   readonly #onError: (error: unknown) => void;
   /** The end of the last liveness poll evaluated. Each poll counts once, however often the model is assembled. */
   #judged: LocalMs | null = null;
+  /** The servers that were late for that poll. */
+  #late: readonly ServerName[] = [];
 
   /** A rule that throws keeps its findings, and does not stop the others. */
   constructor(rules: readonly ScheduledRule[], onError: (error: unknown) => void) {
@@ -45,14 +49,18 @@ export class Diagnosis {
     const round = rounds.get('liveness');
     const isAnswered = link === 'live' && round !== undefined && !round.interrupted && round.answered.length > 0;
     const isNewPoll = isAnswered && round.endedAt !== this.#judged;
-    if (isNewPoll) this.#judged = round.endedAt;
+    const lateness = isNewPoll ? latenessOf(round, this.#late) : null;
+    if (isNewPoll) {
+      this.#judged = round.endedAt;
+      this.#late = round.late;
+    }
     const due = this.#rules.filter(
       ({ whileDisconnected = false, ranAt, period }) =>
         (isNewPoll || whileDisconnected) && (ranAt === null || Math.abs(now - ranAt) >= period),
     );
     if (due.length === 0) return;
     const ruleErrors = this.#rules.flatMap(({ error }) => error ?? []);
-    for (const running of this.#share(due, sources.model)) this.#run(running, { ...sources, ruleErrors });
+    for (const running of this.#share(due, sources.model)) this.#run(running, { ...sources, ruleErrors }, lateness);
     this.findings = keepIdentity(this.findings, this.#rules.flatMap(({ findings }) => findings).sort(worstFirst));
     this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
   }
@@ -67,13 +75,13 @@ export class Diagnosis {
     return due.filter((running) => !postponed.has(running));
   }
 
-  #run(running: RunningRule, sources: Omit<RuleInput, 'isRaised'>): void {
+  #run(running: RunningRule, sources: Omit<RuleInput, 'isRaised'>, lateness: Lateness | null): void {
     const { rule, tracks } = running;
     const { now } = sources.model;
     running.ranAt = now;
     try {
       const results = rule({ ...sources, isRaised: (id) => tracks.get(id)?.raised === true });
-      running.tracks = advanceTracks(tracks, results, now);
+      running.tracks = advanceTracks(tracks, lateness ? allowForLateness(results, tracks, lateness) : results, now);
       running.error = null;
     } catch (error) {
       running.error = String(error);

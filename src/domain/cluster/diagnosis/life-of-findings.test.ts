@@ -16,7 +16,7 @@ class Watch {
 
   poll(cluster: TestCluster, times = 1): this {
     for (let time = 0; time < times; time += 1) {
-      this.replay.then(this.ms + 100, cluster.poll(this.ms));
+      this.replay.then(this.ms + 100, cluster.nextPoll(this.ms));
       this.ms += 2_000;
     }
     return this;

@@ -14,6 +14,7 @@ import {
   foldHealth,
   foldJsz,
   foldReply,
+  foldSignOfLife,
   foldStatsz,
 } from './server';
 
@@ -27,6 +28,8 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
       return { ...facts, link: foldLink(facts.link, observation.link, observation.at) };
     case 'round':
       return withRound(facts, observation.round);
+    case 'lateReply':
+      return withServer(facts, observation.server, (server) => foldSignOfLife(server, observation.at));
     case 'statsz':
       return withServer(facts, observation.reply.server.name, (server) =>
         foldStatsz(server, observation.reply, observation.at),
@@ -122,8 +125,9 @@ function withAccount(facts: ClusterFacts, id: AccountId, fold: (account: Account
 
 function withRound(facts: ClusterFacts, round: PollRound): ClusterFacts {
   const known = facts.rounds.get(round.request) ?? [];
-  if (known.some(({ id }) => id === round.id)) return facts;
-  const newest = [...known, round].sort((a, b) => b.startedAt - a.startedAt || b.id - a.id).slice(0, maxRounds);
+  if (known.some(({ id, answered }) => id === round.id && answered.length >= round.answered.length)) return facts;
+  const others = known.filter(({ id }) => id !== round.id);
+  const newest = [...others, round].sort((a, b) => b.startedAt - a.startedAt || b.id - a.id).slice(0, maxRounds);
   const rounds = newest.includes(round) ? new Map(facts.rounds).set(round.request, newest) : facts.rounds;
   return round.answered.reduce<ClusterFacts>(
     (next, name) => withServer(next, name, (server) => foldAnswered(server, round)),

@@ -98,9 +98,12 @@ export function foldAnswered(server: ServerFacts, round: PollRound): ServerFacts
   return { ...server, answeredAt: round.startedAt };
 }
 
+export function foldSignOfLife(server: ServerFacts, at: LocalMs): ServerFacts {
+  return server.receivedAt !== null && server.receivedAt >= at ? server : { ...server, receivedAt: at };
+}
+
 function markSeen(server: ServerFacts, info: ServerInfo, at: LocalMs): ServerFacts {
-  const known = withInfo(server, info, at);
-  return known.receivedAt !== null && known.receivedAt >= at ? known : { ...known, receivedAt: at };
+  return foldSignOfLife(withInfo(server, info, at), at);
 }
 
 /** Keeps the server's latest details. A new id with a later time means a restart. */

@@ -1,6 +1,5 @@
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
-import { isConfirmedDown } from '../model/presence';
 import { beginOf, type UnwatchedPeriod } from './begin';
 import { addImpact, hasRecovered, hasTrouble, impactOf, noImpact, type IncidentImpact } from './impact';
 import type { AffectedStream, AffectedStreams, IncidentRecord, IncidentTime } from './incident';
@@ -103,7 +102,7 @@ function continued(open: OpenIncident, model: ClusterModel): OpenIncident {
   const isCertain =
     open.suspectedAt === null ||
     model.now - open.suspectedAt >= transient ||
-    [...model.servers.values()].some(({ presence }) => presence.kind === 'silent' && isConfirmedDown(presence));
+    [...model.servers.values()].some(({ presence }) => presence.kind === 'silent');
   const suspectedAt = isCertain ? null : open.suspectedAt;
   if (impact === open.impact && suspectedAt === open.suspectedAt && open.unseenSince === null) return open;
   return { ...open, impact, suspectedAt, unseenSince: null, hasGap: open.hasGap || open.unseenSince !== null };

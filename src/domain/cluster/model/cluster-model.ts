@@ -56,22 +56,23 @@ export interface RoundModel {
   /** The number of known servers that were expected to respond. */
   readonly expected: number;
   readonly answered: readonly ServerName[];
+  /** Of the liveness poll: did not answer it, but are not down. */
+  readonly late: readonly ServerName[];
   readonly unresponsive: readonly ServerName[];
   readonly undecodable: readonly Undecodable[];
   readonly interrupted: boolean;
 }
 
 export type Presence =
-  /** `leaving`: in lame duck mode. Its reports are valid until it exits, but nothing may rely on it. */
-  | { readonly kind: 'answering'; readonly leaving?: LameDuck }
   /**
-   * Not responding: missed at least one whole poll, or announced its shutdown (`missed` may then be 0). `announced`
-   * distinguishes a clean stop from a crash.
+   * `leaving`: in lame duck mode. Its reports are valid until it exits, but nothing may rely on it.
+   * `late`: its reply is overdue, which is shown but decides nothing. Servers and meta peers have it, replicas do not.
    */
+  | { readonly kind: 'answering'; readonly leaving?: LameDuck; readonly late?: { readonly since: LocalMs } }
+  /** Down: missed two polls, or announced its shutdown. `announced` distinguishes a clean stop from a crash. */
   | {
       readonly kind: 'silent';
       readonly since: LocalMs;
-      readonly missed: number;
       readonly announced: Departure | null;
     }
   /** Listed by other servers as a meta peer, but never seen in this session. */

@@ -6,7 +6,7 @@ import type { HealthMark, Presence } from './cluster-model';
 import { contactOf, followerMark, logFollowerMark, worstMark } from './marks';
 
 const responding: Presence = { kind: 'answering' };
-const unresponsive: Presence = { kind: 'silent', since: at(1_000), missed: 1, announced: null };
+const unresponsive: Presence = { kind: 'silent', since: at(1_000), announced: null };
 const others: readonly Presence[] = [unresponsive, { kind: 'neverHeard' }, { kind: 'unknown' }];
 
 describe('the mark of a follower', () => {

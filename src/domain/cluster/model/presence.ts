@@ -7,8 +7,8 @@ import { isCountedOffline, type PeerReports } from './lame-duck';
 
 /** After this long without a response or a poll, every server's state is unknown. Polls run every 2 s. */
 const evidenceHorizon: DurationMs = 10_000;
-/** Polls that a server must miss before actions treat it as down: a single one may just have been slow. */
-const missedPollsThreshold = 2;
+/** Polls in a row that a server must miss to be down. Until then it is late. */
+export const missesUntilDown = 2;
 
 /**
  * Liveness polls that are evidence about individual servers: not interrupted, with at least one response. Newest first.
@@ -39,14 +39,17 @@ export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, no
   const from = seenAt ?? announced?.at;
   if (from === undefined) return neverSeenPresence(rounds, now);
   const missed = rounds.filter(({ startedAt, answered }) => startedAt >= from && !answered.includes(server.name));
-  if (announced !== null && (seenAt === null || announced.how === 'shutdown'))
-    return notRespondingPresence(announced.at, missed.length, announced);
-  if (missed.length > 0)
-    return isRecent(rounds, now) ? notRespondingPresence(from, missed.length, announced) : { kind: 'unknown' };
-  const isRecentlySeen = now - from <= evidenceHorizon && from >= facts.link.downAt;
+  if (announced?.how === 'shutdown') return notRespondingPresence(announced.at, announced);
+  if (missed.length >= missesUntilDown)
+    return isRecent(rounds, now) ? notRespondingPresence(from, announced) : { kind: 'unknown' };
+  const isRecentlySeen = seenAt !== null && now - from <= evidenceHorizon && from >= facts.link.downAt;
   if (!isRecentlySeen) return { kind: 'unknown' };
-  if (announced === null && !isCountedOffline(server, peerReports)) return { kind: 'answering' };
-  return { kind: 'answering', leaving: { since: announced?.at ?? null } };
+  const isLeaving = announced !== null || isCountedOffline(server, peerReports);
+  return {
+    kind: 'answering',
+    ...(isLeaving && { leaving: { since: announced?.at ?? null } }),
+    ...(missed.length > 0 && { late: { since: from } }),
+  };
 }
 
 /** The presence of a server that is only mentioned by others. */
@@ -58,8 +61,8 @@ function isRecent(rounds: readonly PollRound[], now: LocalMs): boolean {
   return rounds[0] !== undefined && now - rounds[0].endedAt <= evidenceHorizon;
 }
 
-function notRespondingPresence(since: LocalMs, missed: number, announced: ServerFacts['departure']): Presence {
-  return { kind: 'silent', since, missed, announced: announced?.how ?? null };
+function notRespondingPresence(since: LocalMs, announced: ServerFacts['departure']): Presence {
+  return { kind: 'silent', since, announced: announced?.how ?? null };
 }
 
 /**
@@ -73,8 +76,13 @@ function announcedDeparture(server: ServerFacts): ServerFacts['departure'] {
   return departure.how === 'shutdown' && answeredAt !== null && answeredAt > departure.at ? null : departure;
 }
 
+/** Includes a server that is late. */
 export function isResponding(presence: Presence): boolean {
   return presence.kind === 'answering';
+}
+
+export function isLate(presence: Presence): boolean {
+  return presence.kind === 'answering' && presence.late !== undefined;
 }
 
 /** In lame duck mode and still responding. */
@@ -106,23 +114,14 @@ export function isOutOfService(presence: Presence): boolean {
   return isNotResponding(presence) || isInLameDuck(presence);
 }
 
-/** Known not to respond, as opposed to unknown. */
+/** Known not to respond, as opposed to late or unknown. */
 export function isNotResponding(presence: Presence): boolean {
   return presence.kind === 'silent' || presence.kind === 'neverHeard';
 }
 
-/**
- * Not just slow: it announced its shutdown, missed enough polls, or was never seen. In lame duck mode it may still
- * respond.
- */
-export function isConfirmedDown(presence: Presence): boolean {
-  if (presence.kind === 'neverHeard') return true;
-  return presence.kind === 'silent' && (presence.announced === 'shutdown' || presence.missed >= missedPollsThreshold);
-}
-
-/** A key for comparing presence in rows, where missed polls beyond two make no difference. */
+/** A key for comparing presence in rows. */
 export function presenceClass(presence: Presence): string {
   if (presence.kind === 'answering' && presence.leaving) return `leaving ${String(presence.leaving.since)}`;
   if (presence.kind !== 'silent') return presence.kind;
-  return `silent ${presence.since} ${Math.min(presence.missed, 2)} ${presence.announced ?? ''}`;
+  return `silent ${presence.since} ${presence.announced ?? ''}`;
 }

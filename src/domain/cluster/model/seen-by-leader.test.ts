@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../testing/builders';
 import { isSeenByLeader } from './seen-by-leader';
 
-const presence = { kind: 'silent', since: at(0), missed: 3, announced: null } as const;
+const presence = { kind: 'silent', since: at(0), announced: null } as const;
 const fresh = { kind: 'fresh', age: 500 } as const;
 
 describe('a server that is not responding to the console', () => {

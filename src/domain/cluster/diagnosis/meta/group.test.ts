@@ -116,7 +116,7 @@ ruleTable([
     says: /^Separate JetStream systems use the same domain \| .*: n1, n3\.$/,
     good: three,
     bad: reporting(three.withMembers(['n1', 'n2']), { n3: { leader: n3, replicas: [], size: 1 } }),
-    unknown: three.kill('n3'),
+    unknown: (ms) => ({ observations: three.kill('n3').poll(ms) }),
   },
   {
     code: 'metaDomainShared',

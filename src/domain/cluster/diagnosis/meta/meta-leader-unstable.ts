@@ -2,7 +2,7 @@ import type { DomainName, ServerId, ServerName } from '../../../base/ids';
 import type { LocalMs } from '../../../base/time';
 import { thresholdFor } from '../../../session/installation/thresholds';
 import type { ClusterModel } from '../../model/cluster-model';
-import { hasAnnouncedShutdown, isConfirmedDown } from '../../model/presence';
+import { hasAnnouncedShutdown, isNotResponding } from '../../model/presence';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { metaSubject } from '../subjects';
 import { electionCauses, metaSplitId } from './meta-causes';
@@ -52,6 +52,6 @@ export function metaLeaderUnstable(): FindingRule {
 /** Whether this was the last time that a server led before it stopped. */
 function isHandOver({ servers }: ClusterModel, { server, run }: Change, later: readonly Change[]): boolean {
   const now = servers.get(server);
-  const hasStopped = now?.id !== run || hasAnnouncedShutdown(now.presence) || isConfirmedDown(now.presence);
+  const hasStopped = now?.id !== run || hasAnnouncedShutdown(now.presence) || isNotResponding(now.presence);
   return hasStopped && !later.some((change) => change.run === run);
 }

@@ -57,10 +57,8 @@ function absenceOf(
     return unheard === null
       ? { ...common, code: 'serverAbsent', since: lastContact(metas, name), raiseAfter: 2 }
       : { ...unheard, raiseAfter: 3 };
-  const { since, announced, missed } = presence;
+  const { since, announced } = presence;
   if (announced !== null || isCleanStop) return { ...common, code: 'serverStopped', since };
-  // One missed poll is not a finding yet, but not a good poll either: it does not clear an open finding.
-  if (missed < 2) return 'unknown';
   return { ...(unheard ?? { ...common, code: 'serverSilent' }), since };
 }
 

@@ -23,11 +23,7 @@ const hangsFor: DurationMs = 120_000;
 
 function hasJustLostServer({ servers, now }: ClusterModel): boolean {
   return [...servers.values()].some(
-    ({ presence }) =>
-      presence.kind === 'silent' &&
-      presence.announced === null &&
-      presence.missed > 1 &&
-      now - presence.since < hangsFor,
+    ({ presence }) => presence.kind === 'silent' && presence.announced === null && now - presence.since < hangsFor,
   );
 }
 

@@ -1,0 +1,110 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.mjs';
+import { Relay } from '../../scripts/cluster/relay.mjs';
+import type { LineSpeed } from '../../scripts/cluster/slow-line.mjs';
+import { connectAs } from '../../scripts/demo/client.mjs';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
+import type { ServerModel } from '../../src/domain/cluster/model/cluster-model';
+import { isLate, isNotResponding } from '../../src/domain/cluster/model/presence';
+import { createStream } from '../support/account';
+import { visit } from '../support/operations';
+import { afterServices, clientUrl, startService } from '../support/service';
+import { buildOf, signIn } from '../support/service-client';
+import { expect, test } from '../support/test';
+
+const duration = Number(process.env['CONCLAVE_SLOW_MINUTES'] ?? 5) * 60_000;
+
+// They mostly wait.
+test.describe.configure({ mode: 'parallel' });
+
+async function start(options: Omit<ClusterOptions, 'binary'> = { names: ['n1', 'n2', 'n3'] }) {
+  const cluster = await startCluster({ binary: (await ensureNatsServer({ line: newestLine })).path, ...options });
+  afterServices(() => cluster.dispose());
+  await cluster.waitUntilHealthy();
+  return cluster;
+}
+
+function slowRelay(target: number, speed: LineSpeed) {
+  const relay = new Relay(target, () => speed);
+  afterServices(() => relay.close());
+  return relay;
+}
+
+/** Watches a service for the whole duration. Fails if any server is ever down or unknown, or any incident opens. */
+async function expectCalm(cluster: Cluster, url: string, eachSecond?: (second: number) => Promise<void>) {
+  const service = await startService({ urls: [url], login: cluster.logins.admin });
+  const headers = await signIn(service, service.address);
+  const page = await visit(service, headers, await buildOf(service, headers));
+  for (const topic of ['servers', 'incidents'] as const) await page.watch(topic);
+  // The dearest page: it polls its account with all consumers.
+  await page.watch('consumers', { stream: '\nAPP\nWORK' });
+  const countUp = async () => (await page.http('GET', '/metrics')).body.match(/^conclave_server_up.* 1$/gm)?.length;
+  await expect.poll(countUp).toBe(cluster.servers.length);
+
+  const first = page.rows('servers').length;
+  const counts: (number | undefined)[] = [];
+  const disturbances: (Promise<void> | undefined)[] = [];
+  while (counts.length * 1000 < duration) {
+    disturbances.push(eachSecond?.(counts.length));
+    counts.push(await countUp());
+    await delay(1000);
+  }
+  for (const disturbance of disturbances) await disturbance;
+
+  const rows = page.rows<ServerModel>('servers');
+  const late = rows.filter(({ presence }) => isLate(presence)).length;
+  const roundTrips = Object.fromEntries(rows.map(({ name, responseTime }) => [name, responseTime]));
+  console.log(`${test.info().title}: ${late} of ${rows.length} rows late, round trips ${JSON.stringify(roundTrips)}`);
+  expect(rows.filter(({ presence }) => isNotResponding(presence)).map(({ name }) => name)).toEqual([]);
+  expect(new Set(rows.slice(first).map(({ presence }) => presence.kind))).toEqual(new Set(['answering']));
+  expect(new Set(counts)).toEqual(new Set([cluster.servers.length]));
+  const findings = page.rows<Incident>('incidents').flatMap((incident) => incident.findings);
+  expect([...new Set(findings.flatMap(({ severity, code }) => (severity === 'advice' ? [] : code)))]).toEqual([]);
+  return { page, roundTrips };
+}
+
+test('a leaf node at 1.2 s round trip', async () => {
+  const speed = { roundTripMs: 0 };
+  const relay = slowRelay(0, speed);
+  const cluster = await start({ topology: 'single', leafRelayPort: await relay.port });
+  const varz = () => cluster.monitor('hub', '/varz') as Promise<{ leaf: { port: number }; leafnodes: number }>;
+  relay.leadTo((await varz()).leaf.port);
+  await expect.poll(async () => (await varz()).leafnodes).toBe(2);
+  speed.roundTripMs = 1200;
+  const { roundTrips } = await expectCalm(cluster, clientUrl(cluster.server('hub')));
+  expect(roundTrips['leaf1']).toBeGreaterThanOrEqual(1200);
+});
+
+for (const scheme of ['nats', 'ws'])
+  test(`a ${scheme}:// link of 300 ms and 1 Mbit/s, with 3,000 consumers`, async () => {
+    const cluster = await start();
+    await createStream(cluster, { name: 'WORK', subjects: ['work.>'], num_replicas: 3, max_consumers: 3000 });
+    const app = await connectAs(cluster, 'app');
+    const { consumers } = await app.jetstreamManager();
+    for (let count = 0; count < 3000; count += 1) {
+      const device = crypto.randomUUID();
+      await consumers.add('WORK', { durable_name: device, filter_subject: `work.${device}`, num_replicas: 1 });
+    }
+    await app.close();
+    const { clientPort, wsUrl } = cluster.server('n1');
+    const port = scheme === 'ws' ? Number(new URL(wsUrl).port) : clientPort;
+    const relay = slowRelay(port, { roundTripMs: 300, bitsPerSecond: 1_000_000 });
+    const { page } = await expectCalm(cluster, `${scheme}://127.0.0.1:${await relay.port}`);
+    expect(new Set(page.rows<{ name: string }>('consumers').map(({ name }) => name)).size).toBe(3000);
+  });
+
+for (const [name, which] of Object.entries({ n1: 'the connected server', n2: 'another server' }))
+  test(`${which} frozen for 1.2 s every 20 s`, async () => {
+    const cluster = await start();
+    await createStream(cluster, { name: 'WORK', subjects: ['work.>'], num_replicas: 3 });
+    await expectCalm(cluster, clientUrl(cluster.server('n1')), async (second) => {
+      if (second % 20 !== 0) return;
+      // Each freeze meets the polls, which are 2 s apart, at another point.
+      await delay((second * 13) % 2000);
+      await cluster.freeze(name);
+      await delay(1200);
+      await cluster.thaw(name);
+    });
+  });

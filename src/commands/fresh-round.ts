@@ -1,0 +1,30 @@
+import type { ServerName } from '../domain/base/ids';
+import type { DurationMs } from '../domain/base/time';
+import type { ServerModel } from '../domain/cluster/model/cluster-model';
+import { isLate, isResponding } from '../domain/cluster/model/presence';
+import type { PipelineDeps, RereadScope } from './deps';
+
+/** By then a server that has not been seen no longer counts as responding (ms). */
+const maxWait: DurationMs = 12_000;
+const lookEvery: DurationMs = 100;
+
+/**
+ * Reads again, and waits until each server that missed the read has shown a sign of life or is down. Plans count a late
+ * server as responding, so this is what keeps a request from resting on one that has just died.
+ *
+ * Resolves with the servers that answered the read, or with `null` if a server is still in doubt.
+ */
+export async function freshRound(
+  { clock, read, model }: PipelineDeps,
+  scope: RereadScope,
+): Promise<ReadonlySet<ServerName> | null> {
+  const begun = clock.now();
+  const answered = await read(scope);
+  const isInDoubt = ({ name, presence, lastSeen }: ServerModel) =>
+    isResponding(presence) && !answered.has(name) && (lastSeen === null || lastSeen <= begun || isLate(presence));
+  for (let waited = 0; [...(model()?.servers.values() ?? [])].some(isInDoubt); waited += lookEvery) {
+    if (waited >= maxWait) return null;
+    await new Promise<void>((resolve) => void clock.after(lookEvery, resolve));
+  }
+  return answered;
+}
