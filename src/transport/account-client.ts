@@ -1,8 +1,9 @@
-import { headers as newHeaders, type Msg, type MsgHdrs, type NatsConnection } from 'nats.ws';
+import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import type { ServerLink } from './link';
+import { headers as newHeaders } from './nats-library';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 

@@ -1,7 +1,8 @@
-import { MsgHdrsImpl, type KV, type KvEntry, type NatsConnection } from 'nats.ws';
+import type { KV, KvEntry, NatsConnection } from 'nats.ws';
 import { bucketOf } from '../domain/base/bucket-names';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
+import { MsgHdrsImpl } from './nats-library';
 import type { Transport } from './transport';
 
 /** One revision of a key, as returned by the client library. */

@@ -1,7 +1,8 @@
-import { NatsError, type JetStreamClient, type NatsConnection } from 'nats.ws';
+import type { JetStreamClient, NatsConnection } from 'nats.ws';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { nativeOf } from './account-client';
+import { NatsError } from './nats-library';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
 /** Why a bucket operation failed. */

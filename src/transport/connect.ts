@@ -23,7 +23,7 @@ export async function connectTransport(
   if (!urls.ok) return urls;
   const inboxPrefix = (options.inboxPrefix ?? '_INBOX').split('.');
   if (!inboxPrefix.every(isToken)) return err({ code: 'unknown', url: null, detail: 'not a prefix of inboxes' });
-  const nats = await import('nats.ws');
+  const nats = await import('./nats-library');
   const dialWith = (credentials: Credentials) =>
     natsDial({ nats, wire, credentials, clock, inboxPrefix: options.inboxPrefix });
   const reconnector = new Reconnector({

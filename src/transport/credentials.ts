@@ -1,4 +1,5 @@
-import type * as Nats from 'nats.ws';
+import type { Authenticator } from 'nats.ws';
+import type * as Nats from './nats-library';
 import { localMs, type LocalMs } from '../domain/base/time';
 import type { Credentials } from '../domain/session/access/credentials';
 import { userClaims, userKeys } from '../domain/session/access/user-keys';
@@ -7,7 +8,7 @@ import type { LinkProblem } from './transport';
 
 /** Credentials that were found to be well-formed. */
 export interface PreparedCredentials {
-  readonly authenticator: Nats.Authenticator | null;
+  readonly authenticator: Authenticator | null;
   /** When the JWT expires, according to its own claims. */
   readonly expires: LocalMs | null;
   /** Strings that must not appear in any text. */
@@ -30,7 +31,7 @@ export function prepareCredentials(nats: typeof Nats, data: Credentials): Result
   }
 }
 
-function authenticatorOf(nats: typeof Nats, data: Credentials): Nats.Authenticator | null {
+function authenticatorOf(nats: typeof Nats, data: Credentials): Authenticator | null {
   const encoder = new TextEncoder();
   switch (data.kind) {
     case 'anonymous':

@@ -1,4 +1,4 @@
-import type * as Nats from 'nats.ws';
+import type * as Nats from './nats-library';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
 import type { Clock } from '../domain/base/clock';
 import { conclaveClientName } from '../domain/cluster/model/client-list';

@@ -1,7 +1,8 @@
-import { consumerOpts, headers, NatsError, type JetStreamClient } from 'nats.ws';
+import type { JetStreamClient } from 'nats.ws';
 import type { Result } from '../lib/result';
 import { chunksSubject, entrySubject, unlessStalled } from './account-objects';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
+import { consumerOpts, headers, NatsError } from './nats-library';
 import type { Transport } from './transport';
 
 /*

@@ -1,0 +1,16 @@
+/**
+ * What we use of the client library. Loading the whole package on demand would keep the bundler from dropping
+ * the rest.
+ */
+export {
+  connect,
+  consumerOpts,
+  headers,
+  jwtAuthenticator,
+  MsgHdrsImpl,
+  NatsError,
+  nkeyAuthenticator,
+  nkeys,
+  tokenAuthenticator,
+  usernamePasswordAuthenticator,
+} from 'nats.ws';
