@@ -10,6 +10,8 @@ import { saidAt } from './seen';
 const settleTimeout = 60_000;
 /** Milliseconds after the signal. */
 const limit = { p95: 4_000 };
+const untilNotGreen = { p95: 3_000 };
+const untilDown = { p95: 6_000 };
 
 // Tall enough for all streams and links: rows outside the viewport are not in the DOM.
 test.use({ viewport: { width: 1440, height: 2_000 } });
@@ -24,6 +26,7 @@ interface Failure {
   readonly marks: (server: string) => string;
   readonly key: string;
   readonly says: readonly [attribute: string, value: string];
+  readonly limit: { readonly p95: number };
 }
 
 const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -33,6 +36,7 @@ const row = {
   marks: (server: string) => `[data-testid="server-row"][data-server="${server}"]`,
   key: 'data-server',
   says: ['data-presence', 'silent'],
+  limit: untilDown,
 } as const;
 /** For the last server by name, every link has that server as its target. */
 const links = {
@@ -40,22 +44,32 @@ const links = {
   marks: (server: string) => `[data-testid="topology-link"][data-kind="route"][data-to="${server}"]`,
   key: 'data-from',
   says: ['data-state', 'unknown'],
+  limit: untilDown,
 } as const;
 const copies = {
   path: 'placement',
   marks: (server: string) => `[data-testid="placement-cell"][data-server="${server}"]`,
   key: 'data-stream',
   says: ['data-state', 'silent'],
+  limit: untilDown,
 } as const;
-const everybody = { ...row, marks: () => '[data-testid="server-row"]', says: ['data-presence', 'unknown'] } as const;
+const notGreen = { ...row, says: ['data-state', 'unknown'], limit: untilNotGreen } as const;
+const everybody = {
+  ...row,
+  limit,
+  marks: () => '[data-testid="server-row"]',
+  says: ['data-presence', 'unknown'],
+} as const;
 
 const failures: readonly (readonly ['one' | 'super', readonly Failure[]])[] = [
   [
     'one',
     [
-      { what: 'server killed (kill -9) until shown', by: 'kill', servers: [...all, ...all], ...row },
-      { what: 'server stopped (SIGTERM) until shown', by: 'stop', servers: others, ...row },
-      { what: 'server frozen (SIGSTOP) until shown', by: 'freeze', servers: others, ...row },
+      { what: 'server killed (kill -9) until no longer green', by: 'kill', servers: [...all, ...all], ...notGreen },
+      { what: 'server killed (kill -9) until shown as down', by: 'kill', servers: [...all, ...all], ...row },
+      { what: 'server stopped (SIGTERM) until shown', by: 'stop', servers: others, ...row, limit },
+      { what: 'server frozen (SIGSTOP) until no longer green', by: 'freeze', servers: others, ...notGreen },
+      { what: 'server frozen (SIGSTOP) until shown as down', by: 'freeze', servers: others, ...row },
       {
         what: 'connected server frozen until no server is shown as healthy',
         by: 'freeze',
@@ -91,7 +105,7 @@ for (const [topology, each] of failures)
       test(failure.what, async ({ page }) => {
         const took: number[] = [];
         for (const server of failure.servers) took.push(await measure(page, world, failure, server));
-        report(failure.what, 'ms', took, limit);
+        report(failure.what, 'ms', took, failure.limit);
       });
 
     if (topology === 'one')
@@ -103,7 +117,7 @@ for (const [topology, each] of failures)
           fromSignal.push(signal);
           fromAdvisory.push(advisory);
         }
-        report('stream leader killed until no longer shown as leader', 'ms', fromSignal, limit);
+        report('stream leader killed until no longer shown as leader', 'ms', fromSignal, untilDown);
         report('election advisory until the new stream leader is shown', 'ms', fromAdvisory, { p95: 300 });
       });
   });

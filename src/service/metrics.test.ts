@@ -33,6 +33,12 @@ describe('the metrics', () => {
     expect(lines.join()).not.toContain('ORDERS');
   });
 
+  it('count a late server as up', () => {
+    const lines = samplesOf(new Watch().keep(three, 10_000).keep(three.kill('n3'), 2000));
+    expect(lines).toContain('conclave_server_up{server="n3"} 1');
+    expect(lines).toContain('conclave_problems{severity="P2"} 0');
+  });
+
   it('leave out what is unknown', () => {
     const watch = new Watch().keep(three, 10_000);
     watch.keep((ms) => ({ observations: [{ kind: 'link', at: at(ms), link: 'reconnecting' }] }), 20_000);

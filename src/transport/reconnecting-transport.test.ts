@@ -117,6 +117,27 @@ describe('a gather', () => {
     expect(session.state).toBe('stale');
   });
 
+  it('hands over replies for 10 s after its end if asked to, and then closes its inbox', async () => {
+    const taken: string[] = [];
+    const late = { isPossible: () => true, take: (reply: Reply) => void taken.push(text(reply)) };
+    const gathering = session.gather(question, '', { deadlineMs: 1000, late });
+    link.reply('in time');
+    await clock.pass(10_999);
+    link.reply('late');
+    await clock.pass(1);
+    expect(await gathering).toMatchObject({ value: { replies: { length: 1 } } });
+    expect(taken).toEqual(['late']);
+    expect(link.subscriptions.size).toBe(0);
+  });
+
+  it('is interrupted if the link falls silent after some replies', async () => {
+    link.answersPing = false;
+    const gathering = session.gather(question, '', { deadlineMs: 1000 });
+    link.reply('one');
+    await clock.pass(2000);
+    expect(await gathering).toMatchObject({ ok: true, value: { interrupted: true } });
+  });
+
   it('is interrupted immediately when the connection is lost', async () => {
     const unresponsive = session.gather(question, '', { deadlineMs: 1000 });
     link.end();

@@ -1,12 +1,12 @@
 import type { HealthMark, Presence, ReplicaModel } from '../domain/cluster/model/cluster-model';
-import { isInLameDuck, isInService } from '../domain/cluster/model/presence';
+import { isInLameDuck } from '../domain/cluster/model/presence';
 import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
 import type { CatchUp } from '../domain/cluster/raft/store-status';
 import { formatClock, joinFacts } from '../ui/locale';
 import { Mark as MarkGlyph } from '../ui/mark';
 import { useTranslation, type Translate } from '../ui/translate';
 import { formatDuration, formatLastSeen, formatShare, unknownText } from './format';
-import { PresenceLabel, presenceTextClass } from './presence';
+import { isUnremarkable, PresenceLabel, presenceTextClass } from './presence';
 import { Status } from './status';
 
 /**
@@ -21,7 +21,7 @@ export function ContactIndicator({
   readonly presence: Presence;
 }) {
   const { t } = useTranslation();
-  if (!isInService(presence)) {
+  if (!isUnremarkable(presence)) {
     return (
       <span className={`inline-flex items-center gap-1.5 ${presenceTextClass(presence)}`}>
         <MarkGlyph tone={isInLameDuck(presence) ? 'busy' : 'unknown'} />

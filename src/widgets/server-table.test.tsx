@@ -37,6 +37,12 @@ it('leaves a server that is not responding out of the totals, and says so', () =
   expect(total('connections')).toBe(`≥ ${String(connections(servers.filter(({ name }) => name !== 'n3')))}`);
 });
 
+it('shows the round trip of a server that is far away, and of no other', () => {
+  const servers = serversOf('healthy').map((one) => (one.name === 'n2' ? { ...one, responseTime: 1200 } : one));
+  render(<Table servers={servers} view="health" />);
+  expect(screen.getByText(/^RTT/).closest('[data-column="server"]')?.textContent).toMatch(/^n2RTT 1\.2\ss$/);
+});
+
 it('has no totals from last known values', () => {
   render(<Table servers={serversOf('healthy').map(toStaleServer)} view="report" />);
   expect([total('streams'), total('messages')]).toEqual(['—', '—']);
