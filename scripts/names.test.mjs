@@ -28,6 +28,7 @@ function doubledTypes(files) {
  */
 function vagueLimits(files) {
   return files
+    .filter(({ text }) => /\b(most|many)/.test(text))
     .flatMap((file) => descendants(file))
     .filter((node) => ts.isVariableDeclaration(node) || ts.isParameter(node))
     .filter((node) => /^(most|many)([A-Z]|$)/.test(node.name.getText()))

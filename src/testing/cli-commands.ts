@@ -14,11 +14,19 @@ export function natsCliCommand(name: string, command: Command): string {
   }).cli;
 }
 
-/** The arguments that a shell passes to `nats` when the command is pasted into it. No other program can run. */
-export function shellArguments(command: string, shell: 'sh' | 'bash'): readonly string[] {
-  const script = `nats() { printf '%s\\0' "$@"; }\n${command}\n`;
+/**
+ * The arguments that a shell passes to `nats` for each command that is pasted into it. No other program can run. They
+ * share one shell, which is dear to start from a large process.
+ */
+export function shellArguments(commands: readonly string[], shell: 'sh' | 'bash'): readonly (readonly string[])[] {
+  const end = crypto.randomUUID();
+  const lines = commands.map((command) => `${command}\nprintf ${end}\n`);
+  const script = `set -e\nnats() { printf '%s\\0' "$@"; }\n${lines.join('')}`;
   const printed = execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8', env: { PATH: '' }, stdio: 'pipe' });
-  return printed.split('\0').slice(0, -1);
+  return printed
+    .split(end)
+    .slice(0, -1)
+    .map((words) => words.split('\0').slice(0, -1));
 }
 
 /**

@@ -30,6 +30,15 @@ export const fixtureNow = at(60_000);
 const outageStartMs = 46_000;
 
 export function modelFixture(name: FixtureName): ClusterModel {
+  const model = built.get(name) ?? build(name);
+  built.set(name, model);
+  return model;
+}
+
+/** Models are immutable, and each takes thirty polls to build. */
+const built = new Map<FixtureName, ClusterModel>();
+
+function build(name: FixtureName): ClusterModel {
   switch (name) {
     case 'healthy':
       return watch(five()).model;
@@ -57,7 +66,7 @@ export function modelFixture(name: FixtureName): ClusterModel {
  * elections.
  */
 function watch(cluster: TestCluster, silent: readonly string[] = [], electsSoon = true): Replay {
-  const replay = new Replay();
+  const replay = new Replay(undefined, []);
   for (let ms = 0; ms <= outageStartMs - 2_000; ms += 2_000) replay.then(ms + 100, polled(cluster, ms));
   const unheard = { current: false, active: 14_000 };
   const left = silent.reduce((all, name) => all.withMetaRow(name, unheard), cluster.kill(...silent));

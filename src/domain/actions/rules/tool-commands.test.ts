@@ -36,13 +36,14 @@ function commandsOf(name: string): readonly (readonly [Command, readonly string[
 
 describe('a nats CLI command passes its names intact and runs nothing else', () => {
   it.each(hostileNames)('%j', (name) => {
-    for (const [command, names] of commandsOf(name)) {
-      const text = natsCliCommand(name, command);
-      // When pasted, a control character acts on the terminal before the shell reads it.
-      expect(text).not.toMatch(/\p{Cc}/u);
-      for (const shell of ['sh', 'bash'] as const)
-        expect(parseCliArguments(shellArguments(text, shell)).names, text).toEqual(expect.arrayContaining([...names]));
-    }
+    const cases = commandsOf(name);
+    const texts = cases.map(([command]) => natsCliCommand(name, command));
+    // When pasted, a control character acts on the terminal before the shell reads it.
+    for (const text of texts) expect(text).not.toMatch(/\p{Cc}/u);
+    for (const shell of ['sh', 'bash'] as const)
+      expect(shellArguments(texts, shell).map((words) => parseCliArguments(words).names)).toEqual(
+        cases.map(([, names]): unknown => expect.arrayContaining([...names])),
+      );
   });
 
   it('includes the domain, without which it could target a same-named stream in another domain', () => {

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, streamConfig } from '../../../../testing/builders';
 import { Replay } from '../../../../testing/replay';
-import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
 import { accountId, domainName } from '../../../base/ids';
 import { localMs } from '../../../base/time';
 import type { AccountUsage, Quota } from '../../model/account-usage';
 import type { RuleSources } from '../rule-input';
+import { accountRules } from './rules';
 import { roomOf } from './stream-room';
 import type { RefusedSignIn } from './sources';
 
@@ -77,7 +78,7 @@ const noRefusals = refusing(Infinity, () => ({}));
 const fourUsers = (index: number) => ({ user: `u${index % 4}` });
 const slow = (index: number) => ({ ...fourUsers(index), waited: 2001 });
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'accountFull',
     severity: 'P1',
@@ -242,7 +243,9 @@ ruleTable([
     unknown: noSurvey,
     harmless: { 'a few mistakes': refusing(10_000, () => ({})) },
   },
-]);
+];
+
+ruleTable(cases, accountRules);
 
 it('keeps one finding while an account fills up', () => {
   const watch = new Watch().keep(storing(95 * MiB), minute);

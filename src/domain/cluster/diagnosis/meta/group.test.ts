@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, clockSkew, peerRow, type TestCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
 import { serverName } from '../../../base/ids';
 import { serverMs } from '../../../base/time';
 import type { Observation } from '../../../replies/observation';
 import type { MetaFacts } from '../../../replies/raft';
+import { metaRules } from './rules';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const five = three.withServers('n4', 'n5');
@@ -54,7 +55,7 @@ function rollingRestart(ms: number, elapsed: number): TestCluster {
   return cluster.withMetaLeader(nameOf(step + 1));
 }
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'metaLeaderless',
     severity: 'P1',
@@ -228,7 +229,9 @@ ruleTable([
     unknown: disconnected,
     clearsWithin: 310_000,
   },
-]);
+];
+
+ruleTable(cases, metaRules);
 
 describe('the meta group', () => {
   const after = (state: ClusterState, duration: number, before = three) =>

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../../testing/builders';
-import { ruleTable, Watch, type ClusterState, type PolledMoment } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type ClusterState, type PolledMoment, type RuleCase } from '../../../../testing/rule-table';
 import { TestTopology } from '../../../../testing/topology';
 import { groupByCause } from '../causes';
+import { metaRules } from './rules';
 
 const names = ['n1', 'n2', 'n3'];
 const three = aCluster().withServers(...names);
@@ -41,7 +42,7 @@ const expectsLeafs =
     sources: { thresholds: { 'leaf-expected-after': 0 } },
   });
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'routeMissing',
     when: 'between followers',
@@ -175,7 +176,9 @@ ruleTable([
     },
     clearsWithin: 100_000,
   },
-]);
+];
+
+ruleTable(cases, metaRules);
 
 describe('a broken route', () => {
   const streams = three.withStream('A', ['n1', 'n2', 'n3']).withStream('B', ['n3', 'n1', 'n2']).withStream('C', ['n2']);

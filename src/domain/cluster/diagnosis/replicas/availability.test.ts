@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { aConsumer, at, peerRow, type TestCluster } from '../../../../testing/builders';
 import { disconnected, reporting, threeServers, withOrders } from '../../../../testing/replica-states';
-import { ruleTable, Watch, type ClusterState } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
 import { accountId, serverName, streamName } from '../../../base/ids';
 import type { ReportedConsumerConfig } from '../../../replies/jsz';
 import type { PeerFacts } from '../../../replies/raft';
 import { replicaCodes } from './codes';
+import { replicaRules } from './rules';
 
 const single = threeServers.withStream('LOGS', ['n3'], { config: true });
 const cut = withOrders.changeStream('ORDERS', { rows: { n3: { active: 15_000 } } });
@@ -57,7 +58,7 @@ function withConsumer(cluster: TestCluster, { on, leader = on[0] ?? null, durabl
 const all = ['n1', 'n2', 'n3'];
 const consuming = withConsumer(withOrders, { on: all });
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'streamUnreachable',
     severity: 'P1',
@@ -163,7 +164,9 @@ ruleTable([
         .kill('n1'),
     },
   },
-]);
+];
+
+ruleTable(cases, replicaRules);
 
 const own = (watch: Watch) => watch.replay.findings.filter(({ code }) => replicaCodes.some((one) => one === code));
 const counts = (watch: Watch) => Object.fromEntries(own(watch).map(({ id, count }) => [id, count]));

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { TestCluster } from '../../../../testing/builders';
 import { disconnected, reporting, threeServers, withOrders } from '../../../../testing/replica-states';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../../base/ids';
 import { serverMs } from '../../../base/time';
 import type { StreamState } from '../../../replies/jsz';
+import { replicaRules } from './rules';
 
 const holding = (cluster: TestCluster, states: Record<string, Partial<StreamState>>) =>
   reporting(cluster, (server, { state }) => ({ state: { ...state, ...states[server] } }));
@@ -22,7 +23,7 @@ function busy(stateAt: (lastSeq: number, server: string) => { firstSeq: number; 
 
 const growing = busy((last) => ({ firstSeq: 1, messages: last }));
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'replicasDiffer',
     when: 'idle',
@@ -123,14 +124,16 @@ ruleTable([
     unknown: withOrders.kill('n2'),
     clearsWithin: 100_000,
   },
-]);
+];
+
+ruleTable(cases, replicaRules);
 
 const logs = threeServers.withStream('LOGS', ['n3'], { config: true });
 const restarted = logs.restart('n3', 20_000);
 const emptied = restarted.changeStream('LOGS', { lastSeq: 0 });
 const key = streamKey(domainName(''), accountId('APP'), streamName('LOGS'));
 
-ruleTable([
+const lossCases: readonly RuleCase[] = [
   {
     code: 'streamsDropped',
     severity: 'P1',
@@ -161,7 +164,9 @@ ruleTable([
       'a purge': holding(restarted, { n3: { messages: 0, firstSeq: 101 } }),
     },
   },
-]);
+];
+
+ruleTable(lossCases, replicaRules);
 
 it('replicas of a busy stream that were repaired agree again, although they report seldom', () => {
   const queue = (last: number) => ({ firstSeq: last - 4, messages: 5 });

@@ -1,7 +1,8 @@
 import type { TestCluster } from '../../../../testing/builders';
 import { disconnected, reporting, threeServers, withOrders, withTotals } from '../../../../testing/replica-states';
-import { ruleTable, type ClusterState } from '../../../../testing/rule-table';
+import { ruleTable, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
 import { serverName } from '../../../base/ids';
+import { replicaRules } from './rules';
 
 const all = ['n1', 'n2', 'n3'];
 
@@ -44,7 +45,7 @@ const leading = (leaderOf: (index: number) => string) =>
 const assets = (cluster: TestCluster, haAssets: number, maxHaAssets: number | null = null) =>
   withTotals(cluster, (server) => ({ haAssets: server === 'n3' ? haAssets : 1, maxHaAssets }));
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'replicaBehind',
     severity: 'P3',
@@ -185,4 +186,6 @@ ruleTable([
     unknown: threeServers.kill('n3'),
     harmless: { 'room for one more': assets(threeServers, 50, 50) },
   },
-]);
+];
+
+ruleTable(cases, replicaRules);

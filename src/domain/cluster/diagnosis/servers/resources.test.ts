@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import { n3Dead, reporting, three, type Reported } from '../../../../testing/server-states';
 import { TrendRecorder } from '../../../../testing/trends';
+import { serverRules } from './rules';
 
 const good = reporting();
 const common = { good, unknown: n3Dead };
@@ -23,7 +24,7 @@ function growing(storageAt: (seconds: number) => number, maxBytes?: number) {
   return (ms: number) => ({ observations: clusterAt(600).poll(ms), sources: { trends: history } });
 }
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     ...common,
     code: 'storageFull',
@@ -152,7 +153,9 @@ ruleTable([
       })),
     },
   },
-]);
+];
+
+ruleTable(cases, serverRules);
 
 describe('servers with the same trouble', () => {
   const filled = (n2: number, n3: number) =>

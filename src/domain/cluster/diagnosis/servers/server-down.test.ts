@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { at, clockSkew } from '../../../../testing/builders';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import { linkDown, n3Dead, reporting, three, varzOf } from '../../../../testing/server-states';
 import { accountId, serverId, serverName, streamName } from '../../../base/ids';
 import { serverMs } from '../../../base/time';
 import type { Observation } from '../../../replies/observation';
+import { serverRules } from './rules';
 
 const good = reporting();
 const dead = three.kill('n3').withMetaRow('n3', { active: 60_000, current: false });
@@ -37,7 +38,7 @@ const twins = (domain: string) => (ms: number, elapsed: number) => {
   return { ...good(ms, elapsed), sources: { varz: { value, asOf: at(ms) } } };
 };
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     code: 'serverSilent',
     severity: 'P2',
@@ -148,7 +149,9 @@ ruleTable([
     unknown: three,
     harmless: { 'a restart': restarted },
   },
-]);
+];
+
+ruleTable(cases, serverRules);
 
 describe('a restart loop', () => {
   const after = (times: number, isAnnounced: boolean) =>

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, clockSkew } from '../../../../testing/builders';
-import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import { n3Dead, reporting, three } from '../../../../testing/server-states';
 import { serverMs } from '../../../base/time';
+import { serverRules } from './rules';
 
 const good = reporting();
 const common = { good, unknown: n3Dead };
@@ -18,7 +19,7 @@ function expiring(days: number) {
 const running = (version: string) => three.changeServer('n3', { version });
 const largePayload = { settings: new Map([['max_payload', '8388608']]) };
 
-ruleTable([
+const cases: readonly RuleCase[] = [
   {
     ...common,
     code: 'certificateExpiring',
@@ -86,7 +87,9 @@ ruleTable([
     says: 'n3 is configured differently from its cluster | max_payload is 8388608 on n3, and 1048576 on n1.',
     bad: reporting({ varz: largePayload, thresholds }),
   },
-]);
+];
+
+ruleTable(cases, serverRules);
 
 describe('servers that differ', () => {
   const found = (state: Parameters<typeof reporting>[0]) => new Watch().keep(reporting(state), 60_000).replay;
