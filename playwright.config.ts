@@ -1,9 +1,9 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { size } from './scripts/test/sizes.mjs';
 
 const executablePath = process.env['CHROMIUM_PATH'];
 
-const isFull = process.env['CONCLAVE_FULL'] === '1';
-const isMatrix = process.env['CONCLAVE_MATRIX'] === '1';
 /** With `CONCLAVE_MODE=service`, pages reach their cluster through the service instead of by themselves. */
 const isService = process.env['CONCLAVE_MODE'] === 'service';
 const throughService = {
@@ -15,26 +15,19 @@ const mode = isService ? throughService : {};
 
 export default defineConfig({
   testDir: 'e2e',
-  // Some tests run only in the full suite (`CI=true`), and some only in a check.
-  grepInvert: [
-    /@check/,
-    ...(isMatrix ? [] : [/@matrix/]),
-    ...(isFull ? [] : [/@full/]),
-    ...(isService ? [/@page-only/] : []),
-  ],
-  // Tests that wait for elections and polls leave room for others.
-  workers: 4,
+  ...(size === 'quick' && { grep: /@quick/ }),
+  grepInvert: [/@check/, ...(size === 'verify' ? [] : [/@verify|@matrix/]), ...(isService ? [/@page-only/] : [])],
+  // A browser with its servers keeps most of a core busy.
+  workers: availableParallelism(),
   projects: [
-    // The page against a simulated cluster that each test starts. Keeps one core busy.
-    { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true, workers: 2, ...mode },
     // Real servers, which the tests of a file share or start one after the other.
     { name: 'clusters', testMatch: '**/e2e/*.e2e.ts', ...mode },
-    // Tests with time limits. `npm test` runs nothing else at the same time.
-    { name: 'alone', testMatch: '**/e2e/alone/*.e2e.ts', workers: 1, ...mode },
     // One test of each kind runs a second time, through the service.
-    ...(isFull && !isService
+    ...(size === 'full' && !isService
       ? [{ name: 'journeys', testMatch: '**/*.e2e.ts', grep: /@journey/, ...throughService }]
       : []),
+    // The page against a simulated cluster that each test starts. Last, because these short tests fill any gap.
+    { name: 'pages', testMatch: '**/e2e/pages/*.e2e.ts', fullyParallel: true, ...mode },
   ],
   retries: 0,
   forbidOnly: true,
@@ -45,6 +38,9 @@ export default defineConfig({
   reporter: [['list']],
   use: {
     browserName: 'chromium',
+    // Steps, console and errors. Snapshots of the DOM would cost 40 % more CPU time: `--trace=on` adds them.
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false, sources: false },
+    screenshot: 'only-on-failure',
     viewport: { width: 1440, height: 900 },
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),

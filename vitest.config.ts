@@ -1,9 +1,12 @@
+import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { size } from './scripts/test/sizes.mjs';
 
 const real = '**/*.real.test.{ts,mjs}';
 const streaming = '**/*.streaming.test.{ts,mjs}';
-/** Tests that run only in the full suite (`CI=true`). */
-const seldom = process.env['CONCLAVE_FULL'] ? [] : ['**/*.full.real.test.ts'];
+/** Only for `npm run verify`. */
+const seldom = size === 'verify' ? [] : ['**/*.verify.real.test.{ts,mjs}'];
+const cores = availableParallelism();
 
 /** Test files clean up after themselves: isolating them would cost a second each. */
 const shared = { isolate: false, pool: 'forks' } as const;
@@ -11,7 +14,7 @@ const shared = { isolate: false, pool: 'forks' } as const;
 export default defineConfig({
   test: {
     environment: 'node',
-    maxWorkers: 4,
+    maxWorkers: cores,
     // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
     testTimeout: 60_000,
     hookTimeout: 120_000,
@@ -32,7 +35,7 @@ export default defineConfig({
       // Separate, because a process that switches between DOM and Node environments reloads every module.
       { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], ...shared } },
       // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
-      { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: 3 } },
+      { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: cores + 1 } },
       // `npm run check:repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
       // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build. They print times.
@@ -40,7 +43,7 @@ export default defineConfig({
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,
-        test: { name: 'real', include: [real], exclude: [...configDefaults.exclude, ...seldom], maxWorkers: 3 },
+        test: { name: 'real', include: [real], exclude: [...configDefaults.exclude, ...seldom], maxWorkers: cores + 1 },
       },
     ],
   },

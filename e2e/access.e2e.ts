@@ -67,21 +67,17 @@ test('signing in to an account by keyboard, from an action that lacks access, ma
   expect(kept).not.toContain(of.ORDERS.password);
 });
 
-test(
-  'a user of another account is rejected, and the input is kept for correction',
-  { tag: '@full' },
-  async ({ page }) => {
-    if (of.IMPORTED.kind !== 'password') throw new Error('this world has passwords');
-    await logIn(page, world, system);
-    await goTo(page, 'access?account=ORDERS');
-    await page.getByRole('button', { name: 'Sign in to ORDERS…' }).click();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('User', { exact: true }).fill(of.IMPORTED.user);
-    await dialog.getByLabel('Password').fill(of.IMPORTED.password);
-    await dialog.getByRole('button', { name: 'Connect' }).click();
-    await expect(dialog.getByRole('alert')).toContainText('belongs to account IMPORTED', { timeout: 15_000 });
-    await expect(dialog.getByLabel('User', { exact: true })).toHaveValue(of.IMPORTED.user);
-    await page.keyboard.press('Escape');
-    await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'none');
-  },
-);
+test('a user of another account is rejected, and the input is kept for correction', async ({ page }) => {
+  if (of.IMPORTED.kind !== 'password') throw new Error('this world has passwords');
+  await logIn(page, world, system);
+  await goTo(page, 'access?account=ORDERS');
+  await page.getByRole('button', { name: 'Sign in to ORDERS…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('User', { exact: true }).fill(of.IMPORTED.user);
+  await dialog.getByLabel('Password').fill(of.IMPORTED.password);
+  await dialog.getByRole('button', { name: 'Connect' }).click();
+  await expect(dialog.getByRole('alert')).toContainText('belongs to account IMPORTED', { timeout: 15_000 });
+  await expect(dialog.getByLabel('User', { exact: true })).toHaveValue(of.IMPORTED.user);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'none');
+});

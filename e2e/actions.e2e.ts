@@ -65,7 +65,7 @@ test(
 
 test(
   'a replica moves off the selected server, and the page shows the replicas that the servers report',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
     const holders = async () => [...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()];
@@ -119,33 +119,40 @@ test(
   },
 );
 
-test('a failed server is removed after typing its name and the number of lost streams', async ({ page }) => {
-  await openHealthy(page, world);
-  // The only server in its zone, where the demo places an R1 stream.
-  const name = 'n3';
-  await goTo(page, 'meta');
-  await expect(page.getByRole('button', { name: 'Step down…' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Remove server…' })).toHaveCount(0);
-  await world.cluster.kill(name);
-  const peer = page.locator(`[data-testid="peer-row"][data-server="${name}"]`);
-  await expect(peer).toHaveAttribute('data-presence', 'silent');
-  await page.getByRole('button', { name: 'Remove server…' }).click();
-  const dialog = page.getByRole('dialog');
-  // Another server that misses a poll may be listed first.
-  await dialog.getByLabel('Server', { exact: true }).selectOption(name);
-  const confirm = dialog.getByRole('button', { name: `Remove ${name}` });
-  await expect(confirm).toHaveAttribute('aria-disabled', 'true');
-  await expect(dialog.getByRole('listitem').first()).toBeVisible();
-  const label = dialog.getByText(new RegExp(`^Type ${name} \\d+ to confirm$`));
-  // The number of lost streams changes while other servers miss a poll or elect leaders.
-  await expect(async () => {
-    const wanted = /^Type (.*) to confirm$/.exec((await label.textContent({ timeout: 2_000 })) ?? '')?.[1] ?? '';
-    await dialog.getByLabel('Confirmation').fill(wanted);
-    await expect(confirm).not.toHaveAttribute('aria-disabled', 'true', { timeout: 1_000 });
-  }).toPass({ timeout: 45_000 });
-  await confirm.click();
-  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
-  const leader = await world.cluster.waitForMetaLeader();
-  const jsz = (await world.cluster.monitor(leader, '/jsz')) as { meta_cluster?: { cluster_size?: number } };
-  expect(jsz.meta_cluster?.cluster_size).toBe(4);
-});
+test(
+  'a failed server is removed after typing its name and the number of lost streams',
+  { tag: '@quick' },
+  async ({ page }) => {
+    // Rows outside the viewport are not in the DOM.
+    await page.setViewportSize({ width: 1440, height: 2000 });
+    await openHealthy(page, world);
+    // The only server in its zone, where the demo places an R1 stream.
+    const name = 'n3';
+    await goTo(page, 'meta');
+    await expect(page.getByRole('button', { name: 'Step down…' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Remove server…' })).toHaveCount(0);
+    await world.cluster.kill(name);
+    const peer = page.locator(`[data-testid="peer-row"][data-server="${name}"]`);
+    await expect(peer).toHaveAttribute('data-presence', 'silent');
+    // Until a stream has a leader again, it is not known whether its remaining replicas have everything.
+    await goTo(page, 'streams');
+    await expect(page.locator('[data-testid="stream-row"][data-health="unreachable"]').first()).toBeVisible();
+    const leaderless = page.locator('[data-testid="stream-row"][data-leader=""]:not([data-health="unreachable"])');
+    await expect(leaderless).toHaveCount(0, { timeout: 45_000 });
+    await goTo(page, 'meta');
+    await page.getByRole('button', { name: 'Remove server…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Server', { exact: true }).selectOption(name);
+    const confirm = dialog.getByRole('button', { name: `Remove ${name}` });
+    await expect(confirm).toHaveAttribute('aria-disabled', 'true');
+    await expect(dialog.getByRole('listitem').first()).toBeVisible();
+    const label = dialog.getByText(new RegExp(`^Type ${name} \\d+ to confirm$`));
+    await dialog.getByLabel('Confirmation').fill(/^Type (.*) to confirm$/.exec(await label.innerText())![1]!);
+    await expect(confirm).not.toHaveAttribute('aria-disabled', 'true');
+    await confirm.click();
+    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
+    const leader = await world.cluster.waitForMetaLeader();
+    const jsz = (await world.cluster.monitor(leader, '/jsz')) as { meta_cluster?: { cluster_size?: number } };
+    expect(jsz.meta_cluster?.cluster_size).toBe(4);
+  },
+);

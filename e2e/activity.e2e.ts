@@ -37,7 +37,7 @@ async function openListening(page: Page) {
   await expect(page.getByTestId('advisories')).toHaveAttribute('data-state', 'received');
 }
 
-test('what another client does is listed with who and when', { tag: '@journey' }, async ({ page }) => {
+test('what another client does is listed with who and when', async ({ page }) => {
   await openListening(page);
   await goTo(page, 'activity');
   // The engine's clock and this one may differ by a few milliseconds.
@@ -92,7 +92,7 @@ test('what another client does is listed with who and when', { tag: '@journey' }
   await expect(details).toContainText('max_msgs');
 });
 
-test('a message that reached max_deliver is read and published again', async ({ page }) => {
+test('a message that reached max_deliver is read and published again', { tag: '@verify' }, async ({ page }) => {
   await openListening(page);
   const { user, password } = world.cluster.logins.app;
   await addConnection(page, 'APP', { user, password });

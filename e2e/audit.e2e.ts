@@ -20,7 +20,7 @@ for (const [policy, state] of [
   ['required', 'aborted'],
   ['best-effort', 'verified'],
 ] as const) {
-  test(`an entry that no audit stream accepts is reported, ${policy}`, { tag: '@full' }, async ({ page }) => {
+  test(`an entry that no audit stream accepts is reported, ${policy}`, async ({ page }) => {
     await logIn(page, world, system, { config: { audit: { policy } } });
     const before = await world.cluster.waitForMetaLeader();
     await goTo(page, 'meta');
@@ -61,7 +61,7 @@ test(
 
 test(
   'a config.json that failed to load is retried without signing in again',
-  pageOnly('the page loads config.json'),
+  pageOnly('the page loads config.json', '@verify'),
   async ({ page }) => {
     const server = { isBusy: true };
     await page.route('**/config.json', (route) =>
@@ -82,7 +82,7 @@ test(
 
 test(
   'another tab that locks the browser database blocks neither actions nor wizards',
-  pageOnly('the browser’s database'),
+  pageOnly('the browser’s database', '@verify'),
   async ({ page, context }) => {
     // Acts like a page of the first release while another page requests a newer database version.
     const other = await context.newPage();

@@ -10,7 +10,6 @@ import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 let world: World;
-const full = { tag: '@full' };
 /** More than 20 MB of incompressible data in total. */
 const [count, size] = [50, 500_000];
 
@@ -50,7 +49,7 @@ async function connectApp(page: Page) {
 
 test(
   'a stream is backed up to a file and restored; stopping either leaves nothing behind',
-  full,
+  { tag: '@verify' },
   async ({ page }, info) => {
     test.setTimeout(240_000);
     await openDemo(page, world);

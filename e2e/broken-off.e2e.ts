@@ -162,69 +162,75 @@ test('closing the page or disconnecting during an upload asks for confirmation',
   await askApp(world.cluster, 'STREAM.PURGE.OBJ_files');
 });
 
-test('a restore interrupted by closing the page is reported at the next sign-in, deleted and repeated', async ({
-  page,
-}, info) => {
-  test.setTimeout(200_000);
-  await openDemo(page, demo);
-  await connectApp(page);
-  const path = await backUp(page, info.outputPath('big.tar'));
-  await askApp(world.cluster, 'STREAM.DELETE.BIG');
+test(
+  'a restore interrupted by closing the page is reported at the next sign-in, deleted and repeated',
+  { tag: '@verify' },
+  async ({ page }, info) => {
+    test.setTimeout(200_000);
+    await openDemo(page, demo);
+    await connectApp(page);
+    const path = await backUp(page, info.outputPath('big.tar'));
+    await askApp(world.cluster, 'STREAM.DELETE.BIG');
 
-  await goTo(page, 'restore?account=APP');
-  await startRestore(page, path, 4_000_000);
-  await page.close();
-  await endEngine();
+    await goTo(page, 'restore?account=APP');
+    await startRestore(page, path, 4_000_000);
+    await page.close();
+    await endEngine();
 
-  const next = await page.context().newPage();
-  await openDemo(next, demo);
-  const notice = next.getByTestId('unfinished-restore');
-  await expect(notice).toHaveAttribute('data-state', 'part', { timeout: 60_000 });
-  // Compare with what the servers report. The leader may change while they abandon the restore.
-  await expect(async () => {
-    const held = await messagesOf('BIG');
-    expect(held).toBeLessThan(count);
-    await expect(notice).toContainText(`BIG has ${held} of ${count} messages from its backup`, { timeout: 1000 });
-  }).toPass({ timeout: 60_000 });
-  await notice.getByRole('link', { name: 'Open stream' }).click();
-  await expect(next.getByTestId('stream-title')).toContainText('BIG');
-  await notice.getByRole('link', { name: 'Restore again…' }).click();
-  await notice.getByRole('button', { name: 'Delete stream…' }).click();
-  const dialog = next.getByRole('dialog');
-  await dialog.getByRole('textbox').fill('BIG');
-  await dialog.getByRole('button', { name: 'Delete' }).click();
-  await expect(dialog.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
-  expect(await messagesOf('BIG')).toBeNull();
-  await dialog.getByRole('button', { name: 'Close' }).last().click();
+    const next = await page.context().newPage();
+    await openDemo(next, demo);
+    const notice = next.getByTestId('unfinished-restore');
+    await expect(notice).toHaveAttribute('data-state', 'part', { timeout: 60_000 });
+    // Compare with what the servers report. The leader may change while they abandon the restore.
+    await expect(async () => {
+      const held = await messagesOf('BIG');
+      expect(held).toBeLessThan(count);
+      await expect(notice).toContainText(`BIG has ${held} of ${count} messages from its backup`, { timeout: 1000 });
+    }).toPass({ timeout: 60_000 });
+    await notice.getByRole('link', { name: 'Open stream' }).click();
+    await expect(next.getByTestId('stream-title')).toContainText('BIG');
+    await notice.getByRole('link', { name: 'Restore again…' }).click();
+    await notice.getByRole('button', { name: 'Delete stream…' }).click();
+    const dialog = next.getByRole('dialog');
+    await dialog.getByRole('textbox').fill('BIG');
+    await dialog.getByRole('button', { name: 'Delete' }).click();
+    await expect(dialog.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 30_000 });
+    expect(await messagesOf('BIG')).toBeNull();
+    await dialog.getByRole('button', { name: 'Close' }).last().click();
 
-  await connectApp(next);
-  await next.goBack();
-  await startRestore(next, path, Infinity);
-  await expect(next.getByTestId('restore-state').getByTestId('outcome')).toHaveAttribute('data-state', 'verified', {
-    timeout: 60_000,
-  });
-  expect(await messagesOf('BIG')).toBe(count);
-  await goTo(next, 'streams/APP/BIG');
-  await expect(next.getByTestId('stream-title')).toContainText('BIG');
-  await expect(notice).toHaveCount(0);
-});
+    await connectApp(next);
+    await next.goBack();
+    await startRestore(next, path, Infinity);
+    await expect(next.getByTestId('restore-state').getByTestId('outcome')).toHaveAttribute('data-state', 'verified', {
+      timeout: 60_000,
+    });
+    expect(await messagesOf('BIG')).toBe(count);
+    await goTo(next, 'streams/APP/BIG');
+    await expect(next.getByTestId('stream-title')).toContainText('BIG');
+    await expect(notice).toHaveCount(0);
+  },
+);
 
-test('an upload whose server is killed is reported as failed, and its chunks are removed', async ({ page }, info) => {
-  const file = info.outputPath('large.bin');
-  await writeFile(file, randomBytes(12_000_000));
-  await openDemo(page, demo);
-  await connectApp(page);
-  const port = await upload(page, file, 5_000_000);
-  await expect.poll(() => messagesOf('OBJ_files')).toBeGreaterThan(20);
-  const killed = nameAt(port);
-  await world.cluster.kill(killed);
-  const state = page.getByTestId('upload-state');
-  await expect(state).toHaveAttribute('data-state', 'failed', { timeout: 60_000 });
-  await expect(state).toContainText('large.bin was not stored.');
-  await expect(state.locator('[data-left]')).toHaveAttribute('data-left', 'removed');
-  expect(await messagesOf('OBJ_files')).toBe(0);
-  await world.cluster.start(killed);
-});
+test(
+  'an upload whose server is killed is reported as failed, and its chunks are removed',
+  { tag: '@verify' },
+  async ({ page }, info) => {
+    const file = info.outputPath('large.bin');
+    await writeFile(file, randomBytes(12_000_000));
+    await openDemo(page, demo);
+    await connectApp(page);
+    const port = await upload(page, file, 5_000_000);
+    await expect.poll(() => messagesOf('OBJ_files')).toBeGreaterThan(20);
+    const killed = nameAt(port);
+    await world.cluster.kill(killed);
+    const state = page.getByTestId('upload-state');
+    await expect(state).toHaveAttribute('data-state', 'failed', { timeout: 60_000 });
+    await expect(state).toContainText('large.bin was not stored.');
+    await expect(state.locator('[data-left]')).toHaveAttribute('data-left', 'removed');
+    expect(await messagesOf('OBJ_files')).toBe(0);
+    await world.cluster.start(killed);
+  },
+);
 
 test(
   'a restore whose server is killed is shown as the servers report it',

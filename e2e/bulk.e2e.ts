@@ -28,14 +28,8 @@ async function selectAll(page: Page, count: number) {
   await page.getByRole('checkbox', { name: 'Select all matching rows' }).press('Space');
 }
 
-/** Streams that were refused when the run was planned, as after a missed poll, stay out until they are checked again. */
 async function expectSteps(page: Page, count: number) {
-  const again = dialog(page).getByRole('button', { name: 'Check again' });
-  const steps = page.getByTestId('bulk-step');
-  await expect(async () => {
-    if ((await again.isVisible()) && (await steps.count()) !== count) await again.click({ timeout: 1_000 });
-    await expect(steps).toHaveCount(count, { timeout: 3_000 });
-  }).toPass(patient);
+  await expect(page.getByTestId('bulk-step')).toHaveCount(count, patient);
 }
 
 async function confirm(page: Page, button: string, typed?: string) {
@@ -47,37 +41,33 @@ async function confirm(page: Page, button: string, typed?: string) {
   await pressEnter(start);
 }
 
-test(
-  'a run names the streams that it leaves out, and spares one that was replaced',
-  { tag: '@full' },
-  async ({ page }) => {
-    world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });
-    await create(['A', 'B'], 3);
-    await create(['SINGLE'], 1);
-    await selectAll(page, 3);
-    await chooseAction(page, 'Step down leaders…');
-    await expectSteps(page, 2);
-    await expect(page.getByTestId('bulk-left-out')).toContainText('SINGLE');
-    await page.keyboard.press('Escape');
+test('a run names the streams that it leaves out, and spares one that was replaced', async ({ page }) => {
+  world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });
+  await create(['A', 'B'], 3);
+  await create(['SINGLE'], 1);
+  await selectAll(page, 3);
+  await chooseAction(page, 'Step down leaders…');
+  await expectSteps(page, 2);
+  await expect(page.getByTestId('bulk-left-out')).toContainText('SINGLE');
+  await page.keyboard.press('Escape');
 
-    await chooseAction(page, 'Purge…');
-    await expectSteps(page, 3);
-    await expect(dialog(page)).toContainText('6 messages are lost');
-    await askApp(world.cluster, 'STREAM.DELETE.SINGLE');
-    await create(['SINGLE'], 1);
-    await confirm(page, 'Purge 3 streams', 'purge 3');
-    await expect(dialog(page)).toContainText('Stopped: 2 of 3 done.', { timeout: 30_000 });
-    const messages = async (name: string) => (await askApp(world.cluster, `STREAM.INFO.${name}`))['state'];
-    expect(await messages('B')).toMatchObject({ messages: 0 });
-    expect(await messages('SINGLE')).toMatchObject({ messages: 2 });
+  await chooseAction(page, 'Purge…');
+  await expectSteps(page, 3);
+  await expect(dialog(page)).toContainText('6 messages are lost');
+  await askApp(world.cluster, 'STREAM.DELETE.SINGLE');
+  await create(['SINGLE'], 1);
+  await confirm(page, 'Purge 3 streams', 'purge 3');
+  await expect(dialog(page)).toContainText('Stopped: 2 of 3 done.', { timeout: 30_000 });
+  const messages = async (name: string) => (await askApp(world.cluster, `STREAM.INFO.${name}`))['state'];
+  expect(await messages('B')).toMatchObject({ messages: 0 });
+  expect(await messages('SINGLE')).toMatchObject({ messages: 2 });
 
-    await pressEnter(dialog(page).getByRole('button', { name: 'Retry 1 stream…' }));
-    await expectSteps(page, 1);
-    await confirm(page, 'Purge 1 stream', 'purge 1');
-    await expect(dialog(page)).toContainText('Finished: 1 of 1 done.', { timeout: 30_000 });
-    expect(await messages('SINGLE')).toMatchObject({ messages: 0 });
-  },
-);
+  await pressEnter(dialog(page).getByRole('button', { name: 'Retry 1 stream…' }));
+  await expectSteps(page, 1);
+  await confirm(page, 'Purge 1 stream', 'purge 1');
+  await expect(dialog(page)).toContainText('Finished: 1 of 1 done.', { timeout: 30_000 });
+  expect(await messages('SINGLE')).toMatchObject({ messages: 0 });
+});
 
 test('a dead server’s peer is removed from 13 streams in one run', { tag: '@matrix' }, async ({ page }) => {
   test.setTimeout(400_000);

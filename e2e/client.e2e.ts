@@ -22,9 +22,7 @@ test.afterAll(() => world.dispose());
 
 const messages = async () => (await sampleServers(world.cluster)).streams.get('ORDERS/THREE')?.messages;
 
-const full = { tag: '@full' };
-
-test('messages are published singly and in bulk, then fetched and acknowledged manually', full, async ({ page }) => {
+test('messages are published singly and in bulk, then fetched and acknowledged manually', async ({ page }) => {
   await logIn(page, world, system);
   await goTo(page, 'streams/ORDERS/THREE');
   await page.getByRole('link', { name: 'Publish…' }).click();

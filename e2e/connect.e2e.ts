@@ -50,7 +50,7 @@ test.describe('passwords', pageOnly('the connect page'), () => {
   });
 });
 
-test('a server at its connection limit is reported', pageOnly('the connect page', '@full'), async ({ page }) => {
+test('a server at its connection limit is reported', pageOnly('the connect page', '@verify'), async ({ page }) => {
   const world = await startOne({ extraConfig: 'max_connections: 1' });
   try {
     await open(page, world.url);
@@ -80,7 +80,7 @@ test.describe('credentials files', pageOnly('the connect page'), () => {
 
   test(
     'a system account user opens the overview, and expiry during the session is reported',
-    { tag: '@full' },
+    { tag: '@verify' },
     async ({ page }) => {
       await open(page, world.url);
       await logInWithCreds(page, wsUrlOf(world), await operator.creds('system', secondsFromNow(15)));

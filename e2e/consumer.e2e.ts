@@ -119,21 +119,25 @@ test('a consumer is inspected, paused, resumed, reset and deleted on its page', 
   await expect(actionsButton(page)).toHaveCount(0);
 });
 
-test('the consumer page reports that its consumer was deleted or re-created with the same name', async ({ page }) => {
-  await made('flicker');
-  await opened(page, 'flicker');
-  await askApp(world.cluster, 'CONSUMER.DELETE.S.flicker');
-  await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
-  await made('flicker', { description: 'the second' });
-  await expect(page.getByTestId('consumer-another')).toBeVisible({ timeout: 20_000 });
-  await expect(page.getByTestId('consumer-config')).toContainText('the second');
-  await page.getByRole('button', { name: 'Continue with the new consumer' }).click();
-  await expect(page.getByTestId('consumer-another')).toHaveCount(0);
-  await goTo(page, path('nobody'));
-  await expect(page.getByText('Consumer not found')).toBeVisible();
-});
+test(
+  'the consumer page reports that its consumer was deleted or re-created with the same name',
+  { tag: '@verify' },
+  async ({ page }) => {
+    await made('flicker');
+    await opened(page, 'flicker');
+    await askApp(world.cluster, 'CONSUMER.DELETE.S.flicker');
+    await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
+    await made('flicker', { description: 'the second' });
+    await expect(page.getByTestId('consumer-another')).toBeVisible({ timeout: 20_000 });
+    await expect(page.getByTestId('consumer-config')).toContainText('the second');
+    await page.getByRole('button', { name: 'Continue with the new consumer' }).click();
+    await expect(page.getByTestId('consumer-another')).toHaveCount(0);
+    await goTo(page, path('nobody'));
+    await expect(page.getByText('Consumer not found')).toBeVisible();
+  },
+);
 
-test('a pinned client is shown and unpinned, after which this page can fetch @full', async ({ page }) => {
+test('a pinned client is shown and unpinned, after which this page can fetch @verify', async ({ page }) => {
   await made('pinned', { priority_policy: 'pinned_client', priority_groups: ['fast'], max_batch: 2 });
   await pinned('pinned', 'fast');
   await opened(page, 'pinned');
@@ -150,7 +154,7 @@ test('a pinned client is shown and unpinned, after which this page can fetch @fu
   }
 });
 
-test('a disconnected page calls the leader unknown, not missing @full', async ({ page }) => {
+test('a disconnected page calls the leader unknown, not missing @verify', async ({ page }) => {
   await made('unseen');
   await opened(page, 'unseen');
   const main = page.getByRole('main');

@@ -5,8 +5,6 @@ import { openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-const full = { tag: '@full' };
-
 let world: World;
 test.beforeAll(async () => {
   world = await startWorld({ fill: false });
@@ -26,7 +24,7 @@ const outcome = (page: Page) => page.getByTestId('outcome');
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
 const picture = (page: Page) => page.getByRole('list', { name: /^Example/ });
 
-test('a pull consumer is previewed, created by keyboard, verified and edited', full, async ({ page }) => {
+test('a pull consumer is previewed, created by keyboard, verified and edited', async ({ page }) => {
   await openHealthy(page, world, 'streams/APP/HOME');
   await page.getByRole('link', { name: 'New consumer…' }).press('Enter');
   await expect(field(page, 'Durable name')).toBeFocused();
@@ -71,7 +69,7 @@ test('a pull consumer is previewed, created by keyboard, verified and edited', f
   expect(await told('worker')).toMatchObject({ max_deliver: 9, opt_start_seq: 7, filter_subject: 'home.a' });
 });
 
-test('a push consumer is created from a pasted configuration', full, async ({ page }) => {
+test('a push consumer is created from a pasted configuration', { tag: '@verify' }, async ({ page }) => {
   await openHealthy(page, world, 'streams/APP/HOME/create/consumer?step=start');
   const config = {
     durable_name: 'pushed',

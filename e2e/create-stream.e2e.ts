@@ -7,8 +7,6 @@ import { goTo, openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-const full = { tag: '@full' };
-
 let world: World;
 test.beforeAll(async () => {
   world = await startWorld();
@@ -31,7 +29,7 @@ const field = (page: Page, name: string) => page.getByTestId('wizard-step').getB
 
 test(
   'a stream is created by keyboard alone, and the server reports the entered configuration',
-  { tag: '@journey' },
+  { tag: ['@journey', '@quick'] },
   async ({ page }) => {
     await openHealthy(page, world, 'streams?account=APP');
     await page.getByRole('link', { name: 'New stream…' }).press('Enter');
@@ -103,26 +101,30 @@ test(
   },
 );
 
-test('a field that the servers reject is omitted, and the stream is then created', full, async ({ page }) => {
-  await openHealthy(page, world, 'create/stream?account=APP&step=start');
-  await page
-    .getByLabel('JSON', { exact: true })
-    .fill('{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "subjects": ["meters.>"], "num_replicas": "3"}');
-  await page.getByLabel('Send these fields anyway').check();
-  await page.getByRole('button', { name: 'Use this configuration' }).click();
-  await page.getByRole('link', { name: '2 Review' }).click();
-  await page.getByRole('button', { name: 'Create METERS' }).click();
-  await expect(outcome(page)).toHaveAttribute('data-state', 'failed', { timeout: 15_000 });
-  // There is no stream to open.
-  await expect(page.getByRole('link', { name: 'Open stream METERS' })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Omit these fields' }).click();
-  await page.getByRole('button', { name: 'Review again' }).click();
-  await page.getByRole('button', { name: 'Create METERS' }).click();
-  await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
-  expect(await told('METERS')).toMatchObject({ subjects: ['meters.>'], num_replicas: 3 });
-});
+test(
+  'a field that the servers reject is omitted, and the stream is then created',
+  { tag: '@verify' },
+  async ({ page }) => {
+    await openHealthy(page, world, 'create/stream?account=APP&step=start');
+    await page
+      .getByLabel('JSON', { exact: true })
+      .fill('{"Created": "2026-12-01T10:00:00Z", "name": "METERS", "subjects": ["meters.>"], "num_replicas": "3"}');
+    await page.getByLabel('Send these fields anyway').check();
+    await page.getByRole('button', { name: 'Use this configuration' }).click();
+    await page.getByRole('link', { name: '2 Review' }).click();
+    await page.getByRole('button', { name: 'Create METERS' }).click();
+    await expect(outcome(page)).toHaveAttribute('data-state', 'failed', { timeout: 15_000 });
+    // There is no stream to open.
+    await expect(page.getByRole('link', { name: 'Open stream METERS' })).toHaveCount(0);
+    await page.getByRole('button', { name: 'Omit these fields' }).click();
+    await page.getByRole('button', { name: 'Review again' }).click();
+    await page.getByRole('button', { name: 'Create METERS' }).click();
+    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+    expect(await told('METERS')).toMatchObject({ subjects: ['meters.>'], num_replicas: 3 });
+  },
+);
 
-test('a stream is duplicated into another account', full, async ({ page }) => {
+test('a stream is duplicated into another account', { tag: '@verify' }, async ({ page }) => {
   await openHealthy(page, world, 'create/stream?account=APP&step=essentials&from=ORDERS&fromAccount=ORDERS');
   await expect(field(page, 'Subjects')).not.toHaveValue('');
   await field(page, 'Name').fill('COPY');
@@ -137,43 +139,47 @@ test('a stream is duplicated into another account', full, async ({ page }) => {
   expect(await told('COPY')).toMatchObject({ name: 'COPY' });
 });
 
-test('buckets are created with their own forms, and the client library can use them', full, async ({ page }) => {
-  await openHealthy(page, world, 'create/stream?account=APP&step=start');
-  await page.getByRole('link', { name: 'Key-value bucket…' }).click();
-  await field(page, 'Bucket name').fill('my keys');
-  await expect(page.getByText('Enter a name that contains only letters', { exact: false }).first()).toBeVisible();
-  await field(page, 'Bucket name').fill('made-here');
-  await field(page, 'History').fill('65');
-  await expect(check(page)).toHaveAttribute('data-errors', '1');
-  await field(page, 'History').fill('5');
-  await field(page, 'TTL').fill('1h');
-  await expect(check(page)).toHaveAttribute('data-errors', '0');
-  await expectCleanInBothThemes(page);
-  await page.getByRole('link', { name: '2 Review' }).click();
-  await expect(page.locator('[data-field-name="denyDelete"]')).not.toContainText('denyDelete');
-  await page.getByRole('button', { name: 'Create KV_made-here' }).click();
-  await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+test(
+  'buckets are created with their own forms, and the client library can use them',
+  { tag: '@verify' },
+  async ({ page }) => {
+    await openHealthy(page, world, 'create/stream?account=APP&step=start');
+    await page.getByRole('link', { name: 'Key-value bucket…' }).click();
+    await field(page, 'Bucket name').fill('my keys');
+    await expect(page.getByText('Enter a name that contains only letters', { exact: false }).first()).toBeVisible();
+    await field(page, 'Bucket name').fill('made-here');
+    await field(page, 'History').fill('65');
+    await expect(check(page)).toHaveAttribute('data-errors', '1');
+    await field(page, 'History').fill('5');
+    await field(page, 'TTL').fill('1h');
+    await expect(check(page)).toHaveAttribute('data-errors', '0');
+    await expectCleanInBothThemes(page);
+    await page.getByRole('link', { name: '2 Review' }).click();
+    await expect(page.locator('[data-field-name="denyDelete"]')).not.toContainText('denyDelete');
+    await page.getByRole('button', { name: 'Create KV_made-here' }).click();
+    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
 
-  await expect(page).toHaveURL(/\/kv\/APP\/made-here$/);
+    await expect(page).toHaveURL(/\/kv\/APP\/made-here$/);
 
-  await goTo(page, 'create/objects?account=APP');
-  await field(page, 'Bucket name').fill('files');
-  await page.getByRole('link', { name: '2 Review' }).click();
-  await page.getByRole('button', { name: 'Create OBJ_files' }).click();
-  await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
+    await goTo(page, 'create/objects?account=APP');
+    await field(page, 'Bucket name').fill('files');
+    await page.getByRole('link', { name: '2 Review' }).click();
+    await page.getByRole('button', { name: 'Create OBJ_files' }).click();
+    await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
 
-  const connection = await connectAs(world.cluster, 'app');
-  const jetstream = connection.jetstream();
-  const keys = await jetstream.views.kv('made-here');
-  for (const value of ['one', 'two', 'three']) await keys.put('a.key', value);
-  // Any replica can serve a read and may lag slightly.
-  await expect.poll(async () => (await keys.get('a.key'))?.string()).toBe('three');
-  const status = await keys.status();
-  expect([status.history, status.ttl, status.values]).toEqual([5, 3_600_000, 3]);
-  const files = await jetstream.views.os('files');
-  await askUntilAnswered('the file is stored', () =>
-    files.putBlob({ name: 'a file' }, new TextEncoder().encode('of bytes')),
-  );
-  expect(new TextDecoder().decode((await files.getBlob('a file')) ?? undefined)).toBe('of bytes');
-  await connection.close();
-});
+    const connection = await connectAs(world.cluster, 'app');
+    const jetstream = connection.jetstream();
+    const keys = await jetstream.views.kv('made-here');
+    for (const value of ['one', 'two', 'three']) await keys.put('a.key', value);
+    // Any replica can serve a read and may lag slightly.
+    await expect.poll(async () => (await keys.get('a.key'))?.string()).toBe('three');
+    const status = await keys.status();
+    expect([status.history, status.ttl, status.values]).toEqual([5, 3_600_000, 3]);
+    const files = await jetstream.views.os('files');
+    await askUntilAnswered('the file is stored', () =>
+      files.putBlob({ name: 'a file' }, new TextEncoder().encode('of bytes')),
+    );
+    expect(new TextDecoder().decode((await files.getBlob('a file')) ?? undefined)).toBe('of bytes');
+    await connection.close();
+  },
+);

@@ -49,7 +49,6 @@ test('removing a dead server known only by its ID requires accepting the loss of
   await goTo(page, 'meta');
   await pressEnter(page.getByRole('button', { name: 'Remove server…' }));
   const dialog = page.getByRole('dialog');
-  // A server that has just restarted can miss a poll and be listed first.
   await dialog.getByLabel('Server', { exact: true }).selectOption(peerIdOf(serverName(dead)));
   const lost = dialog.getByRole('listitem');
   await expect(lost).toHaveCount(1, { timeout: 30_000 });

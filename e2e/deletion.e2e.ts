@@ -6,7 +6,7 @@ import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
-test.describe('deleting a stream', { tag: '@full' }, () => {
+test.describe('deleting a stream', () => {
   let world: World;
   test.beforeAll(async () => {
     world = await startWorld({ fill: false });

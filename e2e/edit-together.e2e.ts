@@ -61,7 +61,7 @@ test('an edit keeps concurrent changes and asks which value to use in a conflict
   await expect(page.getByTestId('wizard-meanwhile')).toHaveCount(0);
 });
 
-test('two browsers edit the same stream, and both changes are kept', async ({ page, browser }) => {
+test('two browsers edit the same stream, and both changes are kept', { tag: '@verify' }, async ({ page, browser }) => {
   await createStream(world.cluster, { name: 'BOTH', subjects: ['both.a'], num_replicas: 3 });
   const other = await (await browser.newContext()).newPage();
   const typed = [
@@ -85,7 +85,7 @@ test('two browsers edit the same stream, and both changes are kept', async ({ pa
 
 test(
   'returning to the form restores the edited fields and shows current values for the rest',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await createStream(world.cluster, { name: 'LEFT', subjects: ['left.a'], num_replicas: 3 });
     await openDemo(page, world);
@@ -125,7 +125,7 @@ test('a draft saved by the first release is offered field by field instead of be
   await expect(field(page, 'Description')).toHaveValue('new words');
 });
 
-test('sealing keeps changes made elsewhere during the review', { tag: '@full' }, async ({ page }) => {
+test('sealing keeps changes made elsewhere during the review', async ({ page }) => {
   await createStream(world.cluster, { name: 'SEALED', subjects: ['sealed.a'], num_replicas: 3 });
   await openDemo(page, world);
   await goTo(page, 'streams/APP/SEALED');
@@ -141,7 +141,7 @@ test('sealing keeps changes made elsewhere during the review', { tag: '@full' },
   expect(await told('SEALED')).toMatchObject({ subjects: ['sealed.a', 'sealed.b'], sealed: true });
 });
 
-test('concurrent edits of a consumer are merged too', { tag: '@full' }, async ({ page }) => {
+test('concurrent edits of a consumer are merged too', { tag: '@verify' }, async ({ page }) => {
   await createStream(world.cluster, { name: 'JOBS', subjects: ['jobs.>'], num_replicas: 3 });
   const config = { durable_name: 'W', name: 'W', ack_policy: 'explicit', max_deliver: 3 };
   const change = (part: object) =>

@@ -98,7 +98,7 @@ const isListening = (url: string) =>
   );
 
 for (const { way, args, signal, tag } of [
-  { way: 'the service', args: [], signal: 'SIGINT', tag: [] },
+  { way: 'the service', args: [], signal: 'SIGINT', tag: ['@verify'] },
   { way: 'NATS JWTs', args: ['--static'], signal: 'SIGTERM', tag: ['@matrix'] },
 ] as const)
   test(

@@ -54,7 +54,7 @@ test('after kill -9 of a stream leader, the row shows no leader until a new one 
 
 test(
   'after kill -9, the meta leader is never shown as healthy until it restarts with its data',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
     await expectSilentAndBack(page, leader);
@@ -73,7 +73,7 @@ test(
 
 test(
   'a second crash is detected like the first, and both are listed as problems',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const leader = await world.cluster.waitForMetaLeader();
     const killed = ['n2', 'n3', 'n4', 'n5'].filter((name) => name !== leader).slice(0, 2);
@@ -86,27 +86,29 @@ test(
   },
 );
 
-test('a clean shutdown is distinguished from a crash', async ({ page }) => {
+test('a clean shutdown is distinguished from a crash', { tag: '@verify' }, async ({ page }) => {
   await world.cluster.stop('n4');
   await expect(serverRow(page, 'n4')).toHaveAttribute('data-presence', 'silent');
   await expect(serverRow(page, 'n4')).toContainText(/shut/i);
 });
 
-test('a frozen server is shown as not responding, and its replicas are not in sync until it thaws', async ({
-  page,
-}) => {
-  const leader = await holderOf(world.cluster, 'ORDERS', 'INVOICES');
-  // Not the server that the page is connected to (the first URL): the next test covers that case.
-  const frozen = ['n2', 'n3', 'n4', 'n5'].find((name) => name !== leader)!;
-  await world.cluster.freeze(frozen);
-  await expect(serverRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
-  await goTo(page, 'streams/ORDERS/INVOICES');
-  await expect(copyRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
-  await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /atMost|unknown/);
-  await world.cluster.thaw(frozen);
-  await expect(copyRow(page, frozen)).toHaveAttribute('data-presence', 'answering');
-  await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /complete|leader/, { timeout: 30_000 });
-});
+test(
+  'a frozen server is shown as not responding, and its replicas are not in sync until it thaws',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const leader = await holderOf(world.cluster, 'ORDERS', 'INVOICES');
+    // Not the server that the page is connected to (the first URL): the next test covers that case.
+    const frozen = ['n2', 'n3', 'n4', 'n5'].find((name) => name !== leader)!;
+    await world.cluster.freeze(frozen);
+    await expect(serverRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
+    await goTo(page, 'streams/ORDERS/INVOICES');
+    await expect(copyRow(page, frozen)).toHaveAttribute('data-presence', 'silent');
+    await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /atMost|unknown/);
+    await world.cluster.thaw(frozen);
+    await expect(copyRow(page, frozen)).toHaveAttribute('data-presence', 'answering');
+    await expect(copyRow(page, frozen)).toHaveAttribute('data-store', /complete|leader/, { timeout: 30_000 });
+  },
+);
 
 test('when the connected server freezes, all servers become unknown, and it is not healthy until it thaws', async ({
   page,
@@ -135,7 +137,7 @@ test('when the connected server freezes, all servers become unknown, and it is n
 
 test(
   'with three of five servers killed, the page reports the loss of quorum and then recovers',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const killed = ['n1', 'n2', 'n3'];
     for (const name of killed) await world.cluster.kill(name);
@@ -149,7 +151,7 @@ test(
 
 test(
   'with all servers killed, none is shown as healthy, and the page recovers without a reload',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const names = world.cluster.servers.map(({ name }) => name);
     for (const name of names) await world.cluster.kill(name);
@@ -161,7 +163,7 @@ test(
 
 test(
   'a page opened after a crash lists the streams that no server reports',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page, browser }) => {
     const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
     await world.cluster.kill(holder);

@@ -9,7 +9,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => world.dispose());
 
-test('mirrors and sources are shown at both ends and link to each other', { tag: '@full' }, async ({ page }) => {
+test('mirrors and sources are shown at both ends and link to each other', { tag: '@verify' }, async ({ page }) => {
   await openHealthy(page, world, 'streams/ORDERS/ORDERS_ALL');
   const feeds = page.getByTestId('feed-row');
   await expect(feeds).toHaveCount(3);

@@ -137,7 +137,7 @@ test('across the expiry of two JWTs, the page shows no break and its jobs go on'
   expect(await frame.locator('html').evaluate(() => indexedDB.databases())).toEqual([]);
 });
 
-test('an upload that outlasts its JWT says so, and leaves nothing', { tag: '@full' }, async ({ page }) => {
+test('an upload that outlasts its JWT says so, and leaves nothing', { tag: '@verify' }, async ({ page }) => {
   const files = await askUntilAnswered('the store', () => orders.jetstream({ timeout: 2000 }).views.os('files'));
   const scopes = ['read', 'messages', 'publish', 'stream-delete'];
   await open(page, (person, key) => jwts(16).issue({ ...person, scopes }, key), '/objects');
@@ -175,7 +175,7 @@ test('a JWT that has expired is refused, and the next one signs in', async ({ pa
   await expect(series(page)).toBeVisible();
 });
 
-test('a JWT that expires without a renewal takes the data with it', { tag: '@full' }, async ({ page }) => {
+test('a JWT that expires without a renewal takes the data with it', async ({ page }) => {
   const errors = hostErrors(page);
   await open(page, onlyOnce(jwts(18).issue));
   await expect(series(page)).toBeVisible();
@@ -210,7 +210,7 @@ test('servers that refuse the origin are not taken for a bad token', async ({ pa
   await expect(frameOf(page).getByRole('alert')).toContainText('allowed_origins');
 });
 
-test('a policy that forbids the WebSocket is named', { tag: '@full' }, async ({ page }) => {
+test('a policy that forbids the WebSocket is named', { tag: '@verify' }, async ({ page }) => {
   const errors = hostErrors(page);
   pages.setWsOrigins([]);
   try {
@@ -221,15 +221,19 @@ test('a policy that forbids the WebSocket is named', { tag: '@full' }, async ({ 
   }
 });
 
-test('a worker that stops responding is replaced, with a new key and a new JWT', { tag: '@full' }, async ({ page }) => {
-  const keys = new Set<string | undefined>();
-  await open(page, (person, key) => jwts().issue(person, [...keys.add(key)].at(-1)));
-  await expect(series(page)).toBeVisible();
-  await page.workers()[0]!.evaluate(() => void setTimeout(() => self.close()));
-  await expect.poll(() => keys.size, { timeout: 30_000 }).toBe(2);
-  await expectHostState(page, 'live');
-  await expect(series(page)).toBeVisible();
-});
+test(
+  'a worker that stops responding is replaced, with a new key and a new JWT',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const keys = new Set<string | undefined>();
+    await open(page, (person, key) => jwts().issue(person, [...keys.add(key)].at(-1)));
+    await expect(series(page)).toBeVisible();
+    await page.workers()[0]!.evaluate(() => void setTimeout(() => self.close()));
+    await expect.poll(() => keys.size, { timeout: 30_000 }).toBe(2);
+    await expectHostState(page, 'live');
+    await expect(series(page)).toBeVisible();
+  },
+);
 
 test('the back end issues tokens only to its own page, with the rights of the session, until it ends', async () => {
   const issued: Person[] = [];

@@ -65,7 +65,7 @@ test("a tenant's pages finish loading, and lead to no page that it lacks", async
   }
 });
 
-test('a tenant is not told to repair a server', async ({ page }) => {
+test('a tenant is not told to repair a server', { tag: '@verify' }, async ({ page }) => {
   const { frame, call, route } = await openTenant(page, {});
   await expect(frame.getByTestId('server-row')).toHaveCount(5);
   await world.cluster.kill('n3');
@@ -92,27 +92,31 @@ test('a tenant is not told to repair a server', async ({ page }) => {
   }
 });
 
-test('a frame has no navigation unless asked, and as tall as its content it stops growing', async ({ page }) => {
-  const { frame, call, box } = await openTenant(page, { autoHeight: true });
-  await expect(frame.getByRole('navigation', { name: 'Main' })).toHaveCount(0);
-  for (const [route, shown] of Object.entries(tenantPages)) {
-    await call('navigate', route);
-    await expect(frame.locator(shown).first(), route).toBeVisible();
-    const content = () => frame.locator('#root').evaluate((root) => root.getBoundingClientRect().height);
-    const iframe = page.locator(`${box} iframe`);
-    const gap = async () => Math.abs((await iframe.boundingBox())!.height - Math.max(await content(), 200));
-    await expect.poll(gap, route).toBeLessThan(2);
-    // Content that depends on the frame's height would make each report larger than the last.
-    const before = await content();
-    await iframe.evaluate((element) => (element.style.minHeight = '4000px'));
-    await expect.poll(() => frame.locator('html').evaluate(() => innerHeight)).toBe(4000);
-    expect(await content(), route).toBeLessThan(before + 200);
-    await iframe.evaluate((element) => (element.style.minHeight = ''));
-  }
-});
+test(
+  'a frame has no navigation unless asked, and as tall as its content it stops growing',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const { frame, call, box } = await openTenant(page, { autoHeight: true });
+    await expect(frame.getByRole('navigation', { name: 'Main' })).toHaveCount(0);
+    for (const [route, shown] of Object.entries(tenantPages)) {
+      await call('navigate', route);
+      await expect(frame.locator(shown).first(), route).toBeVisible();
+      const content = () => frame.locator('#root').evaluate((root) => root.getBoundingClientRect().height);
+      const iframe = page.locator(`${box} iframe`);
+      const gap = async () => Math.abs((await iframe.boundingBox())!.height - Math.max(await content(), 200));
+      await expect.poll(gap, route).toBeLessThan(2);
+      // Content that depends on the frame's height would make each report larger than the last.
+      const before = await content();
+      await iframe.evaluate((element) => (element.style.minHeight = '4000px'));
+      await expect.poll(() => frame.locator('html').evaluate(() => innerHeight)).toBe(4000);
+      expect(await content(), route).toBeLessThan(before + 200);
+      await iframe.evaluate((element) => (element.style.minHeight = ''));
+    }
+  },
+);
 
 for (const [count, tag] of [
-  [6, []],
+  [6, ['@verify']],
   [24, ['@matrix']],
 ] as const)
   test(

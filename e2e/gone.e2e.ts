@@ -6,7 +6,6 @@ import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
 let world: World;
-const full = { tag: '@full' };
 
 test.beforeAll(async () => {
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
@@ -42,7 +41,7 @@ async function deletedWhileOpen(page: Page, name: Name, meanwhile: () => Promise
 
 test(
   'a stream deleted while one of its pages is open is reported as not found, and the input is kept',
-  full,
+  { tag: '@verify' },
   async ({ page }) => {
     test.setTimeout(360_000);
     for (const name of ['PLAIN', 'KV_keys', 'OBJ_files'] as const) await make(name);

@@ -75,7 +75,7 @@ async function boundAbove(page: Page, server: string, least: number) {
 }
 
 for (const [wanted, tag] of [
-  [24, '@full'],
+  [24, '@verify'],
   [100, '@matrix'],
 ] as const)
   test(
@@ -126,7 +126,7 @@ for (const [wanted, tag] of [
 
 test(
   'a frozen replica shows an upper bound on its lag that is never zero and never below the real lag',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     test.setTimeout(120_000);
     const { cluster } = world;

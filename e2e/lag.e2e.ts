@@ -166,7 +166,7 @@ test.beforeEach(async () => {
 
 test.afterEach(() => world.dispose());
 
-test('without traffic, every number in a lane matches what the server reports', { tag: '@full' }, async ({ page }) => {
+test('without traffic, every number in a lane matches what the server reports', { tag: '@quick' }, async ({ page }) => {
   await openHealthy(page, world);
   const writer = await keepWriting(world.cluster);
   await writer.burst(2_000);
@@ -212,7 +212,7 @@ test('without traffic, every number in a lane matches what the server reports', 
 
 test(
   'a frozen follower shows an upper bound on its lag, then catches up and has a gap in its history',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const { cluster } = world;
     await openHealthy(page, world);
@@ -315,7 +315,7 @@ test(
   },
 );
 
-test('the chart library is not loaded before a chart is shown', async ({ page }) => {
+test('the chart library is not loaded before a chart is shown', { tag: '@verify' }, async ({ page }) => {
   const held: string[] = [];
   page.on('response', (response) => {
     if (response.request().resourceType() !== 'script') return;

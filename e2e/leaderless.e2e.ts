@@ -12,7 +12,7 @@ test.afterEach(() => world.dispose());
 
 test(
   'a stream that loses its leader shows the failure, keeps the input, and works again with a new leader',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     test.setTimeout(240_000);
     const { cluster } = world;

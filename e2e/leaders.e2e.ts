@@ -37,7 +37,7 @@ test('leaders move off a server one at a time, and the servers confirm it', asyn
 
 test(
   'a stream can be scaled from its page, with a note about even replica counts',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await openHealthy(page, world, 'streams/ORDERS/ORDERS');
     await chooseAction(page, 'Scale…');

@@ -149,29 +149,25 @@ test('messages are listed, located, filtered and read; deleted ranges and new me
   });
 });
 
-test(
-  'subjects are counted by token, can be searched and link to their messages',
-  { tag: '@full' },
-  async ({ page }) => {
-    await openDemo(page, world);
-    await goTo(page, 'streams/APP/LOG/subjects');
-    const subject = page.getByTestId('subject-row');
-    await expect(subject).toHaveCount(1);
-    await expect(subject).toHaveAttribute('data-messages', String(count));
-    await subject.first().click();
-    await expect(subject).toHaveCount(3);
-    await page.getByRole('row', { name: /eu/ }).click();
-    await expect(page.getByTestId('subjects-status')).toContainText('40 subjects');
-    await expectClean(page);
-    await page.getByRole('searchbox', { name: 'Find subjects' }).fill('eu.39');
-    await expect(subject).toHaveCount(1);
-    await subject.first().click();
-    await expect(page).toHaveURL(/messages\?subject=log\.eu\.39/);
-    await expect(row(page).first()).toContainText('log.eu.39');
-  },
-);
+test('subjects are counted by token, can be searched and link to their messages', async ({ page }) => {
+  await openDemo(page, world);
+  await goTo(page, 'streams/APP/LOG/subjects');
+  const subject = page.getByTestId('subject-row');
+  await expect(subject).toHaveCount(1);
+  await expect(subject).toHaveAttribute('data-messages', String(count));
+  await subject.first().click();
+  await expect(subject).toHaveCount(3);
+  await page.getByRole('row', { name: /eu/ }).click();
+  await expect(page.getByTestId('subjects-status')).toContainText('40 subjects');
+  await expectClean(page);
+  await page.getByRole('searchbox', { name: 'Find subjects' }).fill('eu.39');
+  await expect(subject).toHaveCount(1);
+  await subject.first().click();
+  await expect(page).toHaveURL(/messages\?subject=log\.eu\.39/);
+  await expect(row(page).first()).toContainText('log.eu.39');
+});
 
-test('a missing stream and an inaccessible account each show their own error', { tag: '@full' }, async ({ page }) => {
+test('a missing stream and an inaccessible account each show their own error', { tag: '@verify' }, async ({ page }) => {
   await openDemo(page, world);
   await goTo(page, 'streams/APP/NONE/messages');
   await expect(page.getByText('The stream does not exist.')).toBeVisible();

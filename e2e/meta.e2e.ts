@@ -48,45 +48,49 @@ test.describe('five real servers', () => {
     await looking(page, world);
   });
 
-  test('an election appears in the diagram as announced, and the history lists both leaders', async ({ page }) => {
-    const advisories = await hearAdvisories(world.cluster);
-    const marks = await recordMarks(page, '[data-testid="meta-peer"][data-role="leader"]', 'data-testid', [
-      'data-server',
-    ]);
-    const announced = () => advisories.heard.filter(({ subject }) => subject.includes('DOMAIN'));
-    const before = await world.cluster.waitForMetaLeader();
-    await expect(spans(page).first()).toHaveAttribute('data-leader', before);
-    const asked = Date.now();
-    const next = await replaceLeader(world.cluster, before, () => announced().length > 0);
-    await expect(spans(page).first()).not.toHaveAttribute('data-leader', before);
-    await expect(member(page, next)).toHaveAttribute('data-role', 'leader');
-    const drawn = after(await marks.entries(), 'meta-peer', asked).findLast(
-      ({ values }) => values['data-server'] === next,
-    );
+  test(
+    'an election appears in the diagram as announced, and the history lists both leaders',
+    { tag: '@quick' },
+    async ({ page }) => {
+      const advisories = await hearAdvisories(world.cluster);
+      const marks = await recordMarks(page, '[data-testid="meta-peer"][data-role="leader"]', 'data-testid', [
+        'data-server',
+      ]);
+      const announced = () => advisories.heard.filter(({ subject }) => subject.includes('DOMAIN'));
+      const before = await world.cluster.waitForMetaLeader();
+      await expect(spans(page).first()).toHaveAttribute('data-leader', before);
+      const asked = Date.now();
+      const next = await replaceLeader(world.cluster, before, () => announced().length > 0);
+      await expect(spans(page).first()).not.toHaveAttribute('data-leader', before);
+      await expect(member(page, next)).toHaveAttribute('data-role', 'leader');
+      const drawn = after(await marks.entries(), 'meta-peer', asked).findLast(
+        ({ values }) => values['data-server'] === next,
+      );
 
-    // There may be a gap before the new leader's term, and another within it if the leader has missed a poll.
-    const reigns = page.locator('[data-testid="leadership"][data-kind="reign"]');
-    await expect(reigns.first()).toHaveAttribute('data-leader', next);
-    await expect(reigns.first()).toHaveAttribute('data-to', '');
-    const reign = reigns.and(page.locator('[data-begin="elected"]')).first();
-    await expect(reign).toHaveAttribute('data-leader', next);
-    const ended = reign.locator('xpath=following::*[@data-testid="leadership"][@data-kind="reign"][1]');
-    const from = Number(await reign.getAttribute('data-from'));
-    // The page may receive the advisory well before this test does.
-    expect(from).toBeGreaterThanOrEqual(asked);
-    expect(from).toBeLessThanOrEqual(drawn!.at);
-    // If there was a second election, the previous leader is the interim one.
-    await expect(ended).toHaveAttribute('data-leader', announced().length === 1 ? before : /./);
-    const to = Number(await ended.getAttribute('data-to'));
-    expect(to).toBeGreaterThan(Number(await ended.getAttribute('data-from')));
-    expect(to).toBeLessThanOrEqual(from);
-    await expect(page.locator(`[data-testid="leadership"][data-to="${String(from)}"]`)).toHaveCount(1);
-    await advisories.close();
-  });
+      // There may be a gap before the new leader's term, and another within it if the leader has missed a poll.
+      const reigns = page.locator('[data-testid="leadership"][data-kind="reign"]');
+      await expect(reigns.first()).toHaveAttribute('data-leader', next);
+      await expect(reigns.first()).toHaveAttribute('data-to', '');
+      const reign = reigns.and(page.locator('[data-begin="elected"]')).first();
+      await expect(reign).toHaveAttribute('data-leader', next);
+      const ended = reign.locator('xpath=following::*[@data-testid="leadership"][@data-kind="reign"][1]');
+      const from = Number(await reign.getAttribute('data-from'));
+      // The page may receive the advisory well before this test does.
+      expect(from).toBeGreaterThanOrEqual(asked);
+      expect(from).toBeLessThanOrEqual(drawn!.at);
+      // If there was a second election, the previous leader is the interim one.
+      await expect(ended).toHaveAttribute('data-leader', announced().length === 1 ? before : /./);
+      const to = Number(await ended.getAttribute('data-to'));
+      expect(to).toBeGreaterThan(Number(await ended.getAttribute('data-from')));
+      expect(to).toBeLessThanOrEqual(from);
+      await expect(page.locator(`[data-testid="leadership"][data-to="${String(from)}"]`)).toHaveCount(1);
+      await advisories.close();
+    },
+  );
 
   test(
     'the history shows no leader from the loss of quorum until the next election',
-    { tag: '@full' },
+    { tag: '@verify' },
     async ({ page }) => {
       const before = await world.cluster.waitForMetaLeader();
       // Not the server that the page is connected to (the first URL): reconnecting would leave a gap in monitoring.
@@ -120,27 +124,29 @@ test.describe('five real servers', () => {
     },
   );
 
-  test('a server that joins is shown, remains a peer without a server after a crash, and disappears once removed', async ({
-    page,
-  }) => {
-    await world.cluster.add('n6');
-    await expect(member(page, 'n6')).toHaveAttribute('data-presence', 'answering');
-    await world.cluster.kill('n6');
-    await world.cluster.waitForMetaLeader(settleTimeout);
-    await page.goto('about:blank');
-    await openDemo(page, world);
-    await goTo(page, 'meta');
-    await expect(member(page, 'n6')).toHaveAttribute('data-ghost', 'true', { timeout: settleTimeout });
-    await expect(member(page, 'n6')).toContainText('no server responds as this peer');
-    await world.cluster.remove('n6');
-    await expect(member(page, 'n6')).toHaveCount(0, { timeout: settleTimeout });
-    await expect(drawing(page).getByTestId('meta-peer')).toHaveCount(5);
-  });
+  test(
+    'a server that joins is shown, remains a peer without a server after a crash, and disappears once removed',
+    { tag: '@verify' },
+    async ({ page }) => {
+      await world.cluster.add('n6');
+      await expect(member(page, 'n6')).toHaveAttribute('data-presence', 'answering');
+      await world.cluster.kill('n6');
+      await world.cluster.waitForMetaLeader(settleTimeout);
+      await page.goto('about:blank');
+      await openDemo(page, world);
+      await goTo(page, 'meta');
+      await expect(member(page, 'n6')).toHaveAttribute('data-ghost', 'true', { timeout: settleTimeout });
+      await expect(member(page, 'n6')).toContainText('no server responds as this peer');
+      await world.cluster.remove('n6');
+      await expect(member(page, 'n6')).toHaveCount(0, { timeout: settleTimeout });
+      await expect(drawing(page).getByTestId('meta-peer')).toHaveCount(5);
+    },
+  );
 });
 
 test(
   'peers are grouped by cluster, and a leaf node with its own JetStream is not a peer',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const world = await startWorld({ topology: 'super', fill: false });
     try {

@@ -99,7 +99,7 @@ test('drafts and audit log entries are hidden from another cluster with the same
 
 test(
   'a new cluster evicts the least recently seen one from browser storage, but its audit log is kept',
-  pageOnly('the browser’s database', '@full'),
+  pageOnly('the browser’s database', '@verify'),
   async ({ page }) => {
     await page.goto(`${world.url}/config.json`);
     await page.evaluate(async () => {

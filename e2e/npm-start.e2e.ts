@@ -12,7 +12,6 @@ import { root } from '../scripts/setup/run.mjs';
 import { goTo } from './support/console';
 import { expect, test } from './support/test';
 
-const full = { tag: '@full' };
 let demos: string;
 let demo: ChildProcess;
 let ended: Promise<unknown>;
@@ -91,7 +90,7 @@ test('the addresses open the console and the wall, and a killed demo leaves no s
 
 test(
   'the service’s addresses stay valid after a reset, for open pages and new browsers',
-  full,
+  { tag: '@verify' },
   async ({ page, browser }) => {
     const output = await start();
     const [service, wall] = [addressAfter('Service', output), addressAfter('Wall', output)];
@@ -116,7 +115,7 @@ test(
   },
 );
 
-test('the demo runs without a service that cannot start, and says why', full, async ({ page }) => {
+test('the demo runs without a service that cannot start, and says why', { tag: '@verify' }, async ({ page }) => {
   mkdirSync(join(demos, '1/cluster-service'), { recursive: true });
   writeFileSync(join(demos, '1/cluster-service/state'), 'not a folder');
   const output = await start();

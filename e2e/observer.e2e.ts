@@ -13,26 +13,30 @@ test.beforeEach(async () => {
 
 test.afterEach(() => world.dispose());
 
-test('an observer who signs in after a crash sees which accounts may have hidden streams', async ({ page }) => {
-  const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
-  await world.cluster.kill(holder);
-  await world.cluster.waitForMetaLeader();
-  await openDemo(page, world, 'observer');
-  await expect(serverRow(page, holder)).toHaveAttribute('data-presence', /silent|neverHeard/, { timeout: 15_000 });
-  const sentence = page.getByTestId('overview-sentence');
-  // This user cannot discover a stream whose only replica is on the dead server, so the list must not look complete.
-  await expect(page.getByTestId('overview-reasons')).toContainText(/Streams of [^.]*ORDERS[^.]* are not visible/, {
-    timeout: 15_000,
-  });
-  await expect(sentence).not.toHaveAttribute('data-state', 'ok');
-  await goTo(page, 'streams');
-  await expect(page.getByText(/This user cannot see streams of .*ORDERS/)).toBeVisible();
-  await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveCount(0);
-});
+test(
+  'an observer who signs in after a crash sees which accounts may have hidden streams',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const holder = await holderOf(world.cluster, 'ORDERS', 'AUDIT');
+    await world.cluster.kill(holder);
+    await world.cluster.waitForMetaLeader();
+    await openDemo(page, world, 'observer');
+    await expect(serverRow(page, holder)).toHaveAttribute('data-presence', /silent|neverHeard/, { timeout: 15_000 });
+    const sentence = page.getByTestId('overview-sentence');
+    // This user cannot discover a stream whose only replica is on the dead server, so the list must not look complete.
+    await expect(page.getByTestId('overview-reasons')).toContainText(/Streams of [^.]*ORDERS[^.]* are not visible/, {
+      timeout: 15_000,
+    });
+    await expect(sentence).not.toHaveAttribute('data-state', 'ok');
+    await goTo(page, 'streams');
+    await expect(page.getByText(/This user cannot see streams of .*ORDERS/)).toBeVisible();
+    await expect(streamRow(page, 'ORDERS', 'AUDIT')).toHaveCount(0);
+  },
+);
 
 test(
   'an observer who saw a stream before the crash still sees it after a reload',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await openDemo(page, world, 'observer');
     await waitForHealthy(page);

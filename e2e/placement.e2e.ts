@@ -26,30 +26,32 @@ test.beforeEach(async ({ page }) => {
 const cellOf = (page: Page, stream: string, server: string) =>
   page.locator(`[data-testid="placement-cell"][data-stream="${stream}"][data-server="${server}"]`);
 
-test('replicas appear where the servers report them, and kill -9 marks only those on that server as not responding', async ({
-  page,
-}) => {
-  await goTo(page, 'placement');
-  const { streams } = await sampleServers(world.cluster);
-  await expect
-    .poll(() => placedOnPage(page))
-    .toEqual([...streams].flatMap(([id, { copies }]) => [...copies.keys()].map((name) => `${id}/${name}`)).sort());
+test(
+  'replicas appear where the servers report them, and kill -9 marks only those on that server as not responding',
+  { tag: '@quick' },
+  async ({ page }) => {
+    await goTo(page, 'placement');
+    const { streams } = await sampleServers(world.cluster);
+    await expect
+      .poll(() => placedOnPage(page))
+      .toEqual([...streams].flatMap(([id, { copies }]) => [...copies.keys()].map((name) => `${id}/${name}`)).sort());
 
-  const victim = 'n3';
-  const there = [...streams].flatMap(([id, { copies }]) => (copies.has(victim) ? [id.split('/')[1]!] : []));
-  expect(there.length).toBeGreaterThan(3);
-  await expect(page.locator('[data-testid="placement-cell"][data-state="silent"]')).toHaveCount(0);
-  await world.cluster.kill(victim);
-  await expect(
-    page.locator(`[data-testid="placement-cell"][data-server="${victim}"]:not([data-state="silent"])`),
-  ).toHaveCount(0);
-  await expect(page.locator('[data-testid="placement-cell"][data-state="silent"]')).toHaveCount(there.length);
+    const victim = 'n3';
+    const there = [...streams].flatMap(([id, { copies }]) => (copies.has(victim) ? [id.split('/')[1]!] : []));
+    expect(there.length).toBeGreaterThan(3);
+    await expect(page.locator('[data-testid="placement-cell"][data-state="silent"]')).toHaveCount(0);
+    await world.cluster.kill(victim);
+    await expect(
+      page.locator(`[data-testid="placement-cell"][data-server="${victim}"]:not([data-state="silent"])`),
+    ).toHaveCount(0);
+    await expect(page.locator('[data-testid="placement-cell"][data-state="silent"]')).toHaveCount(there.length);
 
-  await world.cluster.start(victim);
-  await expect(page.locator('[data-testid="placement-cell"][data-state="silent"]')).toHaveCount(0, {
-    timeout: 30_000,
-  });
-});
+    await world.cluster.start(victim);
+    await expect(page.locator('[data-testid="placement-cell"][data-state="silent"]')).toHaveCount(0, {
+      timeout: 30_000,
+    });
+  },
+);
 
 test(
   'a frozen replica is not responding; once thawed, its lag shrinks until it is in sync',
@@ -101,7 +103,7 @@ test(
   },
 );
 
-test('a stream whose placement changes moves from one column to another', { tag: '@full' }, async ({ page }) => {
+test('a stream whose placement changes moves from one column to another', { tag: '@verify' }, async ({ page }) => {
   await goTo(page, 'placement');
   const { leader: from } = await ledOf(world.cluster, 'ORDERS/AUDIT', 1);
   await expect(cellOf(page, 'AUDIT', from)).toHaveAttribute('data-state', 'leader');
@@ -127,7 +129,7 @@ test('a stream whose placement changes moves from one column to another', { tag:
 
 test(
   'a replica whose peer is removed leaves its column, and a new one replaces it',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await goTo(page, 'placement');
     const { leader, copies } = await ledOf(world.cluster, 'ORDERS/ORDERS_0');
@@ -182,25 +184,31 @@ function fallingNumbers(entries: ReturnType<typeof after>): number[] {
     .map(({ values }) => Number(values['data-messages-behind']));
 }
 
-test('the matrix offers a leader step-down and a move for the selected replica', { tag: '@full' }, async ({ page }) => {
-  const { leader, copies } = await ledOf(world.cluster, 'ORDERS/ORDERS');
-  const follower = [...copies.keys()].find((name) => name !== leader)!;
-  await goTo(page, `placement?at=${follower}/ORDERS/ORDERS`);
-  const panel = page.getByTestId('placement-explanation');
-  await expect(panel.getByRole('button', { name: 'Remove peer…' })).toHaveCount(0);
-  await panel.getByRole('button', { name: 'Step down…' }).click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: `Step down ${leader}` })
-    .click();
-  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
-  await page.keyboard.press('Escape');
-  expect((await ledOf(world.cluster, 'ORDERS/ORDERS')).leader).not.toBe(leader);
-  await panel.getByRole('button', { name: 'Move replica…' }).click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: `Move replica off ${follower}` })
-    .click();
-  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: moveTimeout });
-  expect([...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()]).not.toContain(follower);
-});
+test(
+  'the matrix offers a leader step-down and a move for the selected replica',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const { leader, copies } = await ledOf(world.cluster, 'ORDERS/ORDERS');
+    const follower = [...copies.keys()].find((name) => name !== leader)!;
+    await goTo(page, `placement?at=${follower}/ORDERS/ORDERS`);
+    const panel = page.getByTestId('placement-explanation');
+    await expect(panel.getByRole('button', { name: 'Remove peer…' })).toHaveCount(0);
+    await panel.getByRole('button', { name: 'Step down…' }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: `Step down ${leader}` })
+      .click();
+    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
+    await page.keyboard.press('Escape');
+    expect((await ledOf(world.cluster, 'ORDERS/ORDERS')).leader).not.toBe(leader);
+    await panel.getByRole('button', { name: 'Move replica…' }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: `Move replica off ${follower}` })
+      .click();
+    await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: moveTimeout });
+    expect([...(await sampleServers(world.cluster)).streams.get('ORDERS/ORDERS')!.copies.keys()]).not.toContain(
+      follower,
+    );
+  },
+);

@@ -18,7 +18,7 @@ test.use({
 
 test(
   'a page loaded over HTTP shows everything, is read-only and explains why',
-  pageOnly('a static web server', '@full'),
+  pageOnly('a static web server'),
   async ({ page }) => {
     const plain = await startFront(host);
     const world = await startWorld({ build: 'production', allowedOrigins: [plain.url] });

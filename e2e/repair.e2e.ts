@@ -29,7 +29,7 @@ async function copiesOf(): Promise<ReadonlyMap<string, number>> {
 
 test(
   'a stream that permanently lost a replica is repaired and keeps its messages',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     test.setTimeout(180_000);
     await createStream(world.cluster, { name: 'SHORT', subjects: ['SHORT.>'], num_replicas: 3 });

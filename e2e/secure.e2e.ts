@@ -64,7 +64,7 @@ async function logIn(page: Page, world: World, urls: readonly string[]) {
 
 test(
   'over HTTPS and wss://, the page is live and the meta leader can step down; ws:// is rejected with a reason',
-  pageOnly('a static web server', '@full'),
+  pageOnly('a static web server', '@verify'),
   async ({ browser }) => {
     const { world, front, wssUrls, dispose } = await startSecure();
     await world.cluster.waitUntilHealthy();
@@ -98,7 +98,7 @@ test(
 
 test(
   'a failed connection lists an untrusted certificate as a possible cause and explains how to check it',
-  pageOnly('the connect page', '@full'),
+  pageOnly('the connect page', '@verify'),
   async ({ page }) => {
     const { world, wssUrls, dispose } = await startSecure();
     try {

@@ -12,7 +12,7 @@ interface Connz {
   readonly connections?: readonly { readonly cid: number; readonly name?: string }[];
 }
 
-test.describe('actions on a single server', { tag: '@full' }, () => {
+test.describe('actions on a single server', { tag: '@verify' }, () => {
   let world: World;
   test.beforeAll(async () => {
     world = await startWorld({ fill: false });
@@ -113,7 +113,7 @@ test.describe('actions on a single server', { tag: '@full' }, () => {
   });
 });
 
-test.describe('a meta group that has lost quorum', { tag: '@full' }, () => {
+test.describe('a meta group that has lost quorum', { tag: '@verify' }, () => {
   test('cannot be rescued in the first ten minutes, and the dialog explains why', async ({ page }) => {
     test.setTimeout(120_000);
     const world = await startWorld({ fill: false });

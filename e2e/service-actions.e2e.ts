@@ -14,7 +14,7 @@ let world: World;
 let service: TestService;
 let listener: Awaited<ReturnType<typeof connectAs>>;
 
-test.describe('actions of a shared service', { tag: '@full' }, () => {
+test.describe('actions of a shared service', () => {
   test.beforeAll(async () => {
     world = await startWorld({ fill: false, websocket: false });
   });
@@ -73,41 +73,47 @@ test.describe('actions of a shared service', { tag: '@full' }, () => {
     expect(sent).toHaveLength(1);
   });
 
-  test('an evacuation is paused after a kill of the service; resumed, it outlives its page', async ({ page }) => {
-    const { cluster } = world;
-    // Enough to interrupt it twice: two streams move at a time, in under a second on an idle machine.
-    for (let index = 0; index < 30; index += 1) await createStream(cluster, { name: `S${index}`, num_replicas: 3 });
-    const streamsLeft = async () => ((await cluster.monitor('n3', '/jsz', 10_000)) as { streams: number }).streams;
-    const sent = await overhear('APP.$JS.API.STREAM.PEER.>');
-    await open(page, 'servers/n3?open=evacuation');
-    await pressEnter(page.getByRole('dialog').getByRole('button', { name: 'Start' }));
-    await waitFor(() => sent.length > 0 && service.savedHistory('evacuation').includes('running'), { what: 'a move' });
-    await service.stop('SIGKILL');
-    await expect(page.getByRole('dialog')).toContainText('The state of this evacuation is unknown');
-    await expect(page.getByRole('dialog')).not.toContainText(/Running|blocked/);
-    await service.start();
-    const sentBefore = sent.length;
+  test(
+    'an evacuation is paused after a kill of the service; resumed, it outlives its page',
+    { tag: '@verify' },
+    async ({ page }) => {
+      const { cluster } = world;
+      // Enough to interrupt it twice: two streams move at a time, in under a second on an idle machine.
+      for (let index = 0; index < 30; index += 1) await createStream(cluster, { name: `S${index}`, num_replicas: 3 });
+      const streamsLeft = async () => ((await cluster.monitor('n3', '/jsz', 10_000)) as { streams: number }).streams;
+      const sent = await overhear('APP.$JS.API.STREAM.PEER.>');
+      await open(page, 'servers/n3?open=evacuation');
+      await pressEnter(page.getByRole('dialog').getByRole('button', { name: 'Start' }));
+      await waitFor(() => sent.length > 0 && service.savedHistory('evacuation').includes('running'), {
+        what: 'a move',
+      });
+      await service.stop('SIGKILL');
+      await expect(page.getByRole('dialog')).toContainText('The state of this evacuation is unknown');
+      await expect(page.getByRole('dialog')).not.toContainText(/Running|blocked/);
+      await service.start();
+      const sentBefore = sent.length;
 
-    const state = page.getByTestId('evacuation-state');
-    await expect(page.getByTestId('evacuation-interrupted')).toContainText('never resumes an evacuation', patient);
-    // Once the moves under way have finished, a running evacuation would send the next.
-    await expect(state).toHaveAttribute('data-moving', '0', patient);
-    const picture = page.locator('[data-as-of]').first();
-    await expect(picture).not.toHaveAttribute('data-as-of', (await picture.getAttribute('data-as-of')) ?? '');
-    await expect(state).toHaveAttribute('data-state', 'paused');
-    await listener.flush();
-    expect(sent).toHaveLength(sentBefore);
-    expect(await streamsLeft()).toBeGreaterThan(0);
+      const state = page.getByTestId('evacuation-state');
+      await expect(page.getByTestId('evacuation-interrupted')).toContainText('never resumes an evacuation', patient);
+      // Once the moves under way have finished, a running evacuation would send the next.
+      await expect(state).toHaveAttribute('data-moving', '0', patient);
+      const picture = page.locator('[data-as-of]').first();
+      await expect(picture).not.toHaveAttribute('data-as-of', (await picture.getAttribute('data-as-of')) ?? '');
+      await expect(state).toHaveAttribute('data-state', 'paused');
+      await listener.flush();
+      expect(sent).toHaveLength(sentBefore);
+      expect(await streamsLeft()).toBeGreaterThan(0);
 
-    await pressEnter(page.getByRole('dialog').getByRole('button', { name: 'Resume' }));
-    await expect(state).not.toHaveAttribute('data-state', 'paused');
-    const [context, place] = [page.context(), page.url()];
-    await page.close();
-    await expect.poll(streamsLeft, { timeout: 120_000 }).toBe(0);
-    const late = await context.newPage();
-    await late.goto(place);
-    await expect(late.getByTestId('evacuation-state')).toHaveAttribute('data-state', 'ended', patient);
-  });
+      await pressEnter(page.getByRole('dialog').getByRole('button', { name: 'Resume' }));
+      await expect(state).not.toHaveAttribute('data-state', 'paused');
+      const [context, place] = [page.context(), page.url()];
+      await page.close();
+      await expect.poll(streamsLeft, { timeout: 120_000 }).toBe(0);
+      const late = await context.newPage();
+      await late.goto(place);
+      await expect(late.getByTestId('evacuation-state')).toHaveAttribute('data-state', 'ended', patient);
+    },
+  );
 });
 
 async function open(page: Page, place: string) {

@@ -10,7 +10,6 @@ import { ask, signIn } from './support/service-client';
 import { expect, test } from './support/test';
 
 const patient = { timeout: 60_000 };
-const full = { tag: '@full' };
 
 let clusters: Namesakes;
 let receiver: Awaited<ReturnType<typeof startReceiver>>;
@@ -101,7 +100,7 @@ test('two clusters of one name share no rows, actions, audit log or drafts, in a
   }
 });
 
-test('a cluster that is down holds up no other, and one that is gone says so', async ({ page }) => {
+test('a cluster that is down holds up no other, and one that is gone says so', { tag: '@verify' }, async ({ page }) => {
   await service.serve('down', 'us');
   await page.goto(service.address);
   await expect(page.getByTestId('service-screen')).toHaveAttribute('data-state', 'notConnected');
@@ -135,7 +134,7 @@ test('a cluster that is down holds up no other, and one that is gone says so', a
   expect((await ask(service, 'GET', '/clusters', { origin: service.url })).status).toBe(401);
 });
 
-test('a backup can be fetched only from its own cluster', full, async ({ page }) => {
+test('a backup can be fetched only from its own cluster', async ({ page }) => {
   await service.serve('eu', 'us');
   await page.goto(service.address.replace('/#', '/clusters/us/#'));
   await waitForOverview(page);
@@ -154,7 +153,7 @@ test('a backup can be fetched only from its own cluster', full, async ({ page })
 
 test(
   'a failure in one cluster shows in the other’s switch, and nowhere else there',
-  full,
+  { tag: '@verify' },
   async ({ page, context }) => {
     await service.serve('eu', 'us');
     await page.goto(service.address);

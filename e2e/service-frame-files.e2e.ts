@@ -69,38 +69,46 @@ test('a frame uploads and downloads with neither a cookie nor a token in a URL',
   expect([await statusFor('APP'), await statusFor('ORDERS'), await statusFor(null)]).toEqual([200, 404, 404]);
 });
 
-test('a frame backs up and restores, and the host gets the audit copies', { tag: '@full' }, async ({ page }, info) => {
-  await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
-  await publishAsApp(cluster, 'shelf', 'one');
-  const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
-  await chooseAction(frame, 'Back up…', patient);
-  const saved = page.waitForEvent('download');
-  await frame.getByRole('button', { name: 'Back up', exact: true }).click();
-  const path = info.outputPath('shelf.tar');
-  await (await saved).saveAs(path);
+test(
+  'a frame backs up and restores, and the host gets the audit copies',
+  { tag: '@verify' },
+  async ({ page }, info) => {
+    await createStream(cluster, { name: 'SHELF', subjects: ['shelf'] });
+    await publishAsApp(cluster, 'shelf', 'one');
+    const { frame, audits } = await openFrame(page, '/streams/APP/SHELF', { confirmAction: () => true });
+    await chooseAction(frame, 'Back up…', patient);
+    const saved = page.waitForEvent('download');
+    await frame.getByRole('button', { name: 'Back up', exact: true }).click();
+    const path = info.outputPath('shelf.tar');
+    await (await saved).saveAs(path);
 
-  await frame.getByRole('link', { name: 'Restore a backup…' }).click();
-  await askApp(cluster, 'STREAM.DELETE.SHELF');
-  await frame.getByLabel('Backup files').setInputFiles(path);
-  await frame.getByRole('button', { name: 'Restore SHELF' }).click(patient);
-  const action = { actor: 'alice', action: 'streamRestore', target: 'APP/SHELF' };
-  await expect
-    .poll(() => audits, patient)
-    .toMatchObject([
-      { ...action, phase: 'intent' },
-      { ...action, phase: 'result', outcome: 'verified' },
-    ]);
-});
+    await frame.getByRole('link', { name: 'Restore a backup…' }).click();
+    await askApp(cluster, 'STREAM.DELETE.SHELF');
+    await frame.getByLabel('Backup files').setInputFiles(path);
+    await frame.getByRole('button', { name: 'Restore SHELF' }).click(patient);
+    const action = { actor: 'alice', action: 'streamRestore', target: 'APP/SHELF' };
+    await expect
+      .poll(() => audits, patient)
+      .toMatchObject([
+        { ...action, phase: 'intent' },
+        { ...action, phase: 'result', outcome: 'verified' },
+      ]);
+  },
+);
 
-test('a frame says that the service is away, and comes back by itself with a new token', async ({ page }) => {
-  const { service, frame, state, requests } = await openFrame(page, '/objects');
-  const bucket = frame.getByRole('link', { name: 'files', exact: true });
-  await expect(bucket).toBeVisible(patient);
-  await expect.poll(state, patient).toBe('live');
-  await service.stop('SIGKILL');
-  await expect.poll(state, patient).toBe('offline');
-  await service.start();
-  await expect.poll(state, patient).toBe('live');
-  expect(requests.map(({ reason }) => reason)).toEqual(['start', 'refused']);
-  await expect(bucket).toBeVisible(patient);
-});
+test(
+  'a frame says that the service is away, and comes back by itself with a new token',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const { service, frame, state, requests } = await openFrame(page, '/objects');
+    const bucket = frame.getByRole('link', { name: 'files', exact: true });
+    await expect(bucket).toBeVisible(patient);
+    await expect.poll(state, patient).toBe('live');
+    await service.stop('SIGKILL');
+    await expect.poll(state, patient).toBe('offline');
+    await service.start();
+    await expect.poll(state, patient).toBe('live');
+    expect(requests.map(({ reason }) => reason)).toEqual(['start', 'refused']);
+    await expect(bucket).toBeVisible(patient);
+  },
+);

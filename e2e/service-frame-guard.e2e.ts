@@ -11,7 +11,6 @@ import { startWorld, type World } from './support/world';
 
 // All tests share one service.
 const test = base.extend({ services: ({}, use) => use(undefined) });
-const full = { tag: '@full' };
 
 let world: World;
 let host: Host;
@@ -227,7 +226,7 @@ test('a silent host deletes nothing, nor does its yes after it has revoked the f
   expect(await exists(opened.name)).toBe(true);
 });
 
-test('a browser that cannot tell what covers a frame refuses, and names the remedy', full, async ({ page }) => {
+test('a browser that cannot tell what covers a frame refuses, and names the remedy', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(IntersectionObserverEntry.prototype, 'isVisible'));
   const opened = await open(page);
   await clickAt(page, await prepareDeletion(opened));
@@ -236,22 +235,26 @@ test('a browser that cannot tell what covers a frame refuses, and names the reme
   expect(opened.audits).toEqual([]);
 });
 
-test('in a frame that is taller than the window, a dialog opens where the user is looking', async ({ page }) => {
-  await page.setViewportSize({ width: 700, height: 500 });
-  const opened = await open(page, { autoHeight: true, scopes: ['read', 'stream-edit'] }, '/consumers/c');
-  const { frame, box, name } = opened;
-  await expect.poll(async () => (await page.locator(box).boundingBox())?.height).toBeGreaterThan(1000);
-  await page.evaluate(() => scrollTo(0, 400));
-  await opened.call('navigate', `/streams/APP/${name}/consumers/c?action=pause`);
-  const button = frame.getByRole('dialog').getByRole('button', { name: 'Pause c' });
-  await expect(button).toHaveAttribute('data-guard', 'clear');
-  const { y, height } = (await frame.getByRole('dialog').boundingBox())!;
-  expect(await page.evaluate(() => scrollY)).toBeGreaterThan(200);
-  expect([Math.round(y), Math.round(height)]).toEqual([0, 500]);
-  await pressEnter(button);
-  await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
-  expect(await askApp(world.cluster, `CONSUMER.INFO.${name}.c`)).toMatchObject({ paused: true });
-});
+test(
+  'in a frame that is taller than the window, a dialog opens where the user is looking',
+  { tag: '@verify' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 700, height: 500 });
+    const opened = await open(page, { autoHeight: true, scopes: ['read', 'stream-edit'] }, '/consumers/c');
+    const { frame, box, name } = opened;
+    await expect.poll(async () => (await page.locator(box).boundingBox())?.height).toBeGreaterThan(1000);
+    await page.evaluate(() => scrollTo(0, 400));
+    await opened.call('navigate', `/streams/APP/${name}/consumers/c?action=pause`);
+    const button = frame.getByRole('dialog').getByRole('button', { name: 'Pause c' });
+    await expect(button).toHaveAttribute('data-guard', 'clear');
+    const { y, height } = (await frame.getByRole('dialog').boundingBox())!;
+    expect(await page.evaluate(() => scrollY)).toBeGreaterThan(200);
+    expect([Math.round(y), Math.round(height)]).toEqual([0, 500]);
+    await pressEnter(button);
+    await expect(frame.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
+    expect(await askApp(world.cluster, `CONSUMER.INFO.${name}.c`)).toMatchObject({ paused: true });
+  },
+);
 
 const offered: readonly (readonly [EmbedScope, readonly string[], readonly string[]])[] = [
   ['messages', ['Back up…'], []],
@@ -263,32 +266,26 @@ const offered: readonly (readonly [EmbedScope, readonly string[], readonly strin
 ];
 
 for (const [scope, onStream, onConsumer] of offered) {
-  test(
-    `the scope ${scope} offers its own controls and no others`,
-    scope === 'messages' ? {} : full,
-    async ({ page }) => {
-      const opened = await open(page, { scopes: ['read', scope] });
-      const { frame, name } = opened;
-      await expect.poll(() => offeredActions(frame)).toEqual(onStream);
-      await opened.call('navigate', `/streams/APP/${name}/consumers/c`);
-      await expect(frame.getByTestId('consumer-title')).toBeVisible();
-      await expect.poll(() => offeredActions(frame)).toEqual(onConsumer);
+  test(`the scope ${scope} offers its own controls and no others`, async ({ page }) => {
+    const opened = await open(page, { scopes: ['read', scope] });
+    const { frame, name } = opened;
+    await expect.poll(() => offeredActions(frame)).toEqual(onStream);
+    await opened.call('navigate', `/streams/APP/${name}/consumers/c`);
+    await expect(frame.getByTestId('consumer-title')).toBeVisible();
+    await expect.poll(() => offeredActions(frame)).toEqual(onConsumer);
 
-      await opened.call('navigate', `/streams/APP/${name}/messages?message=1`);
-      await expect(frame.getByRole('main')).toContainText(
-        scope === 'messages' ? 'first' : 'needs the scope “messages”',
-      );
-      await expect(frame.getByRole('button', { name: /Purge|Delete/ })).toHaveCount(0);
-      await opened.call('navigate', '/create/stream');
-      if (scope !== 'stream-create')
-        await expect(frame.getByRole('main')).toContainText('needs the scope “stream-create”');
-    },
-  );
+    await opened.call('navigate', `/streams/APP/${name}/messages?message=1`);
+    await expect(frame.getByRole('main')).toContainText(scope === 'messages' ? 'first' : 'needs the scope “messages”');
+    await expect(frame.getByRole('button', { name: /Purge|Delete/ })).toHaveCount(0);
+    await opened.call('navigate', '/create/stream');
+    if (scope !== 'stream-create')
+      await expect(frame.getByRole('main')).toContainText('needs the scope “stream-create”');
+  });
 }
 
 test(
   'a tenant creates a stream without choosing an account or seeing the room on the servers',
-  full,
+  { tag: '@verify' },
   async ({ page }) => {
     const { frame } = await open(page, { scopes: ['read', 'stream-create'], route: '/create/stream?account=ORDERS' });
     await frame.getByLabel('Name', { exact: true }).fill('MADE');
@@ -307,25 +304,21 @@ test(
   },
 );
 
-test(
-  'the console is read-only inside another page, even if its web server sends no headers',
-  full,
-  async ({ page }) => {
-    await createStream(world.cluster, { name: 'FRAMED' });
-    await page.route(`${world.url}/`, async (route) => {
-      await route.fulfill({ contentType: 'text/html', body: await (await route.fetch()).body() });
-    });
-    await page.goto(host.origin('same-site'));
-    await page.evaluate((src) => {
-      document.body.append(Object.assign(document.createElement('iframe'), { src, width: 1300, height: 800 }));
-    }, world.demoUrl);
-    const frame = page.frameLocator('iframe');
-    await frame.getByRole('button', { name: /admin/i }).click();
-    await frame.getByRole('link', { name: 'Streams' }).first().click();
-    await frame.getByRole('link', { name: 'FRAMED' }).click();
-    await expect(frame.getByTestId('stream-title')).toHaveText('FRAMED');
-    await expect(frame.getByText('Open the console in its own tab to make changes.')).toBeVisible();
-    await expect(frame.getByRole('link', { name: 'Edit…' })).toHaveCount(0);
-    await expect(frame.getByRole('button', { name: 'Actions', exact: true })).toHaveCount(0);
-  },
-);
+test('the console is read-only inside another page, even if its web server sends no headers', async ({ page }) => {
+  await createStream(world.cluster, { name: 'FRAMED' });
+  await page.route(`${world.url}/`, async (route) => {
+    await route.fulfill({ contentType: 'text/html', body: await (await route.fetch()).body() });
+  });
+  await page.goto(host.origin('same-site'));
+  await page.evaluate((src) => {
+    document.body.append(Object.assign(document.createElement('iframe'), { src, width: 1300, height: 800 }));
+  }, world.demoUrl);
+  const frame = page.frameLocator('iframe');
+  await frame.getByRole('button', { name: /admin/i }).click();
+  await frame.getByRole('link', { name: 'Streams' }).first().click();
+  await frame.getByRole('link', { name: 'FRAMED' }).click();
+  await expect(frame.getByTestId('stream-title')).toHaveText('FRAMED');
+  await expect(frame.getByText('Open the console in its own tab to make changes.')).toBeVisible();
+  await expect(frame.getByRole('link', { name: 'Edit…' })).toHaveCount(0);
+  await expect(frame.getByRole('button', { name: 'Actions', exact: true })).toHaveCount(0);
+});

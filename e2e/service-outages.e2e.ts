@@ -14,7 +14,7 @@ let world: World;
 let service: TestService;
 let healthyAt: number;
 
-test.describe('outages', { tag: '@full' }, () => {
+test.describe('outages', { tag: '@verify' }, () => {
   test.beforeAll(async () => {
     world = await startWorld({ fill: false, websocket: false });
     // n3 is the only server in its zone.

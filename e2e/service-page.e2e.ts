@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { nodeOf } from '../src/testing/scripted-server/cluster';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { startScriptedServer, type ScriptedServer } from '../src/testing/scripted-server/scripted-server';
-import { demoCluster } from './pages/demo';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, serverRow, waitForHealthy, waitForOverview } from './support/console';
 import { scriptedLogin } from './support/scripted';
@@ -19,7 +19,6 @@ const test = base.extend<{ server: ScriptedServer; service: TestService }>({
   service: async ({ server }, use) => use(await startService({ urls: server.urls, login: scriptedLogin })),
 });
 
-const full = { tag: '@full' };
 /** For waits that include the pauses between attempts to connect. */
 const reconnected = { timeout: 60_000 };
 
@@ -80,45 +79,50 @@ test('a browser signs in with a one-time address, and signing out empties all it
   await expect(page).toHaveURL(place);
 });
 
-test('a normal start shows no screen of the service, and #/connect leads to the overview', async ({
-  page,
-  service,
-}) => {
-  await page.addInitScript(() => {
-    new MutationObserver(() => {
-      const state = document.querySelector<HTMLElement>('[data-testid="service-screen"]')?.dataset['state'];
-      // A busy machine may take so long that the service counts as not responding.
-      if (state !== undefined && state !== 'lost') sessionStorage.setItem('screen', state);
-    }).observe(document, { childList: true, subtree: true });
-  });
-  await open(page, service);
-  await page.goto(`${service.url}/#/connect`);
-  await expect(page).toHaveURL(`${service.url}/#/c/C1/overview`);
-  await waitForOverview(page);
-  expect(await page.evaluate(() => sessionStorage.getItem('screen'))).toBeNull();
-});
+test(
+  'a normal start shows no screen of the service, and #/connect leads to the overview',
+  { tag: '@verify' },
+  async ({ page, service }) => {
+    await page.addInitScript(() => {
+      new MutationObserver(() => {
+        const state = document.querySelector<HTMLElement>('[data-testid="service-screen"]')?.dataset['state'];
+        // A busy machine may take so long that the service counts as not responding.
+        if (state !== undefined && state !== 'lost') sessionStorage.setItem('screen', state);
+      }).observe(document, { childList: true, subtree: true });
+    });
+    await open(page, service);
+    await page.goto(`${service.url}/#/connect`);
+    await expect(page).toHaveURL(`${service.url}/#/c/C1/overview`);
+    await waitForOverview(page);
+    expect(await page.evaluate(() => sessionStorage.getItem('screen'))).toBeNull();
+  },
+);
 
-test('a frozen service leaves nothing green, and the page continues when it thaws', full, async ({ page, service }) => {
-  await open(page, service);
-  const [lag, impact] = [await openAt(page, service, 'lag'), await openAt(page, service, 'what-if?servers=n2')];
-  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
-  await expect(impact.getByTestId('what-if')).toBeVisible();
-  void service.stop('SIGSTOP');
-  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
-  await expect(impact.getByText('cannot be calculated without current data')).toHaveCount(2);
-  for (const one of [page, lag, impact]) await expect(one.locator('[data-mark="ok"]')).toHaveCount(0);
-  await expect(banner(page, lost)).toContainText(/Showing data from \d+\ss ago/);
-  await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
-  await expect(page.getByText(/worker/i)).toHaveCount(0);
-  await expectCleanInBothThemes(page);
-  void service.stop('SIGCONT');
-  await expectLive(page);
-  await expect(banner(page, lost)).toHaveCount(0);
-});
+test(
+  'a frozen service leaves nothing green, and the page continues when it thaws',
+  { tag: '@verify' },
+  async ({ page, service }) => {
+    await open(page, service);
+    const [lag, impact] = [await openAt(page, service, 'lag'), await openAt(page, service, 'what-if?servers=n2')];
+    await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
+    await expect(impact.getByTestId('what-if')).toBeVisible();
+    void service.stop('SIGSTOP');
+    await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
+    await expect(impact.getByText('cannot be calculated without current data')).toHaveCount(2);
+    for (const one of [page, lag, impact]) await expect(one.locator('[data-mark="ok"]')).toHaveCount(0);
+    await expect(banner(page, lost)).toContainText(/Showing data from \d+\ss ago/);
+    await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
+    await expect(page.getByText(/worker/i)).toHaveCount(0);
+    await expectCleanInBothThemes(page);
+    void service.stop('SIGCONT');
+    await expectLive(page);
+    await expect(banner(page, lost)).toHaveCount(0);
+  },
+);
 
 test(
   'once the service is gone, nothing is said to go on or counted as zero',
-  full,
+  { tag: '@verify' },
   async ({ page, server, service }) => {
     await open(page, service);
     nodeOf(server.cluster, 'n3').up = false;
@@ -147,7 +151,7 @@ test(
 
 test(
   'a form stays while the service is away and then without its cluster',
-  full,
+  { tag: '@verify' },
   async ({ page, context, server, service }) => {
     await open(page, service);
     await goTo(page, 'create/stream?account=APP&step=essentials');
@@ -173,75 +177,95 @@ test(
   },
 );
 
-test('rejected credentials are explained, and corrected without the page', full, async ({ page, server, service }) => {
-  await open(page, service);
-  const file = join(service.stateFolder, '..', `${scriptedLogin.user}.json`);
-  const correct = readFileSync(file, 'utf8');
-  writeFileSync(file, correct.replace(scriptedLogin.password, 'wrong'));
-  server.drop(0);
-  await expect(banner(page, 'rejects the credentials')).toContainText('Correct the service’s context', reconnected);
-  await expect(page.getByRole('link', { name: 'Sign in' })).toHaveCount(0);
-  await expectCleanInBothThemes(page);
-  writeFileSync(file, correct);
-  await expectLive(page);
-});
+test(
+  'rejected credentials are explained, and corrected without the page',
+  { tag: '@verify' },
+  async ({ page, server, service }) => {
+    await open(page, service);
+    const file = join(service.stateFolder, '..', `${scriptedLogin.user}.json`);
+    const correct = readFileSync(file, 'utf8');
+    writeFileSync(file, correct.replace(scriptedLogin.password, 'wrong'));
+    server.drop(0);
+    await expect(banner(page, 'rejects the credentials')).toContainText('Correct the service’s context', reconnected);
+    await expect(page.getByRole('link', { name: 'Sign in' })).toHaveCount(0);
+    await expectCleanInBothThemes(page);
+    writeFileSync(file, correct);
+    await expectLive(page);
+  },
+);
 
-test('a cluster that is down is reported with the exact cause', full, async ({ page, server, service }) => {
-  await open(page, service);
-  const lag = await openAt(page, service, 'lag');
-  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
-  await server.close();
-  await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
-  await expect(banner(page, notConnected)).toContainText(`Nothing listens at ${server.urls[0]!}`, reconnected);
-  await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
-});
+test(
+  'a cluster that is down is reported with the exact cause',
+  { tag: '@verify' },
+  async ({ page, server, service }) => {
+    await open(page, service);
+    const lag = await openAt(page, service, 'lag');
+    await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'ok');
+    await server.close();
+    await expect(lag.getByTestId('lag-sentence')).toHaveAttribute('data-state', 'unknown');
+    await expect(banner(page, notConnected)).toContainText(`Nothing listens at ${server.urls[0]!}`, reconnected);
+    await expect(serverRow(page, 'n1')).toHaveAttribute('data-state', 'unknown');
+  },
+);
 
-test('an audit log that cannot be written points to the service’s disk', full, async ({ page, service }) => {
-  await open(page, service);
-  await goTo(page, 'meta');
-  await page.getByRole('button', { name: 'Step down…' }).click();
-  const send = page.getByRole('dialog').getByRole('button', { name: /^Step down n\d/ });
-  await expect(send).toBeEnabled();
-  const folder = join(service.stateFolder, 'audit');
-  rmSync(folder, { recursive: true });
-  writeFileSync(folder, '');
-  await send.click();
-  await page.getByTestId('outcome').waitFor();
-  await page.keyboard.press('Escape');
-  const unwritten = banner(page, 'not yet saved to the service’s audit log');
-  await expect(unwritten).toContainText('state folder');
-  rmSync(folder);
-  mkdirSync(folder);
-  await expect(unwritten).toHaveCount(0, reconnected);
-});
+test(
+  'an audit log that cannot be written points to the service’s disk',
+  { tag: '@verify' },
+  async ({ page, service }) => {
+    await open(page, service);
+    await goTo(page, 'meta');
+    await page.getByRole('button', { name: 'Step down…' }).click();
+    const send = page.getByRole('dialog').getByRole('button', { name: /^Step down n\d/ });
+    await expect(send).toBeEnabled();
+    const folder = join(service.stateFolder, 'audit');
+    rmSync(folder, { recursive: true });
+    writeFileSync(folder, '');
+    await send.click();
+    await page.getByTestId('outcome').waitFor();
+    await page.keyboard.press('Escape');
+    const unwritten = banner(page, 'not yet saved to the service’s audit log');
+    await expect(unwritten).toContainText('state folder');
+    rmSync(folder);
+    mkdirSync(folder);
+    await expect(unwritten).toHaveCount(0, reconnected);
+  },
+);
 
 for (const [minutes, words] of [
   [10, 'ahead of'],
   [-10, 'behind'],
 ] as const) {
-  test(`a browser clock that is 10 minutes ${words} the service’s is corrected`, full, async ({ page, service }) => {
-    await page.addInitScript((shift) => {
-      const now = Date.now.bind(Date);
-      Date.now = () => now() + shift;
-    }, minutes * 60_000);
-    await open(page, service);
-    const clock = banner(page, new RegExp(`clock is 10\\smin ${words}`));
-    await expect(clock).toBeVisible();
-    await service.stop('SIGKILL');
-    // Uncorrected, the age would be 10 min or stay below a second.
-    await expect(banner(page, lost)).toContainText(/from \d+\ss ago/);
-    await clock.getByRole('button', { name: 'Hide' }).click();
-    await expect(page.getByRole('alert')).toHaveText([lost]);
-  });
+  test(
+    `a browser clock that is 10 minutes ${words} the service’s is corrected`,
+    { tag: '@verify' },
+    async ({ page, service }) => {
+      await page.addInitScript((shift) => {
+        const now = Date.now.bind(Date);
+        Date.now = () => now() + shift;
+      }, minutes * 60_000);
+      await open(page, service);
+      const clock = banner(page, new RegExp(`clock is 10\\smin ${words}`));
+      await expect(clock).toBeVisible();
+      await service.stop('SIGKILL');
+      // Uncorrected, the age would be 10 min or stay below a second.
+      await expect(banner(page, lost)).toContainText(/from \d+\ss ago/);
+      await clock.getByRole('button', { name: 'Hide' }).click();
+      await expect(page.getByRole('alert')).toHaveText([lost]);
+    },
+  );
 }
 
-test('the sign-in to an account asks for no servers and says who keeps the credentials', async ({ page, service }) => {
-  await open(page, service);
-  await goTo(page, 'access?account=APP');
-  await page.getByRole('button', { name: 'Sign in to APP…' }).click();
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('memory of the Conclave service');
-  await dialog.getByText('Advanced').click();
-  await expect(dialog.getByLabel('Inbox prefix')).toBeVisible();
-  await expect(dialog.getByLabel('Servers')).toHaveCount(0);
-});
+test(
+  'the sign-in to an account asks for no servers and says who keeps the credentials',
+  { tag: '@verify' },
+  async ({ page, service }) => {
+    await open(page, service);
+    await goTo(page, 'access?account=APP');
+    await page.getByRole('button', { name: 'Sign in to APP…' }).click();
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('memory of the Conclave service');
+    await dialog.getByText('Advanced').click();
+    await expect(dialog.getByLabel('Inbox prefix')).toBeVisible();
+    await expect(dialog.getByLabel('Servers')).toHaveCount(0);
+  },
+);

@@ -23,7 +23,7 @@ import { goTo, waitForOverview } from './support/console';
 import { attempts, attemptWatch, backUp, visit, type Targets, type Visitor } from './support/operations';
 import { addressFor, signInAs } from './support/people';
 import { clientUrl } from './support/service';
-import { ask, buildOf, knock, openSocket, signIn } from './support/service-client';
+import { ask, buildOf, knock, signIn } from './support/service-client';
 import { expect, test } from './support/test';
 import { allowedPlan } from './support/two-accounts';
 import { createWall } from './support/walls';
@@ -280,17 +280,13 @@ test('a viewer’s pages load without a refusal, and those of an operator say wh
   expect(refusals).toEqual([]);
 });
 
-test(
-  'only an administrator is offered to sign the service in to an account',
-  { tag: '@full' },
-  async ({ page, browser }) => {
-    const [operator, administrator] = [page, await browser.newPage()];
-    await openAs(operator, 'operator');
-    await openAs(administrator, 'administrator');
-    for (const one of [operator, administrator]) await goTo(one, 'access?account=ORDERS');
-    await expect(administrator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toBeVisible();
-    await expect(operator.getByTestId('account-access')).toContainText('Only an administrator');
-    await expect(operator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toHaveCount(0);
-    await administrator.close();
-  },
-);
+test('only an administrator is offered to sign the service in to an account', async ({ page, browser }) => {
+  const [operator, administrator] = [page, await browser.newPage()];
+  await openAs(operator, 'operator');
+  await openAs(administrator, 'administrator');
+  for (const one of [operator, administrator]) await goTo(one, 'access?account=ORDERS');
+  await expect(administrator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toBeVisible();
+  await expect(operator.getByTestId('account-access')).toContainText('Only an administrator');
+  await expect(operator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toHaveCount(0);
+  await administrator.close();
+});

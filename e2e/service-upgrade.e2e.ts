@@ -41,7 +41,7 @@ async function reload(page: Page, within: Page | Locator = page) {
 
 test(
   'after an upgrade, one click on Reload brings back the place and the input',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ context }) => {
     const { servers, logins } = world.cluster;
     const options = { urls: servers.map(clientUrl), login: logins.admin, accounts: [logins.app] };

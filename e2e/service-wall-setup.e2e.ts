@@ -73,29 +73,33 @@ test('a wall is created, opened in one browser, changed and revoked', async ({ p
   await expect(page.getByText('No walls yet.')).toBeVisible();
 });
 
-test('a token file waits for the service, and opens in browsers without cookies', async ({ page, browser }, info) => {
-  await createWall(service, { name: '</script>"Hall' });
-  await openWalls(page);
-  await press(page, 'New address');
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download token file')]);
-  const file = info.outputPath(download.suggestedFilename());
-  await download.saveAs(file);
-  await press(page, 'Done');
+test(
+  'a token file waits for the service, and opens in browsers without cookies',
+  { tag: '@verify' },
+  async ({ page, browser }, info) => {
+    await createWall(service, { name: '</script>"Hall' });
+    await openWalls(page);
+    await press(page, 'New address');
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download token file')]);
+    const file = info.outputPath(download.suggestedFilename());
+    await download.saveAs(file);
+    await press(page, 'Done');
 
-  await service.stop('SIGKILL');
-  await expect(page.getByTestId('wall-contact')).toHaveAttribute('data-state', 'unknown');
-  const early = await newKiosk(browser, pathToFileURL(file).href);
-  await early.waitForEvent('requestfailed');
-  await expect(early.getByRole('heading')).toHaveText('Waiting for Conclave');
-  await expect(early.getByText('</script>"Hall')).toBeVisible();
-  await service.start();
-  await expectLive(early);
-  expect(early.url()).not.toContain('code=');
-  await expectLive(await newKiosk(browser, pathToFileURL(file).href));
-  await expect(page.getByTestId('wall-contact')).toContainText('Connected on 2 screens');
-});
+    await service.stop('SIGKILL');
+    await expect(page.getByTestId('wall-contact')).toHaveAttribute('data-state', 'unknown');
+    const early = await newKiosk(browser, pathToFileURL(file).href);
+    await early.waitForEvent('requestfailed');
+    await expect(early.getByRole('heading')).toHaveText('Waiting for Conclave');
+    await expect(early.getByText('</script>"Hall')).toBeVisible();
+    await service.start();
+    await expectLive(early);
+    expect(early.url()).not.toContain('code=');
+    await expectLive(await newKiosk(browser, pathToFileURL(file).href));
+    await expect(page.getByTestId('wall-contact')).toContainText('Connected on 2 screens');
+  },
+);
 
-test('a wall starts although the response with its cookie was lost', async ({ page }) => {
+test('a wall starts although the response with its cookie was lost', { tag: '@verify' }, async ({ page }) => {
   const { id, code, address } = await createWall(service);
   await page.route(
     (url) => url.pathname.endsWith('/session'),
@@ -114,7 +118,7 @@ test('a wall starts although the response with its cookie was lost', async ({ pa
   await expectLive(page);
 });
 
-test('a viewer gets no list, and an address for their own browser', { tag: '@full' }, async ({ page }) => {
+test('a viewer gets no list, and an address for their own browser', { tag: '@verify' }, async ({ page }) => {
   await openWalls(page, await addressFor(service, 'viewer'));
   await expect(page.getByTestId('wall-address')).toContainText('ask an administrator');
   await expect(page.getByRole('region', { name: 'Walls of this service' })).toHaveCount(0);

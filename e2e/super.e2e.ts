@@ -45,7 +45,7 @@ async function untilWhole(page: Page) {
 
 test(
   'both clusters, their gateways and the leaf node are drawn as the servers report them',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await open(page, 'topology');
     await untilWhole(page);
@@ -83,7 +83,7 @@ test(
 
 test(
   'kill -9 marks the links of that server, and the gateways to it reconnect elsewhere',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await open(page, 'topology');
     await untilWhole(page);
@@ -99,7 +99,7 @@ test(
   },
 );
 
-test('selecting a cluster in the graph links to its failure impact', { tag: '@full' }, async ({ page }) => {
+test('selecting a cluster in the graph links to its failure impact', { tag: '@verify' }, async ({ page }) => {
   await open(page, 'topology');
   await untilWhole(page);
   await page.locator('[data-testid="topology-cluster"][data-cluster="c2"]').getByText('c2').click();
@@ -114,7 +114,7 @@ test('selecting a cluster in the graph links to its failure impact', { tag: '@fu
 
 test(
   'each stream has its replicas in one cluster, and the leaf node has its own domain outside the meta group',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await open(page, 'streams');
     const streams = page.locator('[data-testid="stream-row"]');

@@ -70,7 +70,7 @@ test.describe('five real servers', () => {
 
   test(
     'kill -9 marks only that server and its links, and all recover after a restart',
-    { tag: '@full' },
+    { tag: '@verify' },
     async ({ page }) => {
       await expect(node(page, 'n3')).toHaveAttribute('data-presence', 'answering');
       await expect(linksOf(page, 'n3', '[data-link-state="both"]')).toHaveCount(4);
@@ -91,7 +91,7 @@ test.describe('five real servers', () => {
 
   test(
     'a frozen server keeps its connections, which only the other ends report',
-    { tag: '@full' },
+    { tag: '@verify' },
     async ({ page }) => {
       await world.cluster.freeze('n2');
       await expect(linksOf(page, 'n2', '[data-state="unknown"]')).toHaveCount(4, { timeout: settleTimeout });
@@ -101,20 +101,24 @@ test.describe('five real servers', () => {
     },
   );
 
-  test('a server appears on every page when it joins and disappears when it is removed', async ({ page }) => {
-    await joins(page, world);
-    await goTo(page, 'topology');
-    await allUp(page, 15);
-    await isRemoved(page, world);
-    await goTo(page, 'topology');
-    await allUp(page, 10);
-    await expect(linksOf(page, 'n6')).toHaveCount(0);
-    await expectWhole(page);
-  });
+  test(
+    'a server appears on every page when it joins and disappears when it is removed',
+    { tag: '@verify' },
+    async ({ page }) => {
+      await joins(page, world);
+      await goTo(page, 'topology');
+      await allUp(page, 15);
+      await isRemoved(page, world);
+      await goTo(page, 'topology');
+      await allUp(page, 10);
+      await expect(linksOf(page, 'n6')).toHaveCount(0);
+      await expectWhole(page);
+    },
+  );
 
   test(
     'a cut route is the only missing link, and everything else stays healthy',
-    { tag: '@full' },
+    { tag: '@verify' },
     async ({ page }) => {
       const members = await membersOfNew(world, 'CUT');
       await cutOne(page, world, await twoFollowers(world, members));

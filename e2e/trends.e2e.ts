@@ -75,7 +75,7 @@ test('a known rate and the backlog that it leaves show in the charts and lists',
   await expect(layer(page, 'unprocessed', 'messages')).toHaveAttribute('data-value', /^[1-9]/);
 });
 
-test('a stalled consumer stands out in the list and replaces the tiles', { tag: '@full' }, async ({ page }) => {
+test('a stalled consumer stands out in the list and replaces the tiles', { tag: '@verify' }, async ({ page }) => {
   const metadata = { 'io.nats.monitor.stalled-after': '5s' };
   const config = { durable_name: 'stuck', ack_policy: 'explicit', max_ack_pending: 1, ack_wait: 5e9, metadata };
   await askAs(world.cluster, 'orders', 'CONSUMER.CREATE.ORDERS.stuck', { stream_name: 'ORDERS', config });
@@ -96,7 +96,7 @@ test('a stalled consumer stands out in the list and replaces the tiles', { tag: 
 
 test(
   'a crash and the restart are marked, and the server’s own history has a gap',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const victim = await holderOf(world.cluster, 'ORDERS', 'RETURNS');
     await expect(serverRow(page, victim).getByTestId('rate')).toHaveAttribute('data-value', /\d/, settled);

@@ -120,7 +120,7 @@ test(
 
 test(
   'replica and leader counts match what each server reports, and so does the stream total',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     const { size } = (await sampleServers(world.cluster)).streams;
     await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-streams', String(size));
@@ -176,7 +176,7 @@ test('with traffic paused, every number matches what the servers report', async 
   await expectMetaLeader(world.cluster, page.getByTestId('meta-leader'));
 });
 
-test("the servers' export and totals match what the servers report", async ({ page }) => {
+test("the servers' export and totals match what the servers report", { tag: '@verify' }, async ({ page }) => {
   await goTo(page, 'servers');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
   const reported = await Promise.all(
@@ -192,8 +192,7 @@ test("the servers' export and totals match what the servers report", async ({ pa
   );
   await expect(page.getByTestId('totals-row').locator('[data-column="leads"]')).toHaveText(String(demoStreams));
   await expect(page.getByTestId('totals-row').locator('[data-column="connections"]')).toHaveText(/^[1-9]\d*$/u);
-  // A server that has just missed a poll has no response time.
-  await expect
-    .poll(async () => (await exportJson(page)).rows, { timeout: 30_000 })
-    .toMatchObject(reported.map((row) => ({ ...row, response_time_ms: expect.any(Number) })));
+  expect((await exportJson(page)).rows).toMatchObject(
+    reported.map((row) => ({ ...row, response_time_ms: expect.any(Number) })),
+  );
 });

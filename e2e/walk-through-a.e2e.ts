@@ -180,7 +180,7 @@ test.afterAll(() => world.dispose());
 
 test(
   'a new cluster: create a stream and consumers, then stop and restart the stream leader',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page, browser }) => {
     test.setTimeout(240_000);
     await logIn(page, world, admin);

@@ -37,38 +37,42 @@ test(
 
 test(
   'killing the weakest pair of servers stops writes to exactly the predicted streams',
-  { tag: '@full' },
+  { tag: '@verify' },
   async ({ page }) => {
     await killAndCompare(page, '[data-testid="stopping-set"][data-servers*=","]:not([data-streams="0"])');
   },
 );
 
-test('keyboard only: an R1 consumer stops with its server while its stream keeps working', async ({ page }) => {
-  const leader = async () => (await leadersOf(world.cluster, 'ORDERS', 'audit'))[0];
-  const holder = await waitFor(leader, { what: 'a leader of audit' });
-  await pressChord(page, 'w');
-  const box = page.locator(`[data-testid="what-if-server"][data-server="${holder}"] input`);
-  await box.focus();
-  await page.keyboard.press(' ');
-  await expect(page).toHaveURL(new RegExp(`servers=${holder}$`));
-  await page.getByRole('tab', { selected: true }).focus();
-  await page.keyboard.press('End');
-  await expect(page.getByRole('tab', { name: 'Consumers' })).toBeFocused();
-  const rowOf = (consumer: string) =>
-    page.locator(`[data-testid="what-if-consumer"][data-stream="ORDERS"][data-consumer="${consumer}"]`);
-  await expect(rowOf('audit')).toHaveAttribute('data-fate', 'stops', { timeout: 15_000 });
-  await expect(
-    page.locator('[data-testid="what-if-consumer"][data-stream="ORDERS"][data-fate="withStream"]'),
-  ).toHaveCount(0);
-  const audit = { account: 'ORDERS', stream: 'ORDERS', consumer: 'audit', impact: 'stops' };
-  expect((await exportJson(page)).rows).toContainEqual(audit);
+test(
+  'keyboard only: an R1 consumer stops with its server while its stream keeps working',
+  { tag: '@verify' },
+  async ({ page }) => {
+    const leader = async () => (await leadersOf(world.cluster, 'ORDERS', 'audit'))[0];
+    const holder = await waitFor(leader, { what: 'a leader of audit' });
+    await pressChord(page, 'w');
+    const box = page.locator(`[data-testid="what-if-server"][data-server="${holder}"] input`);
+    await box.focus();
+    await page.keyboard.press(' ');
+    await expect(page).toHaveURL(new RegExp(`servers=${holder}$`));
+    await page.getByRole('tab', { selected: true }).focus();
+    await page.keyboard.press('End');
+    await expect(page.getByRole('tab', { name: 'Consumers' })).toBeFocused();
+    const rowOf = (consumer: string) =>
+      page.locator(`[data-testid="what-if-consumer"][data-stream="ORDERS"][data-consumer="${consumer}"]`);
+    await expect(rowOf('audit')).toHaveAttribute('data-fate', 'stops', { timeout: 15_000 });
+    await expect(
+      page.locator('[data-testid="what-if-consumer"][data-stream="ORDERS"][data-fate="withStream"]'),
+    ).toHaveCount(0);
+    const audit = { account: 'ORDERS', stream: 'ORDERS', consumer: 'audit', impact: 'stops' };
+    expect((await exportJson(page)).rows).toContainEqual(audit);
 
-  await world.cluster.kill(holder);
-  await expect(async () => {
-    expect(await leadersOf(world.cluster, 'ORDERS', 'billing')).not.toEqual([]);
-  }).toPass({ timeout: settleTimeout });
-  expect(await leadersOf(world.cluster, 'ORDERS', 'audit')).toEqual([]);
-});
+    await world.cluster.kill(holder);
+    await expect(async () => {
+      expect(await leadersOf(world.cluster, 'ORDERS', 'billing')).not.toEqual([]);
+    }).toPass({ timeout: settleTimeout });
+    expect(await leadersOf(world.cluster, 'ORDERS', 'audit')).toEqual([]);
+  },
+);
 
 /** The running servers that report being the consumer's leader. */
 async function leadersOf(cluster: Cluster, stream: string, consumer: string): Promise<readonly string[]> {

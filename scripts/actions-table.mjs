@@ -8,6 +8,7 @@ import { lines } from './nats-server/lines.mjs';
 import { prepareLines } from './nats-server/tested-lines.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { cacheDirectory, root, runPackage } from './setup/run.mjs';
+import { sizeVariable } from './test/sizes.mjs';
 
 /** @typedef {{ line: string, kind: string, result: string }} Proof see src/testing/proofs.ts */
 /** @typedef {{ fullName: string, status: string, meta?: { proofs?: Proof[] } }} Test of vitest's JSON report */
@@ -25,7 +26,7 @@ const report = `${reports}/actions.json`;
 const run = await runPackage(
   'vitest/vitest.mjs',
   ['run', 'src/commands', '--reporter=json', `--outputFile=${report}`, '--reporter=default'],
-  { env: { ...prepared, CONCLAVE_FULL: '1', CONCLAVE_MATRIX: '1' } },
+  { env: { ...prepared, [sizeVariable]: 'verify' } },
 );
 if (run.code === 0) write(report);
 else console.error(run.output);

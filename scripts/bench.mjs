@@ -14,6 +14,7 @@ import { cacheDirectory, runPackage } from './setup/run.mjs';
 import { ensureNatsServer } from './nats-server/ensure.mjs';
 import { newestLine } from './nats-server/lines.mjs';
 import { prepareLines } from './nats-server/tested-lines.mjs';
+import { sizeVariable } from './test/sizes.mjs';
 
 /** The suite to run. Default: all. The remaining arguments go to the browser test runner. */
 const [only, ...files] = process.argv.slice(2);
@@ -35,7 +36,7 @@ mkdirSync(folder, { recursive: true });
 rmSync(file, { force: true });
 const env = {
   ...lines,
-  CONCLAVE_FULL: '1',
+  [sizeVariable]: 'verify',
   CONCLAVE_BENCH_FILE: file,
   ...(chromium === undefined ? {} : { CHROMIUM_PATH: chromium }),
 };

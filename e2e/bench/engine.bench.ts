@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { demoCluster } from '../pages/demo';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { openHealthy } from '../support/console';
 import { recordMarks } from '../support/marks';
 import { startScriptedWorld } from '../support/scripted';

@@ -4,6 +4,8 @@ import base from '../../playwright.config';
 export default {
   ...base,
   projects: undefined,
+  // Tracing would be measured too.
+  use: { ...base.use, trace: 'off' },
   workers: 1,
   testDir: '.',
   testMatch: '**/*.bench.ts',

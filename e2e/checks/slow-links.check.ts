@@ -80,7 +80,7 @@ test('a leaf node at 1.2 s round trip', async () => {
 for (const scheme of ['nats', 'ws'])
   test(`a ${scheme}:// link of 300 ms and 1 Mbit/s, with 3,000 consumers`, async () => {
     const cluster = await start();
-    await createStream(cluster, { name: 'WORK', subjects: ['work.>'], num_replicas: 3, max_consumers: 3000 });
+    await createStream(cluster, { name: 'WORK', subjects: ['work.>'], num_replicas: 3, max_consumers: 10_000 });
     const app = await connectAs(cluster, 'app');
     const { consumers } = await app.jetstreamManager();
     for (let count = 0; count < 3000; count += 1) {

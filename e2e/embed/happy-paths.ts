@@ -25,25 +25,29 @@ export function happyPaths(stage: Stage): void {
     );
   });
 
-  test('the SDK shows the tenant its streams, reports the status, and loads no code that writes', async ({ page }) => {
-    const [addresses, complaints]: [string[], string[]] = [[], []];
-    page.on('request', (request) => addresses.push(request.url()));
-    page.on('console', (message) => {
-      if (/Policy|Trusted/.test(message.text())) complaints.push(message.text());
-    });
-    page.on('pageerror', (error) => complaints.push(error.message));
-    const token = await issue();
-    const { frame, statuses, errors } = await open(page, { getToken: () => token });
-    await expect(streamLink(frame)).toBeVisible();
-    await expect(frame.getByText('SECRET')).toHaveCount(0);
-    await expect(frame.getByRole('navigation')).toHaveCount(0);
-    expect(statuses[0]).toEqual({ state: 'connecting', sinceMs: expect.any(Number) });
-    await expect.poll(() => statuses.at(-1)).toMatchObject({ cluster: rig.world.cluster.clusterName, worst: 'ok' });
-    expect(addresses.filter((url) => /flows-|engine-full/.test(url) || url.includes(token.value))).toEqual([]);
-    expect([...errors, ...complaints]).toEqual([]);
-  });
+  test(
+    'the SDK shows the tenant its streams, reports the status, and loads no code that writes',
+    { tag: '@quick' },
+    async ({ page }) => {
+      const [addresses, complaints]: [string[], string[]] = [[], []];
+      page.on('request', (request) => addresses.push(request.url()));
+      page.on('console', (message) => {
+        if (/Policy|Trusted/.test(message.text())) complaints.push(message.text());
+      });
+      page.on('pageerror', (error) => complaints.push(error.message));
+      const token = await issue();
+      const { frame, statuses, errors } = await open(page, { getToken: () => token });
+      await expect(streamLink(frame)).toBeVisible();
+      await expect(frame.getByText('SECRET')).toHaveCount(0);
+      await expect(frame.getByRole('navigation')).toHaveCount(0);
+      expect(statuses[0]).toEqual({ state: 'connecting', sinceMs: expect.any(Number) });
+      await expect.poll(() => statuses.at(-1)).toMatchObject({ cluster: rig.world.cluster.clusterName, worst: 'ok' });
+      expect(addresses.filter((url) => /flows-|engine-full/.test(url) || url.includes(token.value))).toEqual([]);
+      expect([...errors, ...complaints]).toEqual([]);
+    },
+  );
 
-  test('routes go both ways, without echo and without entries in the history', async ({ page }) => {
+  test('routes go both ways, without echo and without entries in the history', { tag: '@verify' }, async ({ page }) => {
     const embedded = await open(page, { route: '/streams?filter=NE', chrome: 'full' });
     const { frame, navigated, route } = embedded;
     const entries = await page.evaluate(() => history.length);
@@ -75,7 +79,7 @@ export function happyPaths(stage: Stage): void {
     await expect(tab.getByRole('alert')).toContainText('This page belongs inside another page');
   });
 
-  test('theme and locale follow the host', async ({ page }) => {
+  test('theme and locale follow the host', { tag: '@verify' }, async ({ page }) => {
     const embedded = await open(page, { theme: { mode: 'dark', accent: '#7c3aed' }, route: '/streams/ORDERS/NEW' });
     const html = embedded.frame.locator('html');
     await expect(html).toHaveAttribute('data-theme', 'dark');
@@ -117,7 +121,7 @@ export function happyPaths(stage: Stage): void {
     expect(embedded.errors).toEqual([]);
   });
 
-  test('the focus is handed in and out at both ends', async ({ page }) => {
+  test('the focus is handed in and out at both ends', { tag: '@verify' }, async ({ page }) => {
     const embedded = await open(page, { chrome: 'full' });
     await expect(streamLink(embedded.frame)).toBeVisible();
     await embedded.call('focus', 'first');
@@ -153,7 +157,7 @@ export function happyPaths(stage: Stage): void {
 
   test(
     'tokens are renewed across their expiry, without a break or a new socket',
-    { tag: '@full' },
+    { tag: '@verify' },
     async ({ page }) => {
       let sockets = 0;
       page.on('websocket', () => (sockets += 1));
@@ -195,34 +199,38 @@ export function happyPaths(stage: Stage): void {
     await expect(streamLink(embedded.frame)).toBeVisible();
   });
 
-  test('the element takes early properties and attributes, and survives a move', async ({ page }) => {
-    await page.goto(rig.host.origin(variant));
-    await page.exposeFunction('issue', () => issue());
-    const events = await page.evaluateHandle(
-      async ({ src, sdk }) => {
-        const seen: string[] = [];
-        const element = document.createElement('conclave-console');
-        for (const [name, value] of Object.entries({ src, theme: 'dark', route: '/streams', 'auto-height': 'false' }))
-          element.setAttribute(name, value);
-        element.getToken = Reflect.get(window, 'issue') as ConclaveConsoleElement['getToken'];
-        document.body.addEventListener('conclave-navigated', ({ detail }) => seen.push(detail.route));
-        document.querySelector('main')!.append(element);
-        await import(sdk);
-        return seen;
-      },
-      { src: rig.service.url, sdk: '/conclave-embed.js' },
-    );
-    const [element, frame] = [page.locator('conclave-console'), page.frameLocator('iframe')];
-    await expect(page.locator('iframe')).toHaveAttribute('part', 'frame');
-    await expect(page.locator('iframe')).toHaveAttribute('sandbox', /allow-scripts allow-same-origin/);
-    await expect(page.locator('iframe')).toHaveCSS('height', '600px');
-    await streamLink(frame).click();
-    await element.evaluate((self) => self.setAttribute('theme', 'light'));
-    await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW']);
-    await element.evaluate((self) => document.body.append(self));
-    await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW', '/streams/ORDERS/NEW']);
-    await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light');
-  });
+  test(
+    'the element takes early properties and attributes, and survives a move',
+    { tag: '@verify' },
+    async ({ page }) => {
+      await page.goto(rig.host.origin(variant));
+      await page.exposeFunction('issue', () => issue());
+      const events = await page.evaluateHandle(
+        async ({ src, sdk }) => {
+          const seen: string[] = [];
+          const element = document.createElement('conclave-console');
+          for (const [name, value] of Object.entries({ src, theme: 'dark', route: '/streams', 'auto-height': 'false' }))
+            element.setAttribute(name, value);
+          element.getToken = Reflect.get(window, 'issue') as ConclaveConsoleElement['getToken'];
+          document.body.addEventListener('conclave-navigated', ({ detail }) => seen.push(detail.route));
+          document.querySelector('main')!.append(element);
+          await import(sdk);
+          return seen;
+        },
+        { src: rig.service.url, sdk: '/conclave-embed.js' },
+      );
+      const [element, frame] = [page.locator('conclave-console'), page.frameLocator('iframe')];
+      await expect(page.locator('iframe')).toHaveAttribute('part', 'frame');
+      await expect(page.locator('iframe')).toHaveAttribute('sandbox', /allow-scripts allow-same-origin/);
+      await expect(page.locator('iframe')).toHaveCSS('height', '600px');
+      await streamLink(frame).click();
+      await element.evaluate((self) => self.setAttribute('theme', 'light'));
+      await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW']);
+      await element.evaluate((self) => document.body.append(self));
+      await expect.poll(() => events.jsonValue()).toEqual(['/streams', '/streams/ORDERS/NEW', '/streams/ORDERS/NEW']);
+      await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light');
+    },
+  );
 
   test('two frames on one page are two tenants', slow, async ({ page }) => {
     const orders = await open(page, { height: 400 });

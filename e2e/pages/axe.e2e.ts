@@ -7,7 +7,7 @@ import { pageOnly } from '../support/mode';
 import type { ScriptedWorld } from '../support/scripted';
 import { expect, test, type Start } from './test';
 
-/** Each page state once: its path, and a selector that shows it has rendered. Grouped into tests that run in parallel. */
+/** Each page state once: its path, and a selector that shows it has rendered. */
 const screens = {
   'the cluster pages': [
     ['overview', '[data-testid="overview-sentence"]'],
@@ -15,6 +15,7 @@ const screens = {
     ['meta?servers=n1,n4', '[data-testid="consequence-bar"]'],
     ['servers', '[data-testid="server-row"]'],
     ['servers/n1', '[data-testid="server-title"]'],
+    ['streaming', 'role=heading[name="NATS Streaming"]'],
     ['activity', 'text=Audit log'],
     ['what-if?servers=n1,n4', '[data-testid="what-if-streams"]'],
     ['what-if?servers=n1,n4&show=consumers', '[data-testid="what-if-consumer"]'],
@@ -88,9 +89,9 @@ async function openWithSilentServer(page: Page, start: Start) {
   await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
 }
 
-for (const [what, paths] of Object.entries({ ...screens, ...wizards })) {
-  const tag = what === 'the cluster pages' ? [] : '@full';
-  test(`axe finds no violations on ${what}, in the light theme`, { tag }, async ({ page, start }) => {
+for (const [what, groups] of Object.entries({ 'the pages': screens, 'the wizards': wizards })) {
+  const paths = Object.values<Screens[string]>(groups).flat();
+  test(`axe finds no violations on ${what}, in the light theme`, async ({ page, start }) => {
     await open(page, start);
     await visit(page, paths, (path) => expectCleanIn('light', page, path));
   });
@@ -101,17 +102,18 @@ for (const [what, paths] of Object.entries({ ...screens, ...wizards })) {
   });
 }
 
-test('axe finds no violations on the main pages while a server is not responding, in the dark theme', async ({
-  page,
-  start,
-}) => {
-  const main = Object.values<Screens[string]>(screens)
-    .flat()
-    .filter(([path]) => mainPaths.includes(path));
-  expect(main).toHaveLength(mainPaths.length);
-  await openWithSilentServer(page, start);
-  await visit(page, main, (path) => expectCleanIn('dark', page, path));
-});
+test(
+  'axe finds no violations on the main pages while a server is not responding, in the dark theme',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const main = Object.values<Screens[string]>(screens)
+      .flat()
+      .filter(([path]) => mainPaths.includes(path));
+    expect(main).toHaveLength(mainPaths.length);
+    await openWithSilentServer(page, start);
+    await visit(page, main, (path) => expectCleanIn('dark', page, path));
+  },
+);
 
 for (const [what, paths] of Object.entries(screens))
   test(

@@ -1,8 +1,8 @@
 import { addStream, nodeOf } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openDemo, openHealthy } from '../support/console';
 import { exportJson } from '../support/export';
-import { demoCluster } from './demo';
 import { expect, test } from './test';
 
 function withBuckets() {

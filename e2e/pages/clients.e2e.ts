@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
 import { pageOnly } from '../support/mode';
-import { demoCluster } from './demo';
 import { expect, test } from './test';
 
 /** Milliseconds. Clients and accounts are polled every five seconds. */
@@ -50,42 +50,44 @@ test('clients are grouped by application, slow ones first, and can be searched b
   await expect(page).toHaveURL(/subject=orders\.new/);
 });
 
-test('a read-only document lists clients without actions, and names a server that is missing', async ({
-  page,
-  start,
-}) => {
-  const cluster = withClients();
-  await openDemo(page, await start(cluster), 'admin', 'embed.html');
-  await goTo(page, 'clients?view=connections');
-  await expect(names(page)).toHaveCount(3);
-  await expect(page.getByRole('button', { name: 'Kick…' })).toHaveCount(0);
-  nodeOf(cluster, 'n5').up = false;
-  await expect(page.getByRole('main')).toContainText('n5 did not respond', nextPoll);
-  await expect(names(page)).toHaveCount(2);
-});
+test(
+  'a read-only document lists clients without actions, and names a server that is missing',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const cluster = withClients();
+    await openDemo(page, await start(cluster), 'admin', 'embed.html');
+    await goTo(page, 'clients?view=connections');
+    await expect(names(page)).toHaveCount(3);
+    await expect(page.getByRole('button', { name: 'Kick…' })).toHaveCount(0);
+    nodeOf(cluster, 'n5').up = false;
+    await expect(page.getByRole('main')).toContainText('n5 did not respond', nextPoll);
+    await expect(names(page)).toHaveCount(2);
+  },
+);
 
-test('an account at its limit comes first, and account access is a tab with its old shortcut', async ({
-  page,
-  start,
-}) => {
-  await openHealthy(page, await start(withClients()), 'accounts');
-  const first = page.getByTestId('account-row').first();
-  await expect(first).toContainText(/^ORDERS.*(\d+) of \1/, nextPoll);
-  await expect(first).toHaveAttribute('data-state', 'crit');
-  await expectCleanInBothThemes(page);
-  await first.click();
-  await expect(page.getByRole('region', { name: 'Connections and traffic' })).toContainText('limit unknown');
-  await expect(names(page)).toHaveText(['zebra <b>slow</b>']);
-  await expectCleanInBothThemes(page);
+test(
+  'an account at its limit comes first, and account access is a tab with its old shortcut',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    await openHealthy(page, await start(withClients()), 'accounts');
+    const first = page.getByTestId('account-row').first();
+    await expect(first).toContainText(/^ORDERS.*(\d+) of \1/, nextPoll);
+    await expect(first).toHaveAttribute('data-state', 'crit');
+    await expectCleanInBothThemes(page);
+    await first.click();
+    await expect(page.getByRole('region', { name: 'Connections and traffic' })).toContainText('limit unknown');
+    await expect(names(page)).toHaveText(['zebra <b>slow</b>']);
+    await expectCleanInBothThemes(page);
 
-  await pressChord(page, 'c');
-  await expect(tab(page, 'Account access')).toHaveAttribute('aria-current', 'page');
-  await expect(page.getByTestId('access-row')).toHaveCount(2);
-});
+    await pressChord(page, 'c');
+    await expect(tab(page, 'Account access')).toHaveAttribute('aria-current', 'page');
+    await expect(page.getByTestId('access-row')).toHaveCount(2);
+  },
+);
 
 test(
   'without the background worker, account access says that it is unknown instead of loading',
-  pageOnly('the background worker', '@full'),
+  pageOnly('the background worker', '@verify'),
   async ({ page, start }) => {
     await openHealthy(page, await start(), 'access');
     await expect(page.getByTestId('access-row')).toHaveCount(2);

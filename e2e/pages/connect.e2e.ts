@@ -1,8 +1,8 @@
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { pageOnly } from '../support/mode';
 import { createOperatorMode } from '../support/operator';
 import { scriptedLogin } from '../support/scripted';
 import { expectKept, expectTold, logIn, logInWithCreds, problem } from './connect-screen';
-import { demoCluster } from './demo';
 import { expect, test } from './test';
 
 const { user, password } = scriptedLogin;

@@ -12,7 +12,7 @@ test.beforeEach(async ({ page, start }) => {
 
 test(
   'a hung background worker is detected and replaced, and nothing stays green meanwhile',
-  pageOnly('the background worker', '@full'),
+  pageOnly('the background worker', '@verify'),
   async ({ page }) => {
     await expectNoticedAndBack(page, () => {
       // Finite, but longer than the page waits before it starts a new worker.
@@ -24,7 +24,7 @@ test(
 
 test(
   'a crashed background worker is detected and replaced, and nothing stays green meanwhile',
-  pageOnly('the background worker', '@full'),
+  pageOnly('the background worker', '@verify'),
   async ({ page }) => {
     await expectNoticedAndBack(page, () => {
       self.close();
@@ -34,7 +34,7 @@ test(
 
 test(
   'a wizard stays mounted when the background worker restarts',
-  pageOnly('the background worker', '@full'),
+  pageOnly('the background worker', '@verify'),
   async ({ page }) => {
     await goTo(page, 'create/stream?account=ORDERS&step=essentials');
     const step = await page.getByTestId('wizard-step').elementHandle();

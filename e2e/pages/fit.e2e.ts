@@ -6,7 +6,10 @@ import { expect, test } from './test';
 const cutOff = (elements: Locator) =>
   elements.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
 
-test('the consumers and placement tables fit a laptop screen', async ({ page, start }) => {
+test('the consumers and placement tables fit a laptop screen, and the placement toolbar a phone', async ({
+  page,
+  start,
+}) => {
   await page.setViewportSize({ width: 1_280, height: 1_400 });
   await openHealthy(page, await start());
   for (const [path, header] of [
@@ -19,10 +22,8 @@ test('the consumers and placement tables fit a laptop screen', async ({ page, st
     expect(await cutOff(table.getByRole('row'))).toEqual([]);
     expect(await cutOff(table.getByRole('columnheader').locator('span'))).toEqual([]);
   }
-});
 
-test('the placement toolbar does not widen the page on a phone', async ({ page, start }) => {
-  await openHealthy(page, await start(), 'placement');
+  await goTo(page, 'placement');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.getByTestId('placement-matrix')).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);

@@ -19,7 +19,7 @@ function storedKeys(page: Page, added: readonly string[] = []): Promise<IDBValid
 
 test(
   'above 1,000 encryption keys, the oldest are evicted to make room for a new tab’s key',
-  pageOnly('the browser’s database'),
+  pageOnly('the browser’s database', '@verify'),
   async ({ page, context, start }) => {
     const world = await start();
     await openDemo(page, world);

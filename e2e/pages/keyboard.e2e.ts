@@ -54,7 +54,7 @@ test('a list is entered, filtered, sorted and saved as a view with the keyboard 
   await expect(page).toHaveURL(view);
 });
 
-test('the palette finds servers, consumers, accounts and actions', async ({ page, start }) => {
+test('the palette finds servers, consumers, accounts and actions', { tag: '@verify' }, async ({ page, start }) => {
   await openHealthy(page, await start());
   await jump(page, 'n4', /^n4server/);
   await expect(page).toHaveURL(/servers\/n4/);
@@ -66,7 +66,7 @@ test('the palette finds servers, consumers, accounts and actions', async ({ page
   await expect(page.getByRole('dialog', { name: /Purge/ })).toContainText('ORDERS');
 });
 
-test('a text-only page can be focused and scrolled with the keyboard', async ({ page, start }) => {
+test('a text-only page can be focused and scrolled with the keyboard', { tag: '@verify' }, async ({ page, start }) => {
   await page.setViewportSize({ width: 1440, height: 320 });
   const world = await start();
   await openHealthy(page, world);

@@ -50,33 +50,41 @@ test.describe('in a Chinese browser', () => {
     }
   });
 
-  test('the console starts in English when the Chinese messages cannot be loaded', async ({ page, start }) => {
-    await page.route('**/assets/chinese-*.js', (route) => route.fulfill({ status: 404 }));
-    await page.goto(await demoAddress(await start()));
-    const language = page.getByRole('combobox', { name: 'Language' });
-    await expect(language).toHaveValue('en');
-    await language.selectOption('zh-CN');
-    await expect(page.getByRole('alert')).toHaveText(catalogues.get('en')!.get('shell:languageFailed')!);
-    await expect(language).toHaveValue('en');
-  });
+  test(
+    'the console starts in English when the Chinese messages cannot be loaded',
+    { tag: '@verify' },
+    async ({ page, start }) => {
+      await page.route('**/assets/chinese-*.js', (route) => route.fulfill({ status: 404 }));
+      await page.goto(await demoAddress(await start()));
+      const language = page.getByRole('combobox', { name: 'Language' });
+      await expect(language).toHaveValue('en');
+      await language.selectOption('zh-CN');
+      await expect(page.getByRole('alert')).toHaveText(catalogues.get('en')!.get('shell:languageFailed')!);
+      await expect(language).toHaveValue('en');
+    },
+  );
 });
 
-test('the language changes without ending the session, and the choice is remembered', async ({ page, start }) => {
-  const loaded: string[] = [];
-  page.on('request', (request) => loaded.push(request.url()));
-  await openHealthy(page, await start());
-  const headline = page.getByTestId('overview-sentence');
-  await expect(headline).toHaveText('Healthy');
-  expect(await untranslated(page)).toContain('Overview');
-  expect(loaded.filter((url) => url.includes('/chinese-'))).toEqual([]);
-  const [worker] = page.workers();
+test(
+  'the language changes without ending the session, and the choice is remembered',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const loaded: string[] = [];
+    page.on('request', (request) => loaded.push(request.url()));
+    await openHealthy(page, await start());
+    const headline = page.getByTestId('overview-sentence');
+    await expect(headline).toHaveText('Healthy');
+    expect(await untranslated(page)).toContain('Overview');
+    expect(loaded.filter((url) => url.includes('/chinese-'))).toEqual([]);
+    const [worker] = page.workers();
 
-  await page.getByRole('combobox', { name: 'Language' }).selectOption('zh-CN');
-  await expect(headline).toHaveText('健康');
-  await expect.poll(() => untranslated(page)).toEqual([]);
-  expect(page.workers()[0]).toBe(worker);
+    await page.getByRole('combobox', { name: 'Language' }).selectOption('zh-CN');
+    await expect(headline).toHaveText('健康');
+    await expect.poll(() => untranslated(page)).toEqual([]);
+    expect(page.workers()[0]).toBe(worker);
 
-  await page.reload();
-  await page.getByRole('combobox', { name: '语言' }).selectOption('en');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-});
+    await page.reload();
+    await page.getByRole('combobox', { name: '语言' }).selectOption('en');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  },
+);

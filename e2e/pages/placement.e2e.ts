@@ -1,68 +1,69 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
-import { demoCluster } from './demo';
 import { expect, test } from './test';
 
 // Tall enough for all demo rows: only visible rows have labels.
 test.use({ viewport: { width: 1440, height: 1_400 } });
 
-test('cells can be reached, explained and linked with the keyboard alone, including empty ones', async ({
-  page,
-  start,
-}) => {
-  const world = await start();
-  await openHealthy(page, world);
-  await pressChord(page, 'p');
-  await expect(page).toHaveURL(/#\/c\/C1\/placement/);
-  const grid = page.getByTestId('placement-matrix');
-  await expect(grid).toBeVisible();
-  await page.keyboard.press('j');
-  await expect(grid).toBeFocused();
-  await page.keyboard.press('ArrowDown');
-  const said = page.getByTestId('placement-explanation');
-  await expect(said).toHaveAttribute('data-server', 'n1');
-  const seen = new Set<string>();
-  for (let column = 0; column < 5; column += 1) {
-    await expect(said).toHaveAttribute('data-server', `n${column + 1}`);
-    await expect(said).toHaveAttribute('data-state', /^(leader|follower|empty)$/);
-    const state = (await said.getAttribute('data-state'))!;
-    seen.add(state);
-    await expect(said).toContainText(
-      state === 'empty'
-        ? /is eligible for a replica|No replica on n\d/
-        : /Matches the stream’s placement|has no placement constraints/,
-    );
-    await expect(said).toContainText('The meta leader may choose differently');
-    await page.keyboard.press('ArrowRight');
-  }
-  expect([...seen]).toEqual(expect.arrayContaining(['leader', 'empty']));
-  await expect(page).toHaveURL(/at=n5/);
+test(
+  'cells can be reached, explained and linked with the keyboard alone, including empty ones',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const world = await start();
+    await openHealthy(page, world);
+    await pressChord(page, 'p');
+    await expect(page).toHaveURL(/#\/c\/C1\/placement/);
+    const grid = page.getByTestId('placement-matrix');
+    await expect(grid).toBeVisible();
+    await page.keyboard.press('j');
+    await expect(grid).toBeFocused();
+    await page.keyboard.press('ArrowDown');
+    const said = page.getByTestId('placement-explanation');
+    await expect(said).toHaveAttribute('data-server', 'n1');
+    const seen = new Set<string>();
+    for (let column = 0; column < 5; column += 1) {
+      await expect(said).toHaveAttribute('data-server', `n${column + 1}`);
+      await expect(said).toHaveAttribute('data-state', /^(leader|follower|empty)$/);
+      const state = (await said.getAttribute('data-state'))!;
+      seen.add(state);
+      await expect(said).toContainText(
+        state === 'empty'
+          ? /is eligible for a replica|No replica on n\d/
+          : /Matches the stream’s placement|has no placement constraints/,
+      );
+      await expect(said).toContainText('The meta leader may choose differently');
+      await page.keyboard.press('ArrowRight');
+    }
+    expect([...seen]).toEqual(expect.arrayContaining(['leader', 'empty']));
+    await expect(page).toHaveURL(/at=n5/);
 
-  await page.keyboard.press('s');
-  await expect(page).toHaveURL(/servers=n5/);
-  await expect(page.getByTestId('consequence-bar')).toHaveAttribute('data-servers', 'n5');
-  const zone = page.locator('[data-testid="zone-pick"][data-zone="az:a"]');
-  await zone.click();
-  await expect(page).toHaveURL(/servers=n1%2Cn4%2Cn5/);
-  await expect(page.getByTestId('consequence-bar')).toContainText('the meta group would lose quorum');
-  await zone.click();
-  await expect(page).toHaveURL(/servers=n5/);
-  const address = page.url();
-  await page.goto('about:blank');
-  await openDemo(page, world);
-  await page.evaluate((hash) => {
-    location.hash = hash;
-  }, new URL(address).hash);
-  await expect(said).toHaveAttribute('data-server', 'n5');
-  await page.getByTestId('consequence-bar').getByRole('link', { name: 'Open failure impact' }).click();
-  await expect(page.getByTestId('what-if')).toHaveAttribute('data-servers', 'n5');
-  const affected = page.getByTestId('what-if-streams').getByTestId('stream-row').first();
-  await expect(affected).toBeVisible();
-  await page.keyboard.press('j');
-  await expect(affected).toBeFocused();
-});
+    await page.keyboard.press('s');
+    await expect(page).toHaveURL(/servers=n5/);
+    await expect(page.getByTestId('consequence-bar')).toHaveAttribute('data-servers', 'n5');
+    const zone = page.locator('[data-testid="zone-pick"][data-zone="az:a"]');
+    await zone.click();
+    await expect(page).toHaveURL(/servers=n1%2Cn4%2Cn5/);
+    await expect(page.getByTestId('consequence-bar')).toContainText('the meta group would lose quorum');
+    await zone.click();
+    await expect(page).toHaveURL(/servers=n5/);
+    const address = page.url();
+    await page.goto('about:blank');
+    await openDemo(page, world);
+    await page.evaluate((hash) => {
+      location.hash = hash;
+    }, new URL(address).hash);
+    await expect(said).toHaveAttribute('data-server', 'n5');
+    await page.getByTestId('consequence-bar').getByRole('link', { name: 'Open failure impact' }).click();
+    await expect(page.getByTestId('what-if')).toHaveAttribute('data-servers', 'n5');
+    const affected = page.getByTestId('what-if-streams').getByTestId('stream-row').first();
+    await expect(affected).toBeVisible();
+    await page.keyboard.press('j');
+    await expect(affected).toBeFocused();
+  },
+);
 
 test('PNG and CSV exports contain all rows, and names cannot become formulas', async ({ page, start }) => {
   const cluster = generateCluster({ servers: 9, streams: 2_000, accounts: 20, r3Share: 1 });
@@ -98,7 +99,7 @@ test('PNG and CSV exports contain all rows, and names cannot become formulas', a
   expect(colours).toBeGreaterThan(2);
 });
 
-test('a stream can be expanded to show its consumers’ replicas', async ({ page, start }) => {
+test('a stream can be expanded to show its consumers’ replicas', { tag: '@verify' }, async ({ page, start }) => {
   await openHealthy(page, await start(), 'placement');
   await page.getByTestId('placement-matrix').focus();
   await page.keyboard.press('/');
@@ -112,20 +113,24 @@ test('a stream can be expanded to show its consumers’ replicas', async ({ page
   await expect(leader.first()).toBeAttached({ timeout: 15_000 });
 });
 
-test('a cell shows its replica’s lag as it shrinks, until it is in sync', async ({ page, start }) => {
-  const cluster = demoCluster();
-  const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);
-  behind.set('n3', 50);
-  await openDemo(page, await start(cluster));
-  await goTo(page, 'placement');
-  const cell = page.locator('[data-testid="placement-cell"][data-stream="SLOW"][data-server="n3"]');
-  await expect(cell).toHaveAttribute('data-messages-behind', '50');
-  await expect(cell).toHaveAttribute('data-state', 'behind');
-  behind.set('n3', 20);
-  await expect(cell).toHaveAttribute('data-messages-behind', '20');
-  behind.clear();
-  await expect(cell).toHaveAttribute('data-state', 'follower');
-});
+test(
+  'a cell shows its replica’s lag as it shrinks, until it is in sync',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const cluster = demoCluster();
+    const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);
+    behind.set('n3', 50);
+    await openDemo(page, await start(cluster));
+    await goTo(page, 'placement');
+    const cell = page.locator('[data-testid="placement-cell"][data-stream="SLOW"][data-server="n3"]');
+    await expect(cell).toHaveAttribute('data-messages-behind', '50');
+    await expect(cell).toHaveAttribute('data-state', 'behind');
+    behind.set('n3', 20);
+    await expect(cell).toHaveAttribute('data-messages-behind', '20');
+    behind.clear();
+    await expect(cell).toHaveAttribute('data-state', 'follower');
+  },
+);
 
 async function download(page: Page, name: string): Promise<string> {
   const [file] = await Promise.all([

@@ -40,34 +40,35 @@ test('the menu works by keyboard, and an address opens the same plan', async ({ 
   await expect(page).toHaveURL(/ORDERS\/replicas\?log=table$/);
 });
 
-test('the header stays in place on every tab and in every state, and a blocked plan promises nothing', async ({
-  page,
-  start,
-}) => {
-  const world = await start();
-  await openHealthy(page, world, orders);
-  const tabs = page.getByRole('navigation', { name: 'Stream', exact: true });
-  const places = async () => [await actionsButton(page).boundingBox(), (await tabs.boundingBox())?.y];
-  const before = await places();
-  for (const name of ['Consumers', 'Messages', 'Subjects', 'Configuration', 'Replicas']) {
-    await openStreamTab(page, name);
-    await expect(tabs.locator('[aria-current]')).toContainText(name);
-    await expect.poll(places).toEqual(before);
-  }
-  const header = page.getByRole('main').locator('header').first();
-  const headerBefore = await header.boundingBox();
-  const lost = await page
-    .locator('[data-testid="copy-row"]:not([data-server="n1"])')
-    .evaluateAll((rows) => rows.slice(0, 2).map((row) => row.getAttribute('data-server') ?? ''));
-  for (const name of lost) nodeOf(world.server.cluster, name).up = false;
-  for (const name of lost) await expect(copyRow(page, name)).toHaveAttribute('data-presence', 'silent');
-  // The incident's banner comes below it.
-  expect(await header.boundingBox()).toEqual(headerBefore);
-  expect(await actionsButton(page).boundingBox()).toEqual(before[0]);
+test(
+  'the header stays in place on every tab and in every state, and a blocked plan promises nothing',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const world = await start();
+    await openHealthy(page, world, orders);
+    const tabs = page.getByRole('navigation', { name: 'Stream', exact: true });
+    const places = async () => [await actionsButton(page).boundingBox(), (await tabs.boundingBox())?.y];
+    const before = await places();
+    for (const name of ['Consumers', 'Messages', 'Subjects', 'Configuration', 'Replicas']) {
+      await openStreamTab(page, name);
+      await expect(tabs.locator('[aria-current]')).toContainText(name);
+      await expect.poll(places).toEqual(before);
+    }
+    const header = page.getByRole('main').locator('header').first();
+    const headerBefore = await header.boundingBox();
+    const lost = await page
+      .locator('[data-testid="copy-row"]:not([data-server="n1"])')
+      .evaluateAll((rows) => rows.slice(0, 2).map((row) => row.getAttribute('data-server') ?? ''));
+    for (const name of lost) nodeOf(world.server.cluster, name).up = false;
+    for (const name of lost) await expect(copyRow(page, name)).toHaveAttribute('data-presence', 'silent');
+    // The incident's banner comes below it.
+    expect(await header.boundingBox()).toEqual(headerBefore);
+    expect(await actionsButton(page).boundingBox()).toEqual(before[0]);
 
-  await goTo(page, `${orders}?action=remove-peer`);
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText(`Bring ${lost.join(' and ')} back.`);
-  await expect(dialog.getByLabel('Confirmation')).toHaveCount(0);
-  await expect(dialog).not.toContainText('$JS.API');
-});
+    await goTo(page, `${orders}?action=remove-peer`);
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText(`Bring ${lost.join(' and ')} back.`);
+    await expect(dialog.getByLabel('Confirmation')).toHaveCount(0);
+    await expect(dialog).not.toContainText('$JS.API');
+  },
+);

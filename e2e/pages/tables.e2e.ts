@@ -9,71 +9,76 @@ const header = (page: Page, name: string) => page.getByRole('columnheader', { na
 const checkbox = (page: Page, name: string) => page.getByRole('checkbox', { name, exact: true });
 const columnsButton = (page: Page) => page.getByRole('button', { name: 'Columns' });
 
-test('columns are chosen with the keyboard, kept for the next visit, and reset', async ({ page, context, start }) => {
-  const world = await start();
-  await openHealthy(page, world, 'servers');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
-  await expect(header(page, 'Version')).toBeVisible();
-  await columnsButton(page).press('Enter');
-  await expect(checkbox(page, 'Server')).toBeDisabled();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Space');
-  await expect(header(page, 'Cluster')).toBeVisible();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Space');
-  await expect(header(page, 'Version')).toHaveCount(0);
-  await expectCleanInBothThemes(page);
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(columnsButton(page)).toBeFocused();
-  await page.close();
+test(
+  'columns are chosen with the keyboard, kept for the next visit, and reset',
+  { tag: '@verify' },
+  async ({ page, context, start }) => {
+    const world = await start();
+    await openHealthy(page, world, 'servers');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
+    await expect(header(page, 'Version')).toBeVisible();
+    await columnsButton(page).press('Enter');
+    await expect(checkbox(page, 'Server')).toBeDisabled();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Space');
+    await expect(header(page, 'Cluster')).toBeVisible();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Space');
+    await expect(header(page, 'Version')).toHaveCount(0);
+    await expectCleanInBothThemes(page);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(columnsButton(page)).toBeFocused();
+    await page.close();
 
-  const next = await context.newPage();
-  await openHealthy(next, world, 'servers');
-  await expect(header(next, 'Cluster')).toBeVisible();
-  await expect(header(next, 'Version')).toHaveCount(0);
-  await columnsButton(next).click();
-  await next.getByRole('button', { name: 'Reset to default' }).click();
-  await expect(header(next, 'Version')).toBeVisible();
-  await expect(header(next, 'Cluster')).toHaveCount(0);
-});
+    const next = await context.newPage();
+    await openHealthy(next, world, 'servers');
+    await expect(header(next, 'Cluster')).toBeVisible();
+    await expect(header(next, 'Version')).toHaveCount(0);
+    await columnsButton(next).click();
+    await next.getByRole('button', { name: 'Reset to default' }).click();
+    await expect(header(next, 'Version')).toBeVisible();
+    await expect(header(next, 'Cluster')).toHaveCount(0);
+  },
+);
 
-test('on a phone with full storage, chosen columns scroll inside the table', async ({ page, start }) => {
-  await openHealthy(page, await start(), 'servers');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.evaluate(() => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException('full', 'QuotaExceededError');
-    };
-  });
-  await expect(header(page, 'Uptime')).toHaveCount(0);
-  await columnsButton(page).click();
-  await expect(page.getByRole('dialog', { name: 'Columns' })).toBeInViewport({ ratio: 1 });
-  for (const name of ['Subscriptions', 'Slow consumers', 'Uptime']) await checkbox(page, name).check();
-  await page.keyboard.press('Escape');
-  await expect(header(page, 'Uptime')).not.toBeInViewport();
-  await header(page, 'Uptime').scrollIntoViewIfNeeded();
-  await expect(serverRow(page, 'n1').locator('[data-column="uptime"]')).toBeInViewport();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-});
+test(
+  'on a phone with full storage, chosen columns scroll inside the table',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    await openHealthy(page, await start(), 'servers');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.evaluate(() => {
+      Storage.prototype.setItem = () => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+    });
+    await expect(header(page, 'Uptime')).toHaveCount(0);
+    await columnsButton(page).click();
+    await expect(page.getByRole('dialog', { name: 'Columns' })).toBeInViewport({ ratio: 1 });
+    for (const name of ['Subscriptions', 'Slow consumers', 'Uptime']) await checkbox(page, name).check();
+    await page.keyboard.press('Escape');
+    await expect(header(page, 'Uptime')).not.toBeInViewport();
+    await header(page, 'Uptime').scrollIntoViewIfNeeded();
+    await expect(serverRow(page, 'n1').locator('[data-column="uptime"]')).toBeInViewport();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  },
+);
 
 test('an export has all filtered rows in their order, not only those on screen', async ({ page, start }) => {
   const cluster = generateCluster({ servers: 5, streams: 600, accounts: ['APP', 'SHOP'], imports: ['APP', 'SHOP'] });
   await openHealthy(page, await start(cluster), 'streams?filter=SHOP&sort=-stream');
   await expect(page.getByRole('grid', { name: 'Streams' })).toContainText('SHOP');
   const names = [...cluster.streams.values()].filter(({ account }) => account === 'SHOP').map(({ name }) => name);
-  // An export made just after a missed poll is marked as stale.
-  await expect(async () => {
-    const { rows, partial, stale } = await exportJson(page);
-    expect(rows.map((row) => row['stream'])).toEqual(
-      names.toSorted(new Intl.Collator('en', { numeric: true }).compare).reverse(),
-    );
-    expect({ partial, stale }).toEqual({ partial: false, stale: false });
-    const { name, text } = await exportFile(page, 'CSV');
-    expect(name).toMatch(/^streams-C1-\d{8}T\d{6}Z\.csv$/u);
-    expect(text.trimEnd().split('\r\n')).toHaveLength(names.length + 1);
-  }).toPass({ timeout: 30_000 });
+  const { rows, partial, stale } = await exportJson(page);
+  expect(rows.map((row) => row['stream'])).toEqual(
+    names.toSorted(new Intl.Collator('en', { numeric: true }).compare).reverse(),
+  );
+  expect({ partial, stale }).toEqual({ partial: false, stale: false });
+  const { name, text } = await exportFile(page, 'CSV');
+  expect(name).toMatch(/^streams-C1-\d{8}T\d{6}Z\.csv$/u);
+  expect(text.trimEnd().split('\r\n')).toHaveLength(names.length + 1);
 });
 
 test('totals and exports say when a server is missing, and when the connection is', async ({ page, start }) => {
@@ -83,11 +88,9 @@ test('totals and exports say when a server is missing, and when the connection i
   server.shutDown('n3');
   await expect(page.getByTestId('totals-row')).toContainText('Total (4 of 5 servers)');
   await expect(page.getByTestId('partial')).toBeVisible();
-  await expect(async () => {
-    const partial = await exportJson(page);
-    expect(partial).toMatchObject({ partial: true, stale: false });
-    expect(partial.rows[2]).toMatchObject({ server: 'n3', state: 'not_responding', connections: null });
-  }).toPass({ timeout: 30_000 });
+  const partial = await exportJson(page);
+  expect(partial).toMatchObject({ partial: true, stale: false });
+  expect(partial.rows[2]).toMatchObject({ server: 'n3', state: 'not_responding', connections: null });
 
   server.freeze(0);
   server.drop(0);

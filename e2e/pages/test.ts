@@ -1,7 +1,7 @@
 import type { ScriptedCluster } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { startScriptedWorld, type ScriptedWorld, type ScriptedWorldOptions } from '../support/scripted';
 import { test as base } from '../support/test';
-import { demoCluster } from './demo';
 
 export { expect } from '../support/test';
 

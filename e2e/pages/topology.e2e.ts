@@ -18,73 +18,79 @@ const rows = (page: Page, where: string): Locator => page.locator(`[data-testid=
 const allUp = (page: Page, count: number) =>
   expect(links(page, '[data-link-state="both"]')).toHaveCount(count, { timeout: settleTimeout });
 
-test('servers selected in the graph, individually or by zone, carry over to the URL and to Failure impact', async ({
-  page,
-  start,
-}) => {
-  await openHealthy(page, await start(), 'topology');
-  await allUp(page, 10);
-  await node(page, 'n1').click();
-  await expect(node(page, 'n1')).toHaveAttribute('aria-checked', 'true');
-  await node(page, 'n4').press('Enter');
-  await expect(page).toHaveURL(/servers=n1%2Cn4/);
-  await expect(page.locator('[data-testid="zone-pick"][data-zone="az:a"]')).toHaveAttribute('aria-pressed', 'true');
-  await expect(rows(page, '')).toHaveCount(7);
-  await page.locator('[data-testid="zone-pick"][data-zone="az:b"]').click();
-  await expect(page.getByTestId('topology-chosen')).toHaveText('n1n2n4n5');
-  await page.reload();
-  // The tab signs in again automatically.
-  await allUp(page, 10);
-  await expect(node(page, 'n5')).toHaveAttribute('aria-checked', 'true');
-  const bar = page.getByTestId('consequence-bar');
-  await expect(bar).toHaveAttribute('data-servers', 'n1,n2,n4,n5');
-  await expect(bar).toContainText('the meta group would lose quorum');
-  await bar.getByRole('link', { name: 'Open failure impact' }).click();
-  await expect(page).toHaveURL(/what-if\?servers=n1%2Cn2%2Cn4%2Cn5/);
-});
+test(
+  'servers selected in the graph, individually or by zone, carry over to the URL and to Failure impact',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    await openHealthy(page, await start(), 'topology');
+    await allUp(page, 10);
+    await node(page, 'n1').click();
+    await expect(node(page, 'n1')).toHaveAttribute('aria-checked', 'true');
+    await node(page, 'n4').press('Enter');
+    await expect(page).toHaveURL(/servers=n1%2Cn4/);
+    await expect(page.locator('[data-testid="zone-pick"][data-zone="az:a"]')).toHaveAttribute('aria-pressed', 'true');
+    await expect(rows(page, '')).toHaveCount(7);
+    await page.locator('[data-testid="zone-pick"][data-zone="az:b"]').click();
+    await expect(page.getByTestId('topology-chosen')).toHaveText('n1n2n4n5');
+    await page.reload();
+    // The tab signs in again automatically.
+    await allUp(page, 10);
+    await expect(node(page, 'n5')).toHaveAttribute('aria-checked', 'true');
+    const bar = page.getByTestId('consequence-bar');
+    await expect(bar).toHaveAttribute('data-servers', 'n1,n2,n4,n5');
+    await expect(bar).toContainText('the meta group would lose quorum');
+    await bar.getByRole('link', { name: 'Open failure impact' }).click();
+    await expect(page).toHaveURL(/what-if\?servers=n1%2Cn2%2Cn4%2Cn5/);
+  },
+);
 
-test('keyboard: the servers are one tab stop, arrow keys move between them, and each link has a table row', async ({
-  page,
-  start,
-}) => {
-  await openHealthy(page, await start(), 'topology');
-  await allUp(page, 10);
-  await node(page, 'n1').focus();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowLeft');
-  await expect(node(page, 'n2')).toBeFocused();
-  await page.keyboard.press('Space');
-  await expect(node(page, 'n2')).toHaveAttribute('aria-checked', 'true');
-  await expect(page.locator('[data-testid="topology-server"][tabindex="0"]')).toHaveCount(1);
-  await rows(page, '[data-from="n2"][data-to="n5"]').focus();
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/link=route%2Cn2%2Cn5/);
-  await expect(page.getByTestId('link-details')).toBeVisible();
-});
+test(
+  'keyboard: the servers are one tab stop, arrow keys move between them, and each link has a table row',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    await openHealthy(page, await start(), 'topology');
+    await allUp(page, 10);
+    await node(page, 'n1').focus();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowLeft');
+    await expect(node(page, 'n2')).toBeFocused();
+    await page.keyboard.press('Space');
+    await expect(node(page, 'n2')).toHaveAttribute('aria-checked', 'true');
+    await expect(page.locator('[data-testid="topology-server"][tabindex="0"]')).toHaveCount(1);
+    await rows(page, '[data-from="n2"][data-to="n5"]').focus();
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/link=route%2Cn2%2Cn5/);
+    await expect(page.getByTestId('link-details')).toBeVisible();
+  },
+);
 
-test('missing and one-way routes are marked, and a slow server is listed once', async ({ page, start }) => {
-  const cluster = generateCluster({ servers: 6, streams: 2, accounts: 1 });
-  cutRoute(cluster, 'n1', 'n3');
-  cluster.links.cut.add('n2 n4');
-  cluster.links.rtt = (from, to) => (from === 'n6' || to === 'n6' ? 48 : 0.4);
-  await openDemo(page, await start(cluster));
-  await goTo(page, 'topology');
-  const headline = page.getByTestId('topology-headline');
-  await expect(headline).toHaveAttribute('data-missing', '1', { timeout: settleTimeout });
-  await expect(headline).toHaveAttribute('data-one-way', '1');
-  for (const drawn of [links, rows]) {
-    await expect(drawn(page, '[data-link-state="missing"]')).toHaveAttribute('data-state', 'crit');
-    await expect(drawn(page, '[data-link-state="missing"]')).toHaveAttribute('data-to', 'n3');
-    await expect(drawn(page, '[data-link-state="oneWay"]')).toHaveAttribute('data-state', 'warn');
-    await expect(drawn(page, '[data-outlier="true"]')).toHaveCount(5);
-  }
-  await expect(page.getByRole('button', { name: /^n6/ })).toHaveText(/n6\s*5 links: slow/);
-  await rows(page, '[data-link-state="oneWay"]').click();
-  await expect(page.getByTestId('link-details')).toContainText('Reported by n4 but not by n2, which is responding.');
-});
+test(
+  'missing and one-way routes are marked, and a slow server is listed once',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const cluster = generateCluster({ servers: 6, streams: 2, accounts: 1 });
+    cutRoute(cluster, 'n1', 'n3');
+    cluster.links.cut.add('n2 n4');
+    cluster.links.rtt = (from, to) => (from === 'n6' || to === 'n6' ? 48 : 0.4);
+    await openDemo(page, await start(cluster));
+    await goTo(page, 'topology');
+    const headline = page.getByTestId('topology-headline');
+    await expect(headline).toHaveAttribute('data-missing', '1', { timeout: settleTimeout });
+    await expect(headline).toHaveAttribute('data-one-way', '1');
+    for (const drawn of [links, rows]) {
+      await expect(drawn(page, '[data-link-state="missing"]')).toHaveAttribute('data-state', 'crit');
+      await expect(drawn(page, '[data-link-state="missing"]')).toHaveAttribute('data-to', 'n3');
+      await expect(drawn(page, '[data-link-state="oneWay"]')).toHaveAttribute('data-state', 'warn');
+      await expect(drawn(page, '[data-outlier="true"]')).toHaveCount(5);
+    }
+    await expect(page.getByRole('button', { name: /^n6/ })).toHaveText(/n6\s*5 links: slow/);
+    await rows(page, '[data-link-state="oneWay"]').click();
+    await expect(page.getByTestId('link-details')).toContainText('Reported by n4 but not by n2, which is responding.');
+  },
+);
 
-test('with 60 servers, problems come first', { tag: '@full' }, ({ page, start }) =>
+test('with 60 servers, problems come first', { tag: '@verify' }, ({ page, start }) =>
   visitSixtyServers(page, start, () => Promise.resolve()),
 );
 

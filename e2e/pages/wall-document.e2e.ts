@@ -44,7 +44,7 @@ test('a wall offers no system user, and signs one out', own(), async ({ page, st
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('conclave.wall.');
 });
 
-test('a wall waits for a cluster that is down at its start', own('@full'), async ({ page, start }) => {
+test('a wall waits for a cluster that is down at its start', own('@verify'), async ({ page, start }) => {
   const cluster = Object.assign(small(), { version: '2.11.5' });
   const { url, server } = await start(cluster, asObserver);
   const wall = await watchWall(page);
@@ -57,7 +57,7 @@ test('a wall waits for a cluster that is down at its start', own('@full'), async
   await wall.step('no responses', () => server.switches.silent.push('>'), /^(late|stale)/);
 });
 
-test('a wall that starts without a network says so, and leaves the console alone', own('@full'), async ({ page }) => {
+test('a wall that starts without a network says so, and leaves the console alone', own('@verify'), async ({ page }) => {
   const options = { root: demoBuild.directory, wsOrigins: [] };
   let pages = await servePages(options);
   try {
@@ -78,7 +78,7 @@ test('a wall that starts without a network says so, and leaves the console alone
   }
 });
 
-test('a wall says why the service does not let it in', own('@full'), async ({ page, browser, start }) => {
+test('a wall says why the service does not let it in', own(), async ({ page, browser, start }) => {
   const service = await startService((await start(small())).serviceOptions('admin'));
   const listed = await createWall(service, { query: 'pages=verdict' });
   const wall = await watchWall(page);
@@ -92,7 +92,7 @@ test('a wall says why the service does not let it in', own('@full'), async ({ pa
   await wall.step('revoke', () => listed.revoke(), /^none \| This wall was revoked/);
 });
 
-test('a page of the console on a wall is marked when it is not live', own('@full'), async ({ page, start }) => {
+test('a page of the console on a wall is marked when it is not live', own('@verify'), async ({ page, start }) => {
   const { url, server } = await start(small());
   await page.goto(`${url}/wall.html#/c/C1/servers`);
   await typeLogin(page, server.urls, scriptedLogin);

@@ -14,7 +14,7 @@ test.use({ launchOptions: { ...launchOptions, args } });
 
 test(
   'a wall over HTTP runs, and says that it keeps no sign-in',
-  pageOnly('a static web server', '@full'),
+  pageOnly('a static web server', '@verify'),
   async ({ page, start }) => {
     const { url, server } = await start(generateCluster({ servers: 3, streams: 2, accounts: 1 }), { account: 'MON' });
     const plain = await startFront(host);

@@ -50,7 +50,7 @@ test('the preview is the live wall with its own settings, under the strict polic
 
 test(
   'without a service, the page composes an address',
-  pageOnly('the service creates walls'),
+  pageOnly('the service creates walls', '@verify'),
   async ({ page, start }) => {
     const world = await start();
     await openDemo(page, world, 'observer');

@@ -46,25 +46,29 @@ test('every page is readable on every screen, and the pages take turns', async (
   for (const name of ['events', 'lag']) await expect(wall).toHaveAttribute('data-page', name, settled);
 });
 
-test('a long list turns by itself, and an incident takes the screen until it is over', async ({ page, start }) => {
-  const cluster = crowdedCluster();
-  await page.setViewportSize(wallScreens['1080p']);
-  await openWall(page, await start(cluster), 'rotate=5s&pages=servers&tz=Asia/Kolkata');
-  const shown = page.getByTestId('wall-server').filter({ visible: true });
-  await expect(shown.first()).toContainText(longName(1), settled);
-  await expect(shown.last()).toContainText(longName(12), settled);
-  await expectReadable(page, 'long names');
-  const there = (ago: number) => new Date(Date.now() - ago + 5.5 * 3_600_000).toISOString().slice(11, 16);
-  const clock = await page.locator('header time').innerText();
-  expect([there(0), there(60_000)]).toContain(clock.slice(0, 5));
+test(
+  'a long list turns by itself, and an incident takes the screen until it is over',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const cluster = crowdedCluster();
+    await page.setViewportSize(wallScreens['1080p']);
+    await openWall(page, await start(cluster), 'rotate=5s&pages=servers&tz=Asia/Kolkata');
+    const shown = page.getByTestId('wall-server').filter({ visible: true });
+    await expect(shown.first()).toContainText(longName(1), settled);
+    await expect(shown.last()).toContainText(longName(12), settled);
+    await expectReadable(page, 'long names');
+    const there = (ago: number) => new Date(Date.now() - ago + 5.5 * 3_600_000).toISOString().slice(11, 16);
+    const clock = await page.locator('header time').innerText();
+    expect([there(0), there(60_000)]).toContain(clock.slice(0, 5));
 
-  nodeOf(cluster, longName(12)).up = false;
-  await expect(page.getByTestId('wall-sentence')).toHaveText('Outage', settled);
-  await expect(page.getByTestId('wall-detail')).toHaveText(`${longName(12)} is not responding`, settled);
-  await expect(page.getByTestId('wall-server').first()).toContainText('not responding');
-  await expect(page.getByTestId('wall-fact').first()).toContainText('ALONE', settled);
-  await expectReadable(page, 'incident');
+    nodeOf(cluster, longName(12)).up = false;
+    await expect(page.getByTestId('wall-sentence')).toHaveText('Outage', settled);
+    await expect(page.getByTestId('wall-detail')).toHaveText(`${longName(12)} is not responding`, settled);
+    await expect(page.getByTestId('wall-server').first()).toContainText('not responding');
+    await expect(page.getByTestId('wall-fact').first()).toContainText('ALONE', settled);
+    await expectReadable(page, 'incident');
 
-  nodeOf(cluster, longName(12)).up = true;
-  await expect(page.getByTestId('wall')).toHaveAttribute('data-page', 'servers', settled);
-});
+    nodeOf(cluster, longName(12)).up = true;
+    await expect(page.getByTestId('wall')).toHaveAttribute('data-page', 'servers', settled);
+  },
+);

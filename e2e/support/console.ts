@@ -60,13 +60,10 @@ export async function pressChord({ keyboard }: Page, key: string) {
   await Promise.all([keyboard.press('g'), keyboard.press(key)]);
 }
 
-/** Saves the first list of expected assets, which is refused while a server misses a poll. */
+/** Saves the first list of expected assets. */
 export async function saveExpected(page: Page | Locator) {
-  const save = page.getByTestId('expected-none').getByRole('button', { name: 'Save what exists now' });
-  await expect(async () => {
-    if (await save.isVisible()) await save.click({ timeout: 3_000 });
-    await expect(page.getByTestId('expected-saved')).toContainText('Saved', { timeout: 3_000 });
-  }).toPass({ timeout: 60_000 });
+  await page.getByTestId('expected-none').getByRole('button', { name: 'Save what exists now' }).click();
+  await expect(page.getByTestId('expected-saved')).toContainText('Saved');
 }
 
 /** Waits until `shown` names the meta leader. The servers are asked each time: after a restart they may elect another. */

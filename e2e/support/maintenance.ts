@@ -6,7 +6,7 @@ export const step = (page: Page, id: string) => page.locator(`[data-testid="chec
 /** Presses the buttons that prepare a server or move leaders until the page reaches a verdict. */
 export async function proceedTo(page: Page, wanted: string) {
   const next = verdict(page).getByRole('button', {
-    name: /^(Accept|Prepare|Continue|Retry|Try muting|Balance:|Move \d)/,
+    name: /^(Accept|Prepare|Continue|Balance:|Move \d)/,
   });
   const reached = verdict(page).and(page.locator(`[data-state="${wanted}"]`));
   await expect(async () => {

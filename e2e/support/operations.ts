@@ -87,19 +87,6 @@ export async function backUp(page: Visitor, stream: string): Promise<string> {
 
 type Attempts = Readonly<Record<Exclude<Operation, `watch:${string}`>, () => Promise<Answer>>>;
 
-/** What an answer says when a server has missed a poll. A role's refusal says none of this. */
-const missedPoll = /kind: 'refused'|unresponsive: \[ '|'noResponse'|reason: '(serverAway|reading|unread)'/;
-
-const whenAllRespond = (attempt: () => Promise<Answer>) => () =>
-  waitFor(
-    async () => {
-      const answer = await attempt();
-      if (missedPoll.test(answer)) throw new Error(answer);
-      return answer;
-    },
-    { what: 'an answer for which no server was missing', intervalMs: 200 },
-  );
-
 export async function attemptWatch(page: Visitor, topic: TopicName, { stream }: Targets): Promise<Answer> {
   const isOfStream = topic === 'raftLog' || topic === 'failedMessages' || topic === 'consumers';
   const first = await page.watch(
@@ -161,18 +148,18 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
   return {
     refresh: request('refresh'),
     accountAccess: request('accountAccess', null, account),
-    clients: whenAllRespond(request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1')),
-    accounts: whenAllRespond(request('accounts', null, account)),
+    clients: request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1'),
+    accounts: request('accounts', null, account),
     'query:consumerDetail': query('consumerDetail', { consumer }),
     listClusters: route('GET', '/clusters'),
     webhookStatus: route('GET', '/webhook'),
     // It is for programs, and asks for a token instead of a role.
     metrics: async () => ((await page.http('GET', '/metrics')).status === 200 ? 'allowed' : 'needs viewer'),
-    planCommand: whenAllRespond(request('planCommand', plan.command, "kind: 'allowed'")),
+    planCommand: request('planCommand', plan.command, "kind: 'allowed'"),
     runCommand: request('runCommand', plan, "kind: 'verified'"),
     evacuate: request('evacuate', { kind: 'cancel', server: 'n3', domain: '' }, 'null'),
     triage: request('triage', { incident: targets.incident, decision: { kind: 'acknowledged' } }),
-    editExpected: whenAllRespond(request('editExpected', { kind: 'save' }, 'null')),
+    editExpected: request('editExpected', { kind: 'save' }, 'null'),
     findStreaming: request('findStreaming', null, 'connected: []'),
     streamingSystem: request('streamingSystem', 'legacy', 'null'),
     moveRun: request('moveRun', null, 'null'),

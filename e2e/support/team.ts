@@ -4,8 +4,8 @@ import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
 import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
 import { launchService, runConclave, type ServiceProcess } from '../../scripts/service/process.mjs';
 import { demoBuild } from '../../scripts/setup/build.mjs';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
-import { demoCluster } from '../pages/demo';
 import { scriptedLogin } from './scripted';
 import { test as base } from './test';
 

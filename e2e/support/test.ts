@@ -1,4 +1,5 @@
 import { test as base } from '@playwright/test';
+import { releaseLogs } from '../../scripts/cluster/kept-logs.mjs';
 import { cpuSeconds } from '../../scripts/test/cpu-time.mjs';
 import { stopServices } from './service';
 
@@ -7,7 +8,7 @@ export { expect } from '@playwright/test';
 /** This worker's CPU time at the end of the previous test, so a file's setup counts towards its first test. */
 let before = cpuSeconds();
 
-export const test = base.extend<{ cpuTime: undefined; services: undefined }>({
+export const test = base.extend<{ cpuTime: undefined; serverLogs: undefined; services: undefined }>({
   // Annotates each result with the test's CPU time, for the run report.
   cpuTime: [
     async ({}, use, info) => {
@@ -16,6 +17,13 @@ export const test = base.extend<{ cpuTime: undefined; services: undefined }>({
       if (before !== undefined && now !== undefined)
         info.annotations.push({ type: 'cpuSeconds', description: (now - before).toFixed(2) });
       before = now;
+    },
+    { auto: true },
+  ],
+  serverLogs: [
+    async ({}, use, info) => {
+      await use(undefined);
+      releaseLogs(info.status === info.expectedStatus ? null : info.outputPath('servers'));
     },
     { auto: true },
   ],

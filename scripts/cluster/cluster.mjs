@@ -5,6 +5,7 @@ import { demoAccounts } from './accounts.mjs';
 import { serverConfig } from './config.mjs';
 import { makeTemporaryFolder } from './folder.mjs';
 import { endLeftOvers, startGuardian } from './guardian.mjs';
+import { keepLogsIn } from './kept-logs.mjs';
 import { agreedMetaLeader, removeMember, waitForMetaLeader, waitUntilHealthy, waitUntilMember } from './membership.mjs';
 import { choosePorts, countedUp, releasePort } from './ports.mjs';
 import { SeparateRoutes } from './routes.mjs';
@@ -254,6 +255,7 @@ export class Cluster {
       this.#removedAt.set(name, performance.now());
     }
     await this.#forget(server);
+    keepLogsIn(server.dir);
     rmSync(server.dir, { recursive: true, force: true });
   }
 
@@ -312,6 +314,7 @@ export class Cluster {
     await Promise.all(alive.map((server) => this.#endForGood(server)));
     for (const server of this.#servers) Object.values(server.ports).forEach(releasePort);
     await this.#routes?.close();
+    if (this.#temporary) keepLogsIn(this.dir);
     const guardian = this.#guardian;
     this.#guardian = undefined;
     await guardian?.end();

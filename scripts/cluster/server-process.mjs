@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { followLog } from './kept-logs.mjs';
 import { ForeignProcessError, identify, isRunning, readProcess, signalProcess } from './process.mjs';
 import { waitFor } from './wait.mjs';
 
@@ -56,6 +57,7 @@ export class ServerProcess {
   async start(binary, config, onSpawned) {
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     writeFileSync(this.configPath, config, { mode: 0o600 });
+    followLog(this.logPath);
     const log = openSync(this.logPath, 'a', 0o600);
     this.startedAt = performance.now();
     // In its own session, so that Ctrl-C reaches only the parent, which then shuts the servers down cleanly.

@@ -29,13 +29,15 @@ const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
  * @returns {Promise<NatsServer>} rejects with the sources tried and installation instructions
  */
 export async function ensureNatsServer({
-  line,
+  line: asked,
   say = (text) => console.log(`        ${text}`),
   cache = `${cacheDirectory}/nats-server`,
 } = {}) {
+  const prepared = process.env['CONCLAVE_LINES'];
+  const line = prepared === 'any' ? undefined : asked;
   const present = await findPresent(cache, line);
   // `npm test` has already fetched what is obtainable: never build in the middle of a test.
-  if (present !== undefined && (line === undefined || process.env['CONCLAVE_LINES'] !== undefined)) return present;
+  if (present !== undefined && (line === undefined || prepared !== undefined)) return present;
 
   /** @type {string[]} */
   const tried = [];

@@ -1,7 +1,7 @@
 // @ts-check
 import { existsSync } from 'node:fs';
-import { delimiter } from 'node:path';
-import { run, runPackage } from './run.mjs';
+import { install, mayInstall, onPath } from './programs.mjs';
+import { runPackage } from './run.mjs';
 
 /**
  * The headless shell comes first: without the browser UI it uses a third less CPU time, and it is also what Playwright
@@ -13,8 +13,7 @@ const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'googl
 function installed() {
   const asked = process.env['CHROMIUM_PATH'];
   if (asked !== undefined && existsSync(asked)) return asked;
-  const folders = (process.env['PATH'] ?? '').split(delimiter);
-  return names.flatMap((name) => folders.map((folder) => `${folder}/${name}`)).find((path) => existsSync(path));
+  return onPath(names);
 }
 
 /**
@@ -26,12 +25,9 @@ export async function ensureChromium() {
   const found = installed();
   if (found !== undefined) return found;
   const tried = [];
-  if (existsSync('/etc/debian_version') && process.getuid?.() === 0) {
-    await run('apt-get', ['update']);
+  if (mayInstall()) {
     for (const name of names.slice(0, 2)) {
-      const { code, output } = await run('apt-get', ['install', '-y', '--no-install-recommends', name], {
-        env: { DEBIAN_FRONTEND: 'noninteractive' },
-      });
+      const { code, output } = await install([name]);
       const package_ = installed();
       if (code === 0 && package_ !== undefined) return package_;
       tried.push(`apt-get install ${name}: ${lastLine(output)}`);

@@ -12,6 +12,7 @@ export const cacheDirectory = `${root}/.cache`;
  * @typedef {object} Options
  * @property {Record<string, string | undefined>} [env] added to this process's environment
  * @property {number} [timeoutMs] milliseconds
+ * @property {NodeJS.Signals} [killSignal] sent at the timeout; defaults to SIGTERM
  * @property {(line: string) => void} [onLine]
  */
 
@@ -29,6 +30,7 @@ export function run(command, args, options = {}) {
       env: { ...process.env, ...options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
       timeout: options.timeoutMs,
+      killSignal: options.killSignal,
     });
     let stdout = '';
     let output = '';

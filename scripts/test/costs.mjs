@@ -1,7 +1,8 @@
 // @ts-check
 import { writeFileSync } from 'node:fs';
-import { loadavg } from 'node:os';
+import { availableParallelism, loadavg } from 'node:os';
 import { cacheDirectory } from '../setup/run.mjs';
+import { cpuSeconds as cpuSecondsSoFar } from './cpu-time.mjs';
 
 /** How many of the slowest files are printed. The report lists all. */
 const printed = 15;
@@ -22,7 +23,12 @@ export function printCosts(files) {
     ]);
   const head = ['wall s', 'CPU s', 'tests', 'file', 'suite'];
   writeFileSync(`${cacheDirectory}/reports/costs.tsv`, [head, ...rows].map((row) => `${row.join('\t')}\n`).join(''));
-  console.log(`\nWhere the time went (all files: .cache/reports/costs.tsv; load ${loadavg()[0]?.toFixed(1)})`);
+  console.log(`\nWhere the time went (all files: .cache/reports/costs.tsv)`);
   for (const [wall = '', cpu = '', tests = '', file = ''] of [head, ...rows.slice(0, printed)])
     console.log(`${wall.padStart(8)} ${cpu.padStart(8)} ${tests.padStart(6)}  ${file}`);
+  const cpu = cpuSecondsSoFar();
+  console.log(
+    `${(process.uptime() / 60).toFixed(1)} minutes, ${cpu === undefined ? 'unknown' : (cpu / 60).toFixed(1)} CPU minutes; ` +
+      `${availableParallelism()} cores, load ${loadavg()[1]?.toFixed(1)} over the last five minutes`,
+  );
 }

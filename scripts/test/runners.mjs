@@ -1,6 +1,7 @@
 // @ts-check
 import { runPackage } from '../setup/run.mjs';
 import { newReport, reportVariable } from './report.mjs';
+import { browserTests, sizeVariable } from './sizes.mjs';
 
 /**
  * @param {Promise<{ code: number, output: string }>} running
@@ -30,24 +31,28 @@ export async function vitest(projects, env) {
   return { code, report, output: failuresIn(output) };
 }
 
-/**
- * @param {readonly string[]} projects of `playwright.config.ts`
- * @param {Record<string, string>} env
- */
-export async function playwright(projects, env) {
-  const report = newReport(`${projects.join('-')}-files`);
-  const { code, output } = await runPackage(
+/** @param {Record<string, string>} env */
+export async function playwright(env) {
+  const report = newReport('browser-files');
+  const { code } = await runPackage(
     '@playwright/test/cli.js',
-    [
-      'test',
-      ...projects.map((project) => `--project=${project}`),
-      '--reporter=list,./scripts/test/playwright-reporter.mjs',
-      // Each run empties its output folder first, so separate folders preserve the previous run's failure artifacts.
-      `--output=test-results/${projects.join('-')}`,
-    ],
+    ['test', '--reporter=list,./scripts/test/playwright-reporter.mjs', '--output=test-results/browser'],
     { env: { ...env, [reportVariable]: report }, onLine: (line) => console.log(line) },
   );
-  return { code, report, output };
+  return { code, report, output: 'Traces, screenshots and the logs of the servers are in test-results/browser.' };
+}
+
+/** Rejects unless both sizes of `npm test` have their fixed number of browser tests. */
+export async function countBrowserTests() {
+  for (const [size, fixed] of Object.entries(browserTests)) {
+    const env = { [sizeVariable]: size, CONCLAVE_MODE: 'page' };
+    const { code, output } = await runPackage('@playwright/test/cli.js', ['test', '--list'], { env });
+    if (code !== 0) throw new Error(output.trim());
+    const found = Number(/^Total: (\d+)/m.exec(output)?.[1]);
+    if (found === fixed) continue;
+    const remedy = found > fixed ? 'move one down a tier or tag it @verify' : 'lower it in scripts/test/sizes.mjs';
+    throw new Error(`the ${size} run has ${found} browser tests, and its number is ${fixed}: ${remedy}`);
+  }
 }
 
 /**

@@ -1,10 +1,11 @@
 // @ts-check
 /**
- * Runs before each unit test file: records the file's cost for `vitest-reporter.mjs` and resets stubs so that nothing
- * leaks into the next file.
+ * Runs before each unit test file: records the file's cost for `vitest-reporter.mjs`, keeps the servers' logs of a
+ * failure, and resets stubs so that nothing leaks into the next file.
  */
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, vi } from 'vitest';
+import { releaseLogs } from '../cluster/kept-logs.mjs';
 import { cpuSeconds } from './cpu-time.mjs';
 
 const before = cpuSeconds();
@@ -12,7 +13,11 @@ const before = cpuSeconds();
 // A busy machine can stall for longer than the default of 1 s.
 if ('document' in globalThis) (await import('@testing-library/react')).configure({ asyncUtilTimeout: 30_000 });
 
+/** @param {import('vitest').RunnerTask} task @returns {boolean} */
+const hasFailed = (task) => task.result?.state === 'fail' || ('tasks' in task && task.tasks.some(hasFailed));
+
 afterAll(async ({}, file) => {
+  releaseLogs(hasFailed(file) ? `test-results/servers/${file.name}` : null);
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();
   vi.useRealTimers();

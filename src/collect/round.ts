@@ -86,7 +86,9 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
     extraMs: () => Math.max(firstReplyAfter, ...[...waiting].map(deps.allowanceOf)),
     late: {
       isPossible: () => !isComplete() || spec.onReply !== undefined,
-      take: (reply) => void (deps.signal.aborted || ingest(reply)),
+      take: (reply) => {
+        if (!deps.signal.aborted) ingest(reply);
+      },
     },
     expect(reply) {
       if (replies === 0) firstReplyAfter = reply.receivedAt - begun;

@@ -25,9 +25,6 @@ import { subject } from '../transport/subject';
 import type { Transport } from '../transport/transport';
 import { createCommands } from './create-commands';
 
-const isFull = !!process.env['CONCLAVE_FULL'];
-/** Local runs test each case only once. */
-const onlyInFull = isFull ? describe : () => undefined;
 const anonymous: Credentials = { kind: 'anonymous' };
 
 /** The response of a server's monitoring port, which is independent of the code under test. */
@@ -181,7 +178,7 @@ afterEach(() => {
   connections.splice(0).forEach((one) => one.close());
 });
 
-const kinds = isFull ? (['configuration', 'operator mode'] as const) : (['configuration'] as const);
+const kinds = ['configuration', 'operator mode'] as const;
 
 describeLines('2.10')('access to accounts on %s', (line) => {
   describe.each(kinds)('in %s', (kind) => {
@@ -252,7 +249,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }
   });
 
-  onlyInFull('with only the default account', () => {
+  describe('with only the default account', () => {
     const world = defaultAccountOnly();
     beforeAll(async () => {
       await start(line, { accounts: world.accounts, names: ['n1', 'n2', 'n3'] });
@@ -268,7 +265,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
   });
 
-  onlyInFull('with users in the default account, as the console recommends', () => {
+  describe('with users in the default account, as the console recommends', () => {
     const world = defaultAccountClosed();
     beforeAll(async () => {
       await start(line, { accounts: world.accounts, names: ['n1', 'n2', 'n3'] });
@@ -285,7 +282,7 @@ describeLines('2.10')('access to accounts on %s', (line) => {
     }, 90_000);
   });
 
-  onlyInFull('with a leaf node in its own domain', () => {
+  describe('with a leaf node in its own domain', () => {
     const login = ({ user, password }: { readonly user: string; readonly password: string }): Credentials => ({
       kind: 'password',
       user,

@@ -23,10 +23,6 @@ import { operate } from '../testing/engine/operate';
 import type { TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 
-const isFull = Boolean(process.env['CONCLAVE_FULL']);
-/** Local runs test each case only once; the slowest tests need `CI=true`. */
-const onlyInFull = isFull ? it : () => undefined;
-
 const account = accountId('APP');
 const domain = domainName('');
 const stream = (name: string): StreamKey => streamKey(domain, account, streamName(name));
@@ -144,20 +140,16 @@ describeLines('2.11')('stream and consumer actions on three %s servers', (line) 
     expect((await info('RACED')).config).toMatchObject({ max_msgs: -1, max_bytes: 1_000_000 });
   }, 60_000);
 
-  onlyInFull(
-    'a full configuration update also adds and removes replicas',
-    async () => {
-      await made('SCALED');
-      await publish('SCALED', 50);
-      const config = text({ name: 'SCALED', subjects: ['SCALED.>'], num_replicas: 1 });
-      const command: Command = { kind: 'streamUpdate', stream: stream('SCALED'), config };
-      expect(await run(page, command)).toMatchObject({ kind: 'verified' });
-      // A server keeps listing a removed replica for a moment.
-      const alone = async () => ((await operated.copies('SCALED')).length === 1 ? operated.copies('SCALED') : null);
-      expect(await waitFor(alone, { what: 'one replica' })).toMatchObject([{ messages: 50 }]);
-    },
-    60_000,
-  );
+  it('a full configuration update also adds and removes replicas', async () => {
+    await made('SCALED');
+    await publish('SCALED', 50);
+    const config = text({ name: 'SCALED', subjects: ['SCALED.>'], num_replicas: 1 });
+    const command: Command = { kind: 'streamUpdate', stream: stream('SCALED'), config };
+    expect(await run(page, command)).toMatchObject({ kind: 'verified' });
+    // A server keeps listing a removed replica for a moment.
+    const alone = async () => ((await operated.copies('SCALED')).length === 1 ? operated.copies('SCALED') : null);
+    expect(await waitFor(alone, { what: 'one replica' })).toMatchObject([{ messages: 50 }]);
+  }, 60_000);
 
   it('messages are purged by subject, up to a sequence or down to a count, and deleted singly, unless protected', async () => {
     await made('FULL');

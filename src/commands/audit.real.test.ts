@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import { domainName } from '../domain/base/ids';
@@ -14,7 +14,7 @@ import { createCommands } from './create-commands';
 
 const command: Command = { kind: 'metaStepDown', domain: domainName(''), preferred: null };
 
-describeLines(...inMatrix('2.12'))('an audit stream on %s', (line) => {
+describeLines('2.12')('an audit stream on %s', (line) => {
   const { accounts, system, audit } = auditedAccounts();
   let cluster: Cluster;
   const pages: TestPage[] = [];

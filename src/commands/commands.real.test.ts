@@ -7,7 +7,7 @@ import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { planLeadersOff, stepOf } from '../domain/actions/balance/leaders';
 import { runSteps, type SequenceStepState } from '../domain/actions/balance/run-steps';
@@ -31,7 +31,7 @@ interface Jsz {
   }[];
 }
 
-describeLines(...inMatrix('2.10'), '2.9')('on five %s servers', (line) => {
+describeLines('2.10', '2.9')('on five %s servers', (line) => {
   // Without an import of the account's API (2.9 rejects it as a cycle), only requests handled by the meta leader work.
   const hasAccess = line !== '2.9';
   const knowsServerCalls = line !== '2.9';

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Evacuation, EvacuationRequest } from '../domain/actions/evacuation/evacuation';
 import { evacuation } from '../domain/actions/evacuation/plan';
@@ -32,7 +32,7 @@ interface Jsz {
   }[];
 }
 
-describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', (line) => {
+describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const locks = memoryLocks();
@@ -101,9 +101,7 @@ describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', 
       if (!reported.ok) throw new Error(reported.error.code);
       return reported.value;
     };
-    /** Retries, because on a busy machine a server may have missed the last poll. */
-    const begun = (wish: EvacuationRequest) =>
-      waitFor(async () => (await ask(wish)) === null, { what: `a beginning: ${JSON.stringify(wish)}` });
+    const begun = async (wish: EvacuationRequest) => expect(await ask(wish)).toBeNull();
     /** The evacuation state as the page computes it. */
     const seen = (server: ServerName): Evacuation => {
       const { link, metas, accounts } = only(whole.rows());
@@ -192,12 +190,7 @@ describeLines(...inMatrix('2.14'), '2.10')('evacuating one of five %s servers', 
     const server = await fullest();
     const second = await connected();
     await first.begun(start(server));
-    // A server that misses a poll is reported before the lock is.
-    const isDecided = async () => {
-      const refusal = await second.ask(start(server));
-      return refusal === null || refusal.kind === 'anotherRunning' ? { refusal } : null;
-    };
-    expect(await waitFor(isDecided, { what: 'a decision' })).toEqual({ refusal: { kind: 'anotherRunning' } });
+    expect(await second.ask(start(server))).toEqual({ kind: 'anotherRunning' });
     const isMoving = ({ rows }: Evacuation) => rows.some(({ phase }) => phase.kind === 'moves');
     await second.until(server, isMoving, 'a move that the other page began');
     first.page.close();

@@ -2,7 +2,7 @@ import '../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { restoreCommand, restoreDraftOf } from '../domain/account/backup/restore-draft';
 import type { JobUpdate, KeyWriteArgs } from '../domain/account/queries/client-queries';
@@ -23,7 +23,7 @@ const objectStore = (bucket: string) => ({
   allow_rollup_hdrs: true,
 });
 
-describeLines(...inMatrix('2.12'))('%s servers without a meta group', (line) => {
+describeLines('2.12')('%s servers without a meta group', (line) => {
   let cluster: Cluster;
   let page: TestPage;
   let client: ClientPage;

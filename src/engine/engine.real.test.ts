@@ -78,15 +78,11 @@ describeLines('2.9')('five %s servers', (line) => {
     return { row, streams };
   }
 
-  /** If a server misses the pre-flight poll, the action aborts without sending anything and is planned again. */
   async function ran(page: TestPage, command: Command) {
-    const deadline = performance.now() + 30_000;
-    for (;;) {
-      const plan = await permitted(page, command);
-      const outcome = await page.call('runCommand', plan);
-      if (!outcome.ok) throw new Error(outcome.error.code);
-      if (outcome.value.kind !== 'aborted' || performance.now() > deadline) return { plan, outcome: outcome.value };
-    }
+    const plan = await permitted(page, command);
+    const outcome = await page.call('runCommand', plan);
+    if (!outcome.ok) throw new Error(outcome.error.code);
+    return { plan, outcome: outcome.value };
   }
 
   it('are shown with their streams, leaders and account access', async () => {

@@ -77,8 +77,7 @@ it('streams and consumers come back with the configuration that they had', { tim
   await page.watch('expectedStatus').until((rows) => rows.length === 1, 'the store');
   await page.watch('streams').until((rows) => rows.filter(({ config }) => config).length === 3, 'the streams');
   await page.watch('advisoryCoverage').until((rows) => rows.some(({ state }) => state === 'received'), 'advisories');
-  // Saving is refused until every configuration is read, and while a server misses a poll.
-  await expect.poll(() => page.call('editExpected', { kind: 'save' })).toEqual({ ok: true, value: null });
+  expect(await page.call('editExpected', { kind: 'save' })).toEqual({ ok: true, value: null });
   await allAre('matching');
 
   for (const { name } of streams) await askApp(cluster, `STREAM.DELETE.${name}`);

@@ -76,9 +76,11 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
     await cluster.dispose();
   });
 
-  /** Waits for a poll that all servers respond to, which on a busy machine need not be the first. */
-  const complete = <Poll extends { readonly unresponsive: readonly string[] }>(poll: () => Promise<Poll>) =>
-    waitFor(() => poll().then((result) => (result.unresponsive.length === 0 ? result : null)), { what: 'all servers' });
+  async function complete<Poll extends { readonly unresponsive: readonly string[] }>(poll: () => Promise<Poll>) {
+    const result = await poll();
+    expect(result.unresponsive).toEqual([]);
+    return result;
+  }
 
   it('lists the connections of every server with their counters, and knows its own', async () => {
     const { clients, isCut } = await complete(list);

@@ -1,8 +1,9 @@
 import { fc, test } from '@fast-check/vitest';
+import { size } from '../../scripts/test/sizes.mjs';
 
 /** Set by `npm run check:properties`, which looks for new counterexamples. */
 const isSearch = process.env['CONCLAVE_SEARCH'] === '1';
-const isFull = process.env['CONCLAVE_FULL'] === '1';
+const isFull = size !== 'quick';
 
 /** A search tries ten times a property's cases, a full run a quarter of them, and any other run a tenth. */
 const share = isSearch ? 10 : isFull ? 0.25 : 0.1;

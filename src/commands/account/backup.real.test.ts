@@ -15,7 +15,6 @@ import { restoreCommand, restoreDraftOf, type RestoreDraft } from '../../domain/
 import { tarBlock } from '../../domain/account/backup/tar';
 import type { JobUpdate } from '../../domain/account/queries/client-queries';
 import type { Command } from '../../domain/actions/commands/command';
-import { isTransientRefusal } from '../../domain/actions/commands/refusal';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
@@ -24,10 +23,6 @@ import { retryingPublishOptions } from '../../testing/new-stream';
 import { prove, summarizeOutcome } from '../../testing/proofs';
 import { createCommands } from '../create-commands';
 
-const isFull = !!process.env['CONCLAVE_FULL'];
-/** Local runs cover only the most important cases. */
-const onlyInFull = isFull ? it : () => undefined;
-
 const [account, domain] = [accountId('APP'), domainName('')];
 const stream = (name: string) => streamKey(domain, account, streamName(name));
 /** The server's error code for "no message found". */
@@ -35,13 +30,6 @@ const noMessage = 10037;
 /** By this point the server has received several complete messages. */
 const isSending = ({ report }: JobUpdate) =>
   report.kind === 'restore' && report.stage === 'sending' && report.bytes > 2_000_000;
-
-/** If a server misses a poll, the restore aborts before sending anything and is retried. */
-function isUnsent({ report }: JobUpdate): boolean {
-  if (report.kind !== 'restore' || report.outcome?.kind !== 'aborted') return false;
-  const { reason } = report.outcome;
-  return reason === 'planChanged' || isTransientRefusal(reason);
-}
 
 // Restores are refused until the servers have been up for 45 s.
 vi.setConfig({ testTimeout: 120_000 });
@@ -132,12 +120,8 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
     command: Command,
     until: (news: JobUpdate) => boolean,
   ) {
-    const deadline = performance.now() + 60_000;
-    for (;;) {
-      const job = await startRestore(client, files, command);
-      const news = await follow(client.value, job, (one) => ended(one) || until(one));
-      if (!isUnsent(news) || performance.now() > deadline) return { job, news };
-    }
+    const job = await startRestore(client, files, command);
+    return { job, news: await follow(client.value, job, (one) => ended(one) || until(one)) };
   }
 
   async function restore(client: ClientPage, files: readonly ChosenFile[], command: Command): Promise<RestoreReport> {
@@ -240,29 +224,26 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
     expect(next.seq).toBe(readerWas.delivered.stream_seq + 1);
   });
 
-  onlyInFull(
-    'restores under a new name next to the original, with a different replica count and no consumers, if supported',
-    async () => {
-      const page = await client('SHELF');
-      const manager = await outside.jetstreamManager();
-      const before = await messagesOf('SHELF');
-      const report = await backup(page, 'SHELF', false);
-      expect(report.contents?.consumers).toBe(0);
-      const facts = await factsOf(page, [fileOf(report)]);
-      const beside = restoreOf(facts, { name: 'BESIDE', subjects: 'own', replicas: 1 });
-      const came = await restore(page, [fileOf(report)], beside);
-      if (isNew) {
-        expect(came).toMatchObject({ outcome: { kind: 'verified' }, found: { messages: 295, consumers: 0 } });
-        expect(await messagesOf('BESIDE')).toEqual(before);
-        await manager.streams.delete('BESIDE');
-      } else {
-        expect(came).toMatchObject({ outcome: { kind: 'failed', code: 10062 }, left: 'nothing' });
-        await expect(manager.streams.info('BESIDE')).rejects.toMatchObject({ code: '404' });
-      }
-    },
-  );
+  it('restores under a new name next to the original, with a different replica count and no consumers, if supported', async () => {
+    const page = await client('SHELF');
+    const manager = await outside.jetstreamManager();
+    const before = await messagesOf('SHELF');
+    const report = await backup(page, 'SHELF', false);
+    expect(report.contents?.consumers).toBe(0);
+    const facts = await factsOf(page, [fileOf(report)]);
+    const beside = restoreOf(facts, { name: 'BESIDE', subjects: 'own', replicas: 1 });
+    const came = await restore(page, [fileOf(report)], beside);
+    if (isNew) {
+      expect(came).toMatchObject({ outcome: { kind: 'verified' }, found: { messages: 295, consumers: 0 } });
+      expect(await messagesOf('BESIDE')).toEqual(before);
+      await manager.streams.delete('BESIDE');
+    } else {
+      expect(came).toMatchObject({ outcome: { kind: 'failed', code: 10062 }, left: 'nothing' });
+      await expect(manager.streams.info('BESIDE')).rejects.toMatchObject({ code: '404' });
+    }
+  });
 
-  onlyInFull('leaves nothing behind when a restore is cancelled', async () => {
+  it('leaves nothing behind when a restore is cancelled', async () => {
     await api('STREAM.CREATE.BIG', { name: 'BIG', subjects: ['BIG.>'], num_replicas: 3 });
     await fill('BIG', 60, 500_000);
     const page = await client('BIG');
@@ -284,40 +265,37 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
     await manager.streams.delete('BIG');
   });
 
-  onlyInFull(
-    'reports the leftovers of a restore whose page was closed, and frees a name that has no stream',
-    async () => {
-      await api('STREAM.CREATE.CUT', { name: 'CUT', subjects: ['CUT.>'] });
-      await fill('CUT', 60, 500_000);
-      const page = await client('CUT');
-      const files = [fileOf(await backup(page, 'CUT'))];
-      await remove('CUT');
-      const facts = await factsOf(page, files);
-      const restored = restoreOf(facts);
-      if (restored.kind !== 'streamRestore') throw new Error('another command');
-      await followRestore(page, files, restored, isSending);
-      const command = { ...restored, begun: serverMs(Date.now()), newest: facts.lastTime };
-      closePages();
-      const next = await client('SHELF');
-      const settled = async () => {
-        const { kind, ...rest } = await next.value('restoreRemains', { command });
-        return kind === 'running' || kind === 'unknown' ? null : { kind, ...rest };
-      };
-      const left = await waitFor(settled, { what: 'what is left' });
-      if (isNew) {
-        expect(left).toMatchObject({ kind: 'part' });
-        const { state } = await (await outside.jetstreamManager()).streams.info('CUT');
-        expect(left).toMatchObject({ found: { messages: state.messages } });
-        await (await outside.jetstreamManager()).streams.delete('CUT');
-      } else {
-        expect(left).toEqual({ kind: 'name' });
-        await next.value('freeRestoredName', { command });
-      }
-      expect(await next.value('restoreRemains', { command })).toEqual({ kind: 'settled' });
-    },
-  );
+  it('reports the leftovers of a restore whose page was closed, and frees a name that has no stream', async () => {
+    await api('STREAM.CREATE.CUT', { name: 'CUT', subjects: ['CUT.>'] });
+    await fill('CUT', 60, 500_000);
+    const page = await client('CUT');
+    const files = [fileOf(await backup(page, 'CUT'))];
+    await remove('CUT');
+    const facts = await factsOf(page, files);
+    const restored = restoreOf(facts);
+    if (restored.kind !== 'streamRestore') throw new Error('another command');
+    await followRestore(page, files, restored, isSending);
+    const command = { ...restored, begun: serverMs(Date.now()), newest: facts.lastTime };
+    closePages();
+    const next = await client('SHELF');
+    const settled = async () => {
+      const { kind, ...rest } = await next.value('restoreRemains', { command });
+      return kind === 'running' || kind === 'unknown' ? null : { kind, ...rest };
+    };
+    const left = await waitFor(settled, { what: 'what is left' });
+    if (isNew) {
+      expect(left).toMatchObject({ kind: 'part' });
+      const { state } = await (await outside.jetstreamManager()).streams.info('CUT');
+      expect(left).toMatchObject({ found: { messages: state.messages } });
+      await (await outside.jetstreamManager()).streams.delete('CUT');
+    } else {
+      expect(left).toEqual({ kind: 'name' });
+      await next.value('freeRestoredName', { command });
+    }
+    expect(await next.value('restoreRemains', { command })).toEqual({ kind: 'settled' });
+  });
 
-  onlyInFull('sends nothing if the file is corrupt, truncated or not a backup', async () => {
+  it('sends nothing if the file is corrupt, truncated or not a backup', async () => {
     const page = await client('SHELF');
     const { content, name } = fileOf(await backup(page, 'SHELF'));
     const facts = await factsOf(page, [{ name, content }]);

@@ -1,17 +1,17 @@
 import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { describeLines, inMatrix } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { AccountStreams } from '../../domain/account/queries/account';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { operate } from '../../testing/engine/operate';
 import { createCommands } from '../create-commands';
 
-/** Enough for two pages in a full run. */
-const amount = process.env['CONCLAVE_FULL'] ? 300 : 20;
+/** Enough for two pages. */
+const amount = 300;
 
-describeLines(...inMatrix('2.14'))('account queries on nats-server %s', (line) => {
+describeLines('2.14')('account queries on nats-server %s', (line) => {
   let cluster: Cluster;
   const { api, connected, closePages } = operate(
     line,

@@ -2,13 +2,13 @@ import '../../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines, inMatrix } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { moving, range, sequencesOf } from '../../testing/engine/move';
 import { simulateStreamingServer } from '../../testing/fakes/streaming-server';
 import { createCommands } from '../create-commands';
 
-describeLines(...inMatrix('2.10'))('a move from a simulated NATS Streaming server to nats-server %s', (line) => {
+describeLines('2.10')('a move from a simulated NATS Streaming server to nats-server %s', (line) => {
   it('skips gaps and what has expired, makes up for lost messages, and places a durable exactly', async () => {
     const cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3'] });
     onTestFinished(() => cluster.dispose());

@@ -167,7 +167,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     return last;
   }
 
-  /** Waits out transient refusals, such as those caused by a server missing a poll. */
+  /** Waits out transient refusals, such as those during an election. */
   const refusalOf = (page: TestPage, wish: Command) =>
     refusalAmong(page, wish, (reason) => !isTransientRefusal(reason));
 
@@ -177,16 +177,11 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     if (reason === 'allowed') throw new Error(`permitted: ${JSON.stringify(wish)}`);
   }
 
-  /** On a busy machine the state may change just before sending. Nothing is sent then, so the command is retried. */
   async function run(page: TestPage, command: Command): Promise<Outcome> {
-    const until = performance.now() + 60_000;
-    for (;;) {
-      const outcome = await page.call('runCommand', await permitted(page, command));
-      if (!outcome.ok) throw new Error(outcome.error.code);
-      if (outcome.value.kind === 'aborted' && performance.now() < until) continue;
-      prove(line, command.kind, summarizeOutcome(outcome.value));
-      return outcome.value;
-    }
+    const outcome = await page.call('runCommand', await permitted(page, command));
+    if (!outcome.ok) throw new Error(outcome.error.code);
+    prove(line, command.kind, summarizeOutcome(outcome.value));
+    return outcome.value;
   }
 
   const closePages = () => pages.splice(0).forEach((page) => page.close());

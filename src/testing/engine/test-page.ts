@@ -47,9 +47,9 @@ interface TestTopic<Row> {
 /** In ms. A command that replicates data reads, sends and then verifies for up to 30 s. */
 const callTimeoutMs = 60_000;
 
-export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
-  const { port1, port2 } = new MessageChannel();
-  const engine = startEngine(enginePort(port1), {
+/** An engine that stores everything in memory. */
+export function memoryEngineDeps(): EngineDeps {
+  return {
     entry: 'full',
     build: 'test',
     clock: systemClock(),
@@ -62,8 +62,12 @@ export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
     keys: memoryKeyStore(),
     locks: null,
     commands: null,
-    ...deps,
-  });
+  };
+}
+
+export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
+  const { port1, port2 } = new MessageChannel();
+  const engine = startEngine(enginePort(port1), { ...memoryEngineDeps(), ...deps });
   const messages: FromEngine[] = [];
   const patches: PatchMessage[] = [];
   const listeners = new Set<() => void>();

@@ -1,3 +1,4 @@
+import type { Clock } from '../../domain/base/clock';
 import type { ConnectionState } from '../../domain/replies/observation';
 import { err, ok, type Result } from '../../lib/result';
 import { subject as subjectOf, type Subject } from '../../transport/subject';
@@ -12,7 +13,6 @@ import type {
 import { answer, type ScriptedEvent } from '../scripted-server/answer';
 import type { ScriptedCluster } from '../scripted-server/cluster';
 import { matches } from '../scripted-server/match';
-import type { FakeClock } from './fake-clock';
 
 /** A transport without a network: a simulated cluster responds immediately, and requests that it ignores time out. */
 export interface FakeTransport extends Transport {
@@ -28,7 +28,7 @@ export interface FakeTransport extends Transport {
   readonly emit: (event: ScriptedEvent) => void;
 }
 
-export function fakeTransport(cluster: ScriptedCluster, clock: FakeClock): FakeTransport {
+export function fakeTransport(cluster: ScriptedCluster, clock: Clock): FakeTransport {
   const requests: { at: number; subject: string; body: string; gzip: boolean }[] = [];
   const handlers = new Set<{ readonly subject: Subject; readonly handler: SubscriptionHandler }>();
   const listeners = new Set<(state: ConnectionState) => void>();

@@ -116,7 +116,7 @@ export interface ScriptedCluster {
 
 /** Builds a cluster with evenly spread streams; the same shape gives the same cluster. */
 export function generateCluster(shape: ClusterShape): ScriptedCluster {
-  const now = shape.now ?? Date.now;
+  const now = shape.now ?? (() => Date.now());
   const names = list(shape.servers, 'n');
   const accounts = list(shape.accounts, 'ACC');
   const nodes = new Map(names.map((name) => [name, node(name, now() - 3_600_000)]));

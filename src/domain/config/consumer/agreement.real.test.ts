@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
 import { newestLine, type Line } from '../../../../scripts/nats-server/lines.mjs';
+import { size } from '../../../../scripts/test/sizes.mjs';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
 import { blamedConsumerFields } from '../../../testing/asset-config/consumer-blame';
 import { brokenConsumer, consumerBreakages } from '../../../testing/asset-config/consumer-breakages';
@@ -27,7 +28,7 @@ import type { ConsumerProblem } from './rules';
 import { validateConsumer } from './validate';
 import { consumerRequest, consumerSettings } from './wire';
 
-const isMatrix = process.env['CONCLAVE_MATRIX'] === '1';
+const isMatrix = size === 'verify';
 /** How often each rule is violated, and how many consumers with mixed settings are tried. */
 const times = isMatrix ? 3 : 1;
 const mixed = isMatrix ? 400 : 60;

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
 import { newestLine } from '../../../../scripts/nats-server/lines.mjs';
+import { size } from '../../../../scripts/test/sizes.mjs';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
 import { Random } from '../../../testing/asset-config/random';
 import { anyStream, brokenStream } from '../../../testing/asset-config/random-stream';
@@ -23,7 +24,7 @@ import type { StreamProblem } from './rules';
 import { isRefused, validateStream } from './validate';
 import { streamRequest } from './wire';
 
-const isMatrix = process.env['CONCLAVE_MATRIX'] === '1';
+const isMatrix = size === 'verify';
 /** How often each rule is violated, and how many streams with mixed settings are tried. */
 const times = isMatrix ? 3 : 1;
 const mixed = isMatrix ? 600 : 60;

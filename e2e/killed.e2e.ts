@@ -1,12 +1,12 @@
-import { openHealthy, serverRow } from '../support/console';
-import { after, recordMarks } from '../support/marks';
-import { expect, test } from '../support/test';
-import { startWorld } from '../support/world';
+import { openHealthy, serverRow } from './support/console';
+import { after, recordMarks } from './support/marks';
+import { expect, test } from './support/test';
+import { startWorld } from './support/world';
 
 /** Milliseconds. `npm run bench` measures the actual time. */
 const greenAtMost = 10_000;
 
-test('a server killed with SIGKILL is no longer shown as healthy within 10 s', async ({ page }) => {
+test('a server killed with SIGKILL is no longer shown as healthy within 10 s', { tag: '@quick' }, async ({ page }) => {
   const world = await startWorld({ fill: false });
   try {
     await openHealthy(page, world);

@@ -3,7 +3,7 @@ import { afterEach, beforeAll, afterAll, expect, it } from 'vitest';
 import { demoAccounts } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
@@ -18,7 +18,7 @@ const large = new Uint8Array(500_000);
 /** The server error "resource limits exceeded for account". */
 const full = { error: { kind: 'refused', code: 10002 } } as const;
 
-describeLines(...inMatrix('2.14'))('a full account and leaderless streams on nats-server %s', (line) => {
+describeLines('2.14')('a full account and leaderless streams on nats-server %s', (line) => {
   let cluster: Cluster;
   const { api, connected, closePages } = operate(
     line,

@@ -2,7 +2,7 @@ import '../testing/engine/websocket';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import type { Command } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
@@ -10,7 +10,7 @@ import { isProblem } from '../domain/cluster/diagnosis/incident';
 import { startTestPage, type TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 
-describeLines(...inMatrix('2.12'))('a page connected to one end of a cut route, on %s', (line) => {
+describeLines('2.12')('a page connected to one end of a cut route, on %s', (line) => {
   let cluster: Cluster;
   let page: TestPage;
   beforeAll(async () => {

@@ -1,5 +1,5 @@
-import { demoStreams } from '../../scripts/demo/assets.mjs';
-import { addStream, generateCluster, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
+import { demoStreams } from '../../../scripts/demo/assets.mjs';
+import { addStream, generateCluster, type ScriptedCluster } from './cluster';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const zones = ['az:a', 'az:b', 'az:c', 'az:a', 'az:b'];

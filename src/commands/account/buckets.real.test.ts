@@ -6,7 +6,7 @@ import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines, inMatrix } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { KeyRow } from '../../domain/account/queries/buckets';
 import type { JobId, JobUpdate } from '../../domain/account/queries/client-queries';
@@ -20,10 +20,6 @@ import { createCommands } from '../create-commands';
 import type { CommandDeps } from '../deps';
 import { removeOrphanedChunks } from './orphaned-chunks';
 import { uploadJob } from './upload';
-
-const isFull = !!process.env['CONCLAVE_FULL'];
-/** Local runs cover only the most important cases. */
-const onlyInFull = isFull ? it : () => undefined;
 
 const stream = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -48,7 +44,7 @@ function content(size: number): Uint8Array<ArrayBuffer> {
   return all;
 }
 
-describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
+describeLines('2.10')('buckets on nats-server %s', (line) => {
   let cluster: Cluster;
   let outside: NatsConnection;
   const given: CommandDeps[] = [];
@@ -139,7 +135,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     return rows;
   }
 
-  onlyInFull('reports the keys of a bucket and every change to them until stopped', async () => {
+  it('reports the keys of a bucket and every change to them until stopped', async () => {
     const { ask, value } = await client();
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: '>' } });
     const seen = new Map<string, string>();
@@ -166,7 +162,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     });
   });
 
-  (isFull && isAtLeast(line, 2, 11) ? it : () => undefined)(
+  (isAtLeast(line, 2, 11) ? it : () => undefined)(
     'a key that a limit has taken away is gone, and not an empty value',
     async () => {
       const [second, minute] = [1_000_000_000, 60_000_000_000];
@@ -280,7 +276,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     expect(await follow(value, gone, ended)).toMatchObject({ end: { kind: 'failed', failure: { kind: 'refused' } } });
   });
 
-  onlyInFull('a corrupt chunk, a full store or a missing store reports no success and creates nothing', async () => {
+  it('a corrupt chunk, a full store or a missing store reports no success and creates nothing', async () => {
     const { ask, value } = await client();
     const small = { stream: stream('OBJ_small') };
     const tooMuch = { ...small, name: 'big', description: '', content: new Blob([content(2_000_000)]) };
@@ -312,7 +308,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     await expect(manager.streams.info('OBJ_none')).rejects.toMatchObject({ code: '404' });
   });
 
-  onlyInFull('an object whose entry matches all chunks cannot be deleted or replaced', async () => {
+  it('an object whose entry matches all chunks cannot be deleted or replaced', async () => {
     const { ask, value } = await client();
     const bucket = { stream: stream('OBJ_files') };
     const objects = await outside.jetstream().views.os('files');
@@ -329,7 +325,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     await (await outside.jetstreamManager()).streams.purge('OBJ_files');
   });
 
-  onlyInFull('data that other clients wrote to a store affects neither the list nor other objects', async () => {
+  it('data that other clients wrote to a store affects neither the list nor other objects', async () => {
     const manager = await outside.jetstreamManager();
     const empty = () => manager.streams.purge('OBJ_files');
     await empty();
@@ -381,7 +377,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     await empty();
   });
 
-  onlyInFull('data that other clients wrote to a key-value bucket is shown as it is', async () => {
+  it('data that other clients wrote to a key-value bucket is shown as it is', async () => {
     const { value } = await client();
     const put = (key: string, lines: Readonly<Record<string, string>> = {}) => {
       const hostile = headers();
@@ -427,10 +423,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
 
     // As if an hour had passed.
     const { deps, senders } = await ownSenders();
-    // Chunks are left while the leader misses a poll.
-    await expect
-      .poll(() => removeOrphanedChunks({ ...deps, senders }, bucket, 0))
-      .toEqual({ ok: true, value: { left: 0 } });
+    expect(await removeOrphanedChunks({ ...deps, senders }, bucket, 0)).toEqual({ ok: true, value: { left: 0 } });
     senders.stop();
     expect((await manager.streams.info('OBJ_files')).state.messages).toBe(messages);
     expect(await value('orphanedChunks', bucket)).toEqual({ old: none, young: none, isCut: false });
@@ -493,7 +486,7 @@ describeLines(...inMatrix('2.10'))('buckets on nats-server %s', (line) => {
     await objects.delete('unheard');
   });
 
-  onlyInFull('a cancelled upload leaves nothing behind', async () => {
+  it('a cancelled upload leaves nothing behind', async () => {
     const { value } = await client();
     const bucket = { stream: stream('OBJ_files') };
     const manager = await outside.jetstreamManager();

@@ -6,10 +6,9 @@ import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { hasLine } from '../../scripts/nats-server/tested-lines.mjs';
 import { startTestPage } from '../testing/engine/test-page';
 
-describe.skipIf(!hasLine('2.12') || !hasLine('2.11'))('streams created on 2.12 after a downgrade to 2.11', () => {
+describe('streams created on 2.12 after a downgrade to 2.11', () => {
   const undo: (() => unknown)[] = [];
   afterEach(async () => {
     for (const end of undo.splice(0).reverse()) await end();

@@ -3,7 +3,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { hasLine } from '../../scripts/nats-server/tested-lines.mjs';
 import { createCommands } from '../commands/create-commands';
 import type { Presence, ServerModel } from '../domain/cluster/model/cluster-model';
 import { leaderOf, operate } from '../testing/engine/operate';
@@ -11,12 +10,10 @@ import { only, startTestPage, type TestPage } from '../testing/engine/test-page'
 
 /** The browser tests cover the same cases on the newest servers. */
 const line = '2.10';
-/** Only in `npm run check:matrix`. */
-const onlyInMatrix = process.env['CONCLAVE_MATRIX'] === '1' ? it : () => undefined;
 /** Milliseconds. A leader without followers claims leadership for up to 20 s, and the next election takes up to 9 s. */
 const settle = 60_000;
 
-describe.skipIf(!hasLine(line))(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
+describe(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const { api, copies: replicas } = operate(
@@ -110,23 +107,20 @@ describe.skipIf(!hasLine(line))(`failures among five ${line} servers`, { timeout
     await seen.streams.until(() => replica()?.store.kind === 'complete', 'an in-sync replica again', settle);
   });
 
-  onlyInMatrix(
-    'a frozen server that the page is connected to is never shown as responding, and the others soon are',
-    async () => {
-      const before = seen.servers.patches.length;
-      await cluster.freeze('n1');
-      await seen.servers.until((rows) => responding(rows).length === 0, 'nobody');
-      await seen.servers.until((rows) => responding(rows).length === 4, 'the others', settle);
-      await seen.untilServer('n1', 'silent');
-      const reported = seen.servers.patches
-        .slice(before)
-        .flatMap(({ rows }) => rows.map(({ row }) => row as ServerModel));
-      const kinds = reported.filter(({ name }) => name === 'n1').map(({ presence }) => presence.kind);
-      expect(kinds.slice(kinds.findIndex((kind) => kind !== 'answering'))).not.toContain('answering');
-    },
-  );
+  it('a frozen server that the page is connected to is never shown as responding, and the others soon are', async () => {
+    const before = seen.servers.patches.length;
+    await cluster.freeze('n1');
+    await seen.servers.until((rows) => responding(rows).length === 0, 'nobody');
+    await seen.servers.until((rows) => responding(rows).length === 4, 'the others', settle);
+    await seen.untilServer('n1', 'silent');
+    const reported = seen.servers.patches
+      .slice(before)
+      .flatMap(({ rows }) => rows.map(({ row }) => row as ServerModel));
+    const kinds = reported.filter(({ name }) => name === 'n1').map(({ presence }) => presence.kind);
+    expect(kinds.slice(kinds.findIndex((kind) => kind !== 'answering'))).not.toContain('answering');
+  });
 
-  onlyInMatrix('the meta group has no leader from the loss of quorum until the next election', async () => {
+  it('the meta group has no leader from the loss of quorum until the next election', async () => {
     const line = seen.page.watch('leaderships');
     const last = () => line.rows()[0]?.spans.at(-1);
     const leader = await cluster.waitForMetaLeader();
@@ -140,7 +134,7 @@ describe.skipIf(!hasLine(line))(`failures among five ${line} servers`, { timeout
     await line.until(() => last()?.kind === 'reign', 'the next reign', settle);
   });
 
-  onlyInMatrix('when all servers are killed and restarted, none responds and then all do', async () => {
+  it('when all servers are killed and restarted, none responds and then all do', async () => {
     const names = cluster.servers.map(({ name }) => name);
     for (const name of names) await cluster.kill(name);
     await seen.servers.until((rows) => responding(rows).length === 0, 'nobody', settle);
@@ -149,7 +143,7 @@ describe.skipIf(!hasLine(line))(`failures among five ${line} servers`, { timeout
     await seen.whole.until((rows) => leadership(rows) === 'led', 'a leader', settle);
   });
 
-  onlyInMatrix('a page opened after the kill lists the stream that no server reports', async () => {
+  it('a page opened after the kill lists the stream that no server reports', async () => {
     const [holder] = await replicas('ONE');
     await cluster.kill(holder!.server);
     await cluster.waitForMetaLeader(settle);
@@ -172,33 +166,30 @@ describe.skipIf(!hasLine(line))(`failures among five ${line} servers`, { timeout
     expect(ended?.to).toBeLessThanOrEqual(reigns().at(-1)!.from);
   });
 
-  onlyInMatrix(
-    'a new server becomes a peer; once it is gone, a later page shows an unknown peer until it is removed',
-    async () => {
-      await cluster.add('n6');
-      const ghost = (view: typeof seen) =>
-        only(view.whole.rows()).metas[0]?.peers.find(({ server }) => server === 'n6')?.ghost;
-      await seen.untilServer('n6', 'answering');
-      await seen.whole.until(() => ghost(seen) === false, 'a peer', settle);
-      // Leaving the meta group removes a server from the list only if it is known to run JetStream.
-      await seen.servers.until(
-        (rows) => rows.some(({ name, jetstream }) => name === 'n6' && jetstream),
-        'its JetStream',
-        settle,
-      );
-      await cluster.kill('n6');
-      await cluster.waitForMetaLeader(settle);
-      const late = await look();
-      await late.whole.until((rows) => rows.length === 1 && ghost(late) === true, 'a ghost', settle);
-      await cluster.remove('n6');
-      for (const view of [seen, late]) {
-        await view.whole.until(() => ghost(view) === undefined, 'no peer', settle);
-        await view.servers.until((rows) => rows.every(({ name }) => name !== 'n6'), 'five servers', settle);
-      }
-    },
-  );
+  it('a new server becomes a peer; once it is gone, a later page shows an unknown peer until it is removed', async () => {
+    await cluster.add('n6');
+    const ghost = (view: typeof seen) =>
+      only(view.whole.rows()).metas[0]?.peers.find(({ server }) => server === 'n6')?.ghost;
+    await seen.untilServer('n6', 'answering');
+    await seen.whole.until(() => ghost(seen) === false, 'a peer', settle);
+    // Leaving the meta group removes a server from the list only if it is known to run JetStream.
+    await seen.servers.until(
+      (rows) => rows.some(({ name, jetstream }) => name === 'n6' && jetstream),
+      'its JetStream',
+      settle,
+    );
+    await cluster.kill('n6');
+    await cluster.waitForMetaLeader(settle);
+    const late = await look();
+    await late.whole.until((rows) => rows.length === 1 && ghost(late) === true, 'a ghost', settle);
+    await cluster.remove('n6');
+    for (const view of [seen, late]) {
+      await view.whole.until(() => ghost(view) === undefined, 'no peer', settle);
+      await view.servers.until((rows) => rows.every(({ name }) => name !== 'n6'), 'five servers', settle);
+    }
+  });
 
-  onlyInMatrix('a cut route is the only missing link', async () => {
+  it('a cut route is the only missing link', async () => {
     const topology = seen.page.watch('topology');
     const links = (state: string) => (topology.rows()[0]?.links ?? []).filter((link) => link.state === state);
     await topology.until(() => links('both').length === 10, 'ten links', settle);

@@ -5,7 +5,7 @@ import type { Login } from '../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { randomId } from '../lib/random-id';
 import {
@@ -61,7 +61,7 @@ function expected({ served, unserved = [] }: RequestRow, user: User): Verdict {
 const byName = <Named extends { readonly name: string }>(all: readonly Named[] = []) =>
   all.toSorted((a, b) => a.name.localeCompare(b.name));
 
-describeLines(...inMatrix('2.10'))('what NATS users may do on %s', (line) => {
+describeLines('2.10')('what NATS users may do on %s', (line) => {
   let cluster: Cluster;
   /** A client of the other account. */
   let victim: NatsConnection;

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines, inMatrix } from '../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { planLeadersOff, stepOf } from '../domain/actions/balance/leaders';
 import { runSteps } from '../domain/actions/balance/run-steps';
@@ -24,7 +24,7 @@ interface Jsz {
   readonly meta_cluster?: { readonly cluster_size?: number };
 }
 
-describeLines(...inMatrix('2.10'))('checklists on five %s servers', (line) => {
+describeLines('2.10')('checklists on five %s servers', (line) => {
   let cluster: Cluster;
   const {
     api,

@@ -65,16 +65,15 @@ describe.each([
       await waitFor(hasForgotten, { what: `no leader, as reported by ${name}` });
     }
     skipped = rescueAfter;
-    // A server that misses a poll is left out of the plan, or aborts the rescue before anything is sent.
-    const outcome = await waitFor(
+    const plan = await waitFor(
       async () => {
         const made = await page.call('planCommand', rescue);
-        expect(made).toMatchObject({ value: { permit: { kind: 'allowed' }, basis: { members: responding } } });
-        const ran = made.ok ? await page.call('runCommand', made.value) : made;
-        return ran.ok && ran.value.kind === 'aborted' ? null : ran;
+        return made.ok && made.value.permit.kind === 'allowed' ? made.value : null;
       },
-      { what: 'a rescue that is sent to every responding server' },
+      { what: 'a permit for the rescue' },
     );
+    expect(plan.basis.members).toEqual(responding);
+    const outcome = await page.call('runCommand', plan);
     expect(outcome).toMatchObject({
       ok: true,
       value: {

@@ -1,0 +1,64 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { firefox } from '@playwright/test';
+import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { afterServices } from '../../support/service';
+
+/** What both browsers can do as a distribution ships them. Playwright drives only its own build of WebKit. */
+export interface Tab {
+  goto(url: string): Promise<unknown>;
+  evaluate(expression: string): Promise<unknown>;
+  click(xpath: string): Promise<unknown>;
+}
+
+export async function openFirefox(): Promise<Tab> {
+  const executablePath = process.env['FIREFOX_PATH']!;
+  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, args: [] });
+  afterServices(() => browser.close());
+  const page = await browser.newPage();
+  return {
+    goto: (url) => page.goto(url),
+    evaluate: (expression) => page.evaluate(expression),
+    click: (xpath) => page.locator(`xpath=${xpath}`).first().click(),
+  };
+}
+
+export async function openWebKit(): Promise<Tab> {
+  const xvfb = ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1440x900x24'];
+  const screen = spawn(process.env['XVFB_PATH']!, xvfb, { stdio: ['ignore', 'pipe', 'ignore'] });
+  afterServices(() => screen.kill());
+  const env = { ...process.env, DISPLAY: `:${String(await once(screen.stdout, 'data')).trim()}` };
+  const port = await choosePort();
+  const driver = spawn(process.env['WEBKIT_DRIVER_PATH']!, [`--port=${port}`], { env, stdio: 'ignore' });
+  afterServices(() => {
+    driver.kill();
+    releasePort(port);
+  });
+
+  /** https://www.w3.org/TR/webdriver2/#endpoints */
+  async function send<Value>(method: string, path: string, body?: object): Promise<Value> {
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, {
+      method,
+      body: body ? JSON.stringify(body) : null,
+    });
+    const { value } = (await response.json()) as { value: Value };
+    if (!response.ok) throw new Error(`${path}: ${JSON.stringify(value)}`);
+    return value;
+  }
+
+  await waitFor(() => send<object>('GET', '/status'), { what: 'WebKitWebDriver' });
+  const capabilities = { alwaysMatch: { timeouts: { implicit: 15_000 } } };
+  const { sessionId } = await send<{ sessionId: string }>('POST', '/session', { capabilities });
+  afterServices(() => send('DELETE', `/session/${sessionId}`));
+  const post = <Value>(path: string, body: object) => send<Value>('POST', `/session/${sessionId}/${path}`, body);
+  await post('window/rect', { width: 1440, height: 900 });
+  return {
+    goto: (url) => post('url', { url }),
+    evaluate: (expression) => post('execute/sync', { script: `return ${expression}`, args: [] }),
+    click: async (value) => {
+      const [element] = Object.values(await post<Record<string, string>>('element', { using: 'xpath', value }));
+      return post(`element/${element!}/click`, {});
+    },
+  };
+}

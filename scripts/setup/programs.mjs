@@ -1,0 +1,21 @@
+// @ts-check
+import { existsSync } from 'node:fs';
+import { delimiter } from 'node:path';
+import { run } from './run.mjs';
+
+/** @param {readonly string[]} names @returns {string | undefined} the path of the first that is on PATH */
+export function onPath(names) {
+  const folders = (process.env['PATH'] ?? '').split(delimiter);
+  return names.flatMap((name) => folders.map((folder) => `${folder}/${name}`)).find((path) => existsSync(path));
+}
+
+export function mayInstall() {
+  return existsSync('/etc/debian_version') && process.getuid?.() === 0;
+}
+
+/** @param {readonly string[]} packages of Debian */
+export async function install(packages) {
+  await run('apt-get', ['update']);
+  const env = { DEBIAN_FRONTEND: 'noninteractive' };
+  return run('apt-get', ['install', '-y', '--no-install-recommends', ...packages], { env });
+}

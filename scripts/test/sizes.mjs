@@ -1,0 +1,15 @@
+// @ts-check
+/** The three sizes of a test run. What a size does not run is left to the next one. */
+
+/** @typedef {'quick' | 'full' | 'verify'} Size `npm test`, `CI=true npm test` and `npm run verify` */
+
+/** Tells the test runners and the tests the size. Without it, a runner that is started by hand runs what CI does. */
+export const sizeVariable = 'CONCLAVE_SIZE';
+
+export const size = /** @type {Size} */ (process.env[sizeVariable] ?? 'full');
+
+/**
+ * How many tests Playwright runs. These numbers do not grow: for one more, another moves to a cheaper tier or is tagged
+ * `@verify`.
+ */
+export const browserTests = { quick: 9, full: 206 };

@@ -1,0 +1,34 @@
+// @ts-check
+import { ensureNatsCli } from '../nats-cli/ensure.mjs';
+import { newestLine } from '../nats-server/lines.mjs';
+import { prepareLines } from '../nats-server/tested-lines.mjs';
+import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '../setup/build.mjs';
+import { ensureChromium } from '../setup/chromium.mjs';
+import { ensureOtherBrowsers } from '../setup/other-browsers.mjs';
+import { ensureStreamingServer } from '../streaming/ensure.mjs';
+
+/** @typedef {keyof typeof providers} Need */
+
+/** Each obtains something, and resolves with the environment variables that lead the tests to it. */
+const providers = {
+  'newest server': () => prepareLines([newestLine]),
+  'newest server and 2.10': () => prepareLines([newestLine, '2.10']),
+  'every server': () => prepareLines(),
+  'streaming server': () => ensureStreamingServer({ say: console.log }).then(() => ({})),
+  'nats CLI': async () => ({ NATS_CLI: (await ensureNatsCli()).path }),
+  'other browsers': ensureOtherBrowsers,
+  browser: async () => {
+    for (const build of [demoBuild, productionBuild, serviceBuild]) await ensureBuild(build);
+    return { CHROMIUM_PATH: await ensureChromium() };
+  },
+};
+
+/**
+ * @param {readonly Need[]} needs
+ * @returns {Promise<Record<string, string | undefined>>} environment variables; rejects if anything cannot be had
+ */
+export async function provide(needs) {
+  const env = {};
+  for (const need of needs) Object.assign(env, await providers[need]());
+  return env;
+}

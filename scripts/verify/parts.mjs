@@ -1,0 +1,182 @@
+// @ts-check
+/** Everything that `npm test` leaves out. A name stands for all parts that begin with it: `matrix` for `matrix/page`. */
+
+/**
+ * @typedef {object} Part
+ * @property {string} what it checks
+ * @property {'vitest' | 'playwright'} runner
+ * @property {readonly string[]} args for the runner
+ * @property {readonly import('./needs.mjs').Need[]} needs
+ * @property {Record<string, string>} [env]
+ */
+
+/** @typedef {Omit<Part, 'what'>} Run */
+
+/** @param {...string} files @returns {Run} */
+const units = (...files) => ({ runner: 'vitest', args: ['--project=unit', ...files], needs: [] });
+
+/** @param {string} project of `vitest.config.ts` @param {...string} files @returns {Run} */
+const onServers = (project, ...files) => ({
+  runner: 'vitest',
+  args: [`--project=${project}`, ...files],
+  needs: ['every server'],
+});
+
+/** @param {...string} files in `e2e/checks` @returns {Run} */
+const checks = (...files) => ({
+  runner: 'playwright',
+  args: ['--config=e2e/checks/playwright.config.ts', ...files],
+  needs: ['newest server', 'browser'],
+});
+
+/** @param {'page' | 'service'} mode @param {...string} filters @returns {Run} */
+const browserTests = (mode, ...filters) => ({
+  runner: 'playwright',
+  args: filters,
+  needs: ['newest server', 'browser'],
+  env: { CONCLAVE_MODE: mode },
+});
+
+/** @type {Readonly<Record<string, Part>>} */
+export const parts = {
+  browser: {
+    what: 'The browser tests tagged @verify',
+    ...browserTests('page', '--grep=@verify'),
+  },
+  'modes/page': {
+    what: 'The browser tests of CI, in page-only mode',
+    ...browserTests('page', '--grep-invert=@verify|@matrix'),
+  },
+  'modes/service': {
+    what: 'The browser tests of CI and those tagged @verify, through the service',
+    ...browserTests('service', '--grep-invert=@matrix'),
+  },
+  'matrix/faults': {
+    what: 'Every fault for every action',
+    ...units('src/commands/faults', 'src/commands/asset-faults'),
+  },
+  'matrix/servers': {
+    what: 'The tests on real servers, with their older release lines and all their cases',
+    ...onServers('real'),
+  },
+  'matrix/page': {
+    what: 'The browser tests tagged @matrix: themes, states and sizes',
+    ...browserTests('page', '--grep=@matrix'),
+  },
+  'matrix/service': {
+    what: 'The browser tests tagged @matrix, through the service',
+    ...browserTests('service', '--grep=@matrix'),
+  },
+  'slow-links': {
+    what: 'Five minutes each of a distant leaf node, a slow link and short freezes: no server down, no incident',
+    ...checks('slow-links.check', '--workers=5'),
+  },
+  'other-browsers': {
+    what: 'Signing in, the main screens, a step-down and a crash in Firefox and WebKit',
+    ...checks('other-browsers.check'),
+    needs: ['newest server', 'browser', 'other browsers'],
+  },
+  truth: {
+    what: 'What the pages show while servers are killed, frozen or cut off, streams are full and consumers stall',
+    ...checks('truth.check'),
+  },
+  calm: {
+    what: 'No replica is wrongly shown as lagging in ten minutes of normal traffic',
+    ...checks('calm.check'),
+  },
+  findings: {
+    what: 'Real failures raise their findings in time, and repairs clear them (needs Linux on amd64, unshare, prlimit)',
+    ...onServers('findings'),
+  },
+  quiet: {
+    what: 'Half an hour of traffic with a rolling restart raises no false finding',
+    ...onServers('findings', 'quiet.findings'),
+    env: { CONCLAVE_QUIET_MINUTES: process.env['CONCLAVE_QUIET_MINUTES'] ?? '30' },
+  },
+  repairs: {
+    what: 'Each repair guide, from broken to healthy, with the messages counted',
+    ...onServers('repairs'),
+  },
+  maintenance: {
+    what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
+    ...checks('maintenance.check'),
+  },
+  evacuation: {
+    what: 'Evacuating servers with many streams under traffic',
+    ...onServers('real', 'src/commands/evacuation.real.test.ts'),
+    env: { CONCLAVE_EVACUATED_STREAMS: '60' },
+  },
+  rules: {
+    what: 'The validation of the wizards, and the configuration that they expect back, on every release line',
+    ...onServers('real', 'agreement.real.test.ts', 'round-trip.real.test.ts'),
+    env: { CONCLAVE_EVERY_LINE: '1' },
+  },
+  exports: {
+    what: 'Exported commands, configuration files and backups against the nats CLI',
+    runner: 'vitest',
+    args: ['--config=vitest.exports.config.ts'],
+    needs: ['newest server and 2.10', 'nats CLI'],
+  },
+  parity: {
+    what: 'The pages show the numbers of the nats CLI',
+    ...checks('parity.check'),
+    needs: ['newest server', 'browser', 'nats CLI'],
+  },
+  jobs: {
+    what: 'The clicks, keys and seconds of the jobs of an operator; none may take more steps than it did',
+    ...checks('checks/jobs/'),
+  },
+  keyboard: {
+    what: 'Journeys by key presses alone with the focus in view; axe on dialogs and guides at 100, 200 and 400 % zoom',
+    ...checks('checks/keyboard/', 'zoom.check'),
+  },
+  service: {
+    what: 'The first view of the service, its requests for 1, 10 and 50 pages, a shortage of CPU, and its memory',
+    ...checks('checks/service.check'),
+  },
+  'wall/failures': {
+    what: 'What a wall says while servers, the service and the network fail',
+    ...checks('wall-failures.check'),
+  },
+  'wall/memory': {
+    what: 'The memory of a wall over 10,000 polls',
+    ...checks('wall-soak.check'),
+  },
+  'permissions/nats': {
+    what: 'What each NATS user may publish and subscribe to, on the newest line and on 2.10',
+    ...onServers('real', 'src/testing/nats-permissions.real.test.ts'),
+    needs: ['newest server and 2.10'],
+  },
+  'permissions/service': {
+    what: 'Every operation of the service for each role and scope, in the cluster and in one account',
+    ...checks('permissions-service.check'),
+    needs: ['newest server and 2.10', 'browser'],
+  },
+  markup: {
+    what: '40 texts with markup are shown literally in 150 fields of a frame, the console and a wall',
+    ...checks('markup.check'),
+  },
+  embed: {
+    what: 'Every case of a frame, with a host of the same site, of another site, and with a sandbox',
+    ...checks('embed.check'),
+  },
+  package: {
+    what: 'Installing from the packed file and from a git URL, then every screen without a WebSocket listener',
+    ...checks('package.check'),
+  },
+  'streaming/engine': {
+    what: 'NATS Streaming and the move to JetStream, in Node',
+    ...onServers('streaming'),
+    needs: ['every server', 'streaming server'],
+  },
+  'streaming/pages': {
+    what: 'NATS Streaming and the move to JetStream, in the browser',
+    ...checks('checks/streaming-'),
+    needs: ['every server', 'streaming server', 'browser'],
+  },
+  properties: {
+    what: 'Every property on new random cases, ten times its stated number',
+    ...units(),
+    env: { CONCLAVE_SEARCH: '1' },
+  },
+};

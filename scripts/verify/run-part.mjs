@@ -1,0 +1,35 @@
+// @ts-check
+import { runPackage } from '../setup/run.mjs';
+import { sizeVariable } from '../test/sizes.mjs';
+import { provide } from './needs.mjs';
+
+/**
+ * Sets a part up and runs it.
+ * @param {string} name
+ * @param {import('./parts.mjs').Part} part
+ * @param {{ filters: readonly string[], endsAt: number }} options `filters` go to the runner; `endsAt` in Unix ms
+ * @returns {Promise<{ result: 'passed' | 'failed' | 'out of time', seconds: number }>} the time without the set-up
+ */
+export async function runPart(name, { runner, args, needs, env }, { filters, endsAt }) {
+  const provided = await provide(needs).catch((/** @type {Error} */ error) => {
+    console.log(error.message);
+    return null;
+  });
+  if (provided === null) return { result: 'failed', seconds: 0 };
+  const startedAt = Date.now();
+  const [program, command] =
+    runner === 'vitest'
+      ? ['vitest/vitest.mjs', ['run']]
+      : ['@playwright/test/cli.js', ['test', `--output=test-results/${name}`]];
+  // The browser tests are divided among several parts, so a filter may leave nothing for this one.
+  const mayBeEmpty = filters.length > 0 && env?.['CONCLAVE_MODE'] !== undefined ? ['--pass-with-no-tests'] : [];
+  const { code } = await runPackage(program, [...command, ...args, ...filters, ...mayBeEmpty], {
+    env: { ...provided, ...env, [sizeVariable]: 'verify' },
+    onLine: (line) => console.log(line),
+    // Both runners stop their workers at SIGINT.
+    ...(endsAt < Infinity && { timeoutMs: Math.max(1, Math.ceil(endsAt - startedAt)), killSignal: 'SIGINT' }),
+  });
+  const seconds = Math.round((Date.now() - startedAt) / 1000);
+  if (Date.now() >= endsAt) return { result: 'out of time', seconds };
+  return { result: code === 0 ? 'passed' : 'failed', seconds };
+}

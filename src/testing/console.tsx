@@ -1,0 +1,133 @@
+import { createHashHistory, RouterProvider } from '@tanstack/react-router';
+import { act, cleanup, configure, getConfig, render } from '@testing-library/react';
+import { onTestFinished, vi } from 'vitest';
+import { makeRouter } from '../app/router';
+import { ConsoleShell } from '../app/shell/console-shell';
+import type { EngineDeps } from '../engine/deps';
+import { startEngine } from '../engine/start-engine';
+import { systemClock } from '../engine/system-clock';
+import { ok } from '../lib/result';
+import { EngineClient } from '../state/engine-client';
+import { EngineProvider } from '../state/engine-context';
+import type { SpawnEngine } from '../state/engine-port';
+import { FlowsProvider, type Flows } from '../state/flows';
+import { queries } from '../state/queries';
+import { memoryEngineDeps } from './engine/test-page';
+import { fakeTransport } from './fakes/fake-transport';
+import { loadEnglishMessages } from './messages';
+import type { ScriptedCluster } from './scripted-server/cluster';
+import { stubWindowSize } from './window-size';
+
+/** In ms of simulated time. */
+const step = 250;
+const patience = 60_000;
+
+/** Lets simulated time pass. Code that is loaded on demand arrives first, however long that really takes. */
+export async function pass(ms: number): Promise<void> {
+  await act(async () => {
+    await vi.dynamicImportSettled();
+    await vi.advanceTimersByTimeAsync(ms);
+  });
+}
+
+/** Lets simulated time pass until `look` no longer throws. */
+export async function until<Found>(look: () => Found): Promise<Found> {
+  for (let waited = 0; waited < patience; waited += step) {
+    try {
+      return look();
+    } catch {
+      await pass(step);
+    }
+  }
+  return look();
+}
+
+function inProcess(deps: EngineDeps): SpawnEngine {
+  return (page) => {
+    const listeners = new Set<(event: never) => void>();
+    const engine = startEngine(
+      {
+        postMessage: (message) => queueMicrotask(() => page.message(message)),
+        addEventListener: (_type, listener) => void listeners.add(listener),
+        removeEventListener: (_type, listener) => void listeners.delete(listener),
+        start: () => undefined,
+      },
+      deps,
+    );
+    onTestFinished(() => engine.stop());
+    return {
+      post: (data) => queueMicrotask(() => listeners.forEach((listener) => listener({ data } as never))),
+      close: () => engine.stop(),
+    };
+  };
+}
+
+function stubBrowser(): void {
+  stubWindowSize();
+  vi.stubGlobal('scrollTo', vi.fn());
+  vi.stubGlobal('isSecureContext', true);
+  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+  vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
+  Element.prototype.scrollTo = vi.fn();
+  HTMLDialogElement.prototype.showModal = function () {
+    this.open = true;
+  };
+  HTMLDialogElement.prototype.close = function () {
+    this.open = false;
+  };
+}
+
+/**
+ * The whole console in jsdom, signed in to a simulated cluster through the real engine, on a simulated clock. For what
+ * pages say and forms do; layout, focus and drawing need a browser. Only a test may import the code that writes.
+ */
+export async function openConsole(
+  writing: Pick<EngineDeps, 'commands'> & { readonly flows: Flows },
+  cluster: ScriptedCluster,
+  path: string,
+) {
+  await loadEnglishMessages();
+  stubBrowser();
+  vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+  // By default each query that finds nothing prints the whole document.
+  const { getElementError } = getConfig();
+  configure({ getElementError: (message) => new Error(message ?? '') });
+  onTestFinished(() => {
+    configure({ getElementError });
+    cleanup();
+    window.history.replaceState(null, '', '/');
+    queries.clear();
+    localStorage.clear();
+    sessionStorage.clear();
+    vi.useRealTimers();
+  });
+  const clock = { ...systemClock(), random: () => 1 };
+  const transport = fakeTransport(cluster, clock);
+  const connectTransport = () => Promise.resolve(ok(transport));
+  const deps = { ...memoryEngineDeps(), clock, connectTransport, commands: writing.commands };
+  const client = new EngineClient(inProcess(deps), deps.build);
+  const login = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null } as const;
+  void client.request('connect', { ...login, accountPrefix: '{account}.$JS.API' });
+  await pass(1000);
+
+  window.history.replaceState(null, '', `#/c/${cluster.name}/${path}`);
+  const history = createHashHistory();
+  onTestFinished(() => history.destroy());
+  const router = makeRouter(() => <ConsoleShell />, history);
+  await router.load();
+  render(
+    <EngineProvider client={client}>
+      <FlowsProvider flows={writing.flows}>
+        <RouterProvider router={router} />
+      </FlowsProvider>
+    </EngineProvider>,
+  );
+  return {
+    emit: transport.emit,
+    address: () => history.location.href,
+    goTo: async (next: string) => {
+      act(() => history.push(`/c/${cluster.name}/${next}`));
+      await pass(step);
+    },
+  };
+}
