@@ -160,6 +160,8 @@ function describeBlocker(t: Translate, blocker: Blocker): string {
         count: blocker.servers.length,
         servers: serverNames(t, blocker.servers),
       });
+    case 'late':
+      return t('checks:hindrance.late', { servers: serverNames(t, blocker.servers) });
     case 'leaving':
       return t('checks:hindrance.leaving', {
         count: blocker.servers.length,

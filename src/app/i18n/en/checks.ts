@@ -199,6 +199,7 @@ export default {
   hindrance: {
     noMetaLeader: 'The meta group has no leader.',
     noSpareVote: 'The meta group has no fault tolerance left. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
+    late: 'Waiting for a late response from {{servers}}.',
     silent_one: '{{servers}} is not responding or is not in contact with the meta leader.',
     silent_other: '{{servers}} are not responding or are not in contact with the meta leader.',
     leaving_one: '{{servers}} is in lame duck mode and keeps responding until it exits. Wait until it is back.',

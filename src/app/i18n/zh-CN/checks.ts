@@ -182,6 +182,7 @@ export default {
   hindrance: {
     noMetaLeader: '元组没有领导者。',
     noSpareVote: '元组已无容错能力。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
+    late: '正在等待 {{servers}} 迟到的响应。',
     silent_other: '{{servers}} 无响应，或与元组领导者失去联系。',
     leaving_other: '{{servers}} 处于跛脚鸭模式，退出前会继续响应。请等待其恢复。',
     unhealthy_other: '{{servers}} 报告状态不健康。第一条错误：{{reason}}',

@@ -1,6 +1,6 @@
 import type { DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { MetaGroup, MetaPeer, StreamModel } from '../../cluster/model/cluster-model';
-import { isInLameDuck, isInService } from '../../cluster/model/presence';
+import { isInLameDuck, isInService, isLate } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { readinessOf } from '../evacuation/plan';
 import { isChanging } from '../preconditions/group';
@@ -25,6 +25,7 @@ function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions)
     server !== null && isInLameDuck(presence) ? [server] : [],
   );
   const notResponding = meta.peers.filter((peer) => !isInLameDuck(peer.presence) && !isPeerReady(peer, complete));
+  const late = meta.peers.flatMap(({ server, presence }) => (server !== null && isLate(presence) ? [server] : []));
   const ghosts = meta.peers.filter(({ server, ghost }) => server === null || ghost);
   const { have, need, of } = meta.quorum;
   const names = notResponding.flatMap(({ server, ghost }): readonly ServerName[] =>
@@ -32,6 +33,7 @@ function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions)
   );
   return [
     ...(names.length > 0 ? [{ kind: 'silent', servers: names } as const] : []),
+    ...(complete && late.length > 0 ? [{ kind: 'late', servers: late } as const] : []),
     ...(leaving.length > 0 ? [{ kind: 'leaving', servers: leaving } as const] : []),
     ...(ghosts.length > 0 ? [{ kind: 'ghosts', count: ghosts.length } as const] : []),
     ...(of > 2 && have !== null && have <= need ? [{ kind: 'noSpareVote', quorum: meta.quorum } as const] : []),

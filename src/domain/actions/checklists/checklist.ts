@@ -29,6 +29,8 @@ export type Blocker =
   | { readonly kind: 'noSpareVote'; readonly quorum: Quorum }
   /** Meta group peers that are not responding, or that the leader has not seen. */
   | { readonly kind: 'silent'; readonly servers: readonly ServerName[] }
+  /** A person stops a server without the fresh round that a request waits for, so the checklist waits instead. */
+  | { readonly kind: 'late'; readonly servers: readonly ServerName[] }
   /** Peers in lame duck mode, which respond until they exit. */
   | { readonly kind: 'leaving'; readonly servers: readonly ServerName[] }
   /** Servers that report themselves unhealthy, with the first one's reason verbatim. */

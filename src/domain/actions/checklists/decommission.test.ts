@@ -25,7 +25,7 @@ const seen = (observations: readonly Observation[], ms = 200) => evacuationClust
 const gone = (before: TestCluster, after = before, missed = 3) => {
   const left = after.kill('n1');
   const ms = 2000 * missed;
-  return seen([...before.poll(0), ...left.rounds(2000, missed - 1), ...left.poll(ms)], ms + 200);
+  return seen([...before.poll(0), ...left.rounds(2000, missed - 1), ...left.nextPoll(ms)], ms + 200);
 };
 const listOf = (cluster: EvacuationCluster, run: EvacuationRun | null = null, isReached = true) =>
   decommissionChecklist(cluster, n1, run, () => isReached);

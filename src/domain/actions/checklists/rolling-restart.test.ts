@@ -26,7 +26,7 @@ const step = <Id extends ChecklistStep['id']>(id: Id, { steps }: RollingRestart)
 /** Observations after the server has been down for several polls. */
 const without = (cluster: TestCluster, name: string, missed = 3) => {
   const left = cluster.kill(name);
-  return [...cluster.poll(0), ...left.rounds(2000, missed - 1), ...left.poll(2000 * missed)];
+  return [...cluster.poll(0), ...left.rounds(2000, missed - 1), ...left.nextPoll(2000 * missed)];
 };
 /** The cluster after the servers were restarted, one per second. */
 const restarted = (...names: readonly string[]) => {
@@ -59,6 +59,12 @@ describe('a rolling restart', () => {
     expect(rows(only10(before))).toEqual(['n1 skipped', 'n10 current', 'n2 skipped']);
     expect(only10(restarted('n10'))).toMatchObject({ current: null, ended: true });
     expect(only10(seen(without(three, 'n1'), 6200))).toMatchObject({ current: 'n1', ended: false });
+  });
+
+  it('offers no stop while a server is late, although its leader has just seen it', () => {
+    expect(states(listOf(seen(three.poll(0), 2200)))).toMatchObject({ whole: 'done' });
+    const late = listOf(seen([...three.poll(0), ...three.kill('n10').liveness(2000)], 2200));
+    expect(states(late)).toMatchObject({ whole: 'busy', stop: 'locked' });
   });
 
   it('waits for a server that is down, whoever stopped it, and reports a second one', () => {

@@ -80,16 +80,10 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
         foldDeparture(server, observation.server, observation.how, observation.at),
       );
     case 'advisory':
-      return foldAdvisory(withSender(facts, observation), observation.advisory, observation.at);
+      return foldAdvisory(facts, observation.advisory, observation.at);
     default:
       return assertNever(observation);
   }
-}
-
-/** An advisory that a server sends about itself is a sign of life. Those about streams may come from any client. */
-function withSender(facts: ClusterFacts, { advisory, at }: Extract<Observation, { kind: 'advisory' }>): ClusterFacts {
-  if (!('server' in advisory) || advisory.kind === 'serverRemoved') return facts;
-  return withServer(facts, advisory.server, (server) => foldSignOfLife(server, at));
 }
 
 function namesOf({ at, names, domain }: Extract<Observation, { kind: 'names' }>): AccountFacts['names'] {

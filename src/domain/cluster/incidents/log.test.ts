@@ -21,7 +21,7 @@ function watching(start = 0) {
       return run;
     },
     poll(cluster: TestCluster, times: number) {
-      for (let n = 0; n < times; n += 1) run.see(...cluster.poll(run.ms));
+      for (let n = 0; n < times; n += 1) run.see(...cluster.nextPoll(run.ms));
       return run;
     },
     disconnectFor(ms: number) {
