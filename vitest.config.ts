@@ -3,6 +3,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { size } from './scripts/test/sizes.mjs';
 
 const real = '**/*.real.test.{ts,mjs}';
+const wholeConsole = 'src/**/console*.test.tsx';
 const streaming = '**/*.streaming.test.{ts,mjs}';
 /** Only for `npm run verify`. */
 const seldom = size === 'verify' ? [] : ['**/*.verify.real.test.{ts,mjs}'];
@@ -33,7 +34,12 @@ export default defineConfig({
         },
       },
       // Separate, because a process that switches between DOM and Node environments reloads every module.
-      { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], ...shared } },
+      {
+        extends: true,
+        test: { name: 'components', include: ['src/**/*.test.tsx'], exclude: [wholeConsole], ...shared },
+      },
+      // Isolated, because the whole console leaves state in modules and in the document.
+      { extends: true, test: { name: 'console', include: [wholeConsole] } },
       // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: cores + 1 } },
       // `npm run check:repairs`: each repair guide, followed on real servers.

@@ -57,7 +57,7 @@ const work = async () => {
 await Promise.all(Array.from({ length: availableParallelism() }, work));
 
 // One after the other: servers that are short of CPU hold elections that no test has asked for.
-await tally.suite('unit tests', () => vitest(['unit', 'components'], env));
+await tally.suite('unit tests', () => vitest(['unit', 'components', 'console'], env));
 if (full) await tally.suite('tests on real servers', () => vitest(['real'], env));
 await tally.suite('browser tests', () => playwright(env));
 

@@ -1,11 +1,14 @@
 // @ts-check
 import { writeFileSync } from 'node:fs';
-import { availableParallelism, loadavg } from 'node:os';
+import { availableParallelism, cpus, loadavg } from 'node:os';
 import { cacheDirectory } from '../setup/run.mjs';
-import { cpuSeconds as cpuSecondsSoFar } from './cpu-time.mjs';
 
 /** How many of the slowest files are printed. The report lists all. */
 const printed = 15;
+
+/** Of the whole machine: the time of a browser's helper processes never reaches their ancestors. */
+const busyMs = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
+const busyAtStart = busyMs();
 
 /**
  * Prints where a run spent its time, slowest files first, and saves the full table in `.cache/reports/costs.tsv`.
@@ -26,9 +29,8 @@ export function printCosts(files) {
   console.log(`\nWhere the time went (all files: .cache/reports/costs.tsv)`);
   for (const [wall = '', cpu = '', tests = '', file = ''] of [head, ...rows.slice(0, printed)])
     console.log(`${wall.padStart(8)} ${cpu.padStart(8)} ${tests.padStart(6)}  ${file}`);
-  const cpu = cpuSecondsSoFar();
   console.log(
-    `${(process.uptime() / 60).toFixed(1)} minutes, ${cpu === undefined ? 'unknown' : (cpu / 60).toFixed(1)} CPU minutes; ` +
+    `${(process.uptime() / 60).toFixed(1)} minutes, ${((busyMs() - busyAtStart) / 60_000).toFixed(1)} CPU minutes on this machine; ` +
       `${availableParallelism()} cores, load ${loadavg()[1]?.toFixed(1)} over the last five minutes`,
   );
 }

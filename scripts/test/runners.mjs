@@ -13,7 +13,7 @@ export async function command(running) {
 }
 
 /**
- * @param {readonly ('unit' | 'components' | 'real')[]} projects of `vitest.config.ts`
+ * @param {readonly ('unit' | 'components' | 'console' | 'real')[]} projects of `vitest.config.ts`
  * @param {Record<string, string>} env
  */
 export async function vitest(projects, env) {

@@ -79,7 +79,8 @@ function stubBrowser(): void {
 
 /**
  * The whole console in jsdom, signed in to a simulated cluster through the real engine, on a simulated clock. For what
- * pages say and forms do; layout, focus and drawing need a browser. Only a test may import the code that writes.
+ * pages say and forms do; layout, focus and drawing need a browser. Its tests are called `console*.test.tsx`,
+ * and hand in the code that writes, which only a test may import.
  */
 export async function openConsole(
   writing: Pick<EngineDeps, 'commands'> & { readonly flows: Flows },
@@ -88,7 +89,17 @@ export async function openConsole(
 ) {
   await loadEnglishMessages();
   stubBrowser();
-  vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+  vi.useFakeTimers({
+    toFake: [
+      'Date',
+      'setTimeout',
+      'clearTimeout',
+      'setInterval',
+      'clearInterval',
+      'requestAnimationFrame',
+      'cancelAnimationFrame',
+    ],
+  });
   // By default each query that finds nothing prints the whole document.
   const { getElementError } = getConfig();
   configure({ getElementError: (message) => new Error(message ?? '') });
