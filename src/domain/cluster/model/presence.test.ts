@@ -21,12 +21,10 @@ describe('a server that misses a poll', () => {
   });
 
   const alarm = { kind: 'apiLimitReached', id: 'a', time: null, server, dropped: 1 } as const;
-  const removal = { kind: 'serverRemoved', id: 'a', time: null, server } as const;
   it.each<[string, Observation, object]>([
     ['a late reply', { kind: 'lateReply', at: at(3500), server }, late(3500)],
     ['its statistics', three.statszOf('n3', 3500), late(3500)],
-    ['an alarm of its own', { kind: 'advisory', at: at(3500), advisory: alarm }, late(3500)],
-    ['the word of another server', { kind: 'advisory', at: at(3500), advisory: removal }, { kind: 'silent' }],
+    ['an advisory, which is none', { kind: 'advisory', at: at(3500), advisory: alarm }, { kind: 'silent' }],
   ])('and then another is down only without a sign of life in between: %s', (_, sign, presence) => {
     const { servers } = modelOf([...three.poll(0), ...without.rounds(2000, 2), sign], 4900);
     expect(servers.get(server)?.presence).toMatchObject(presence);

@@ -34,7 +34,8 @@ export interface PresenceInput {
  */
 export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, now }: PresenceInput): Presence {
   if (facts.link.state !== 'live') return { kind: 'unknown' };
-  const seenAt = lastSignOfLife(server, facts);
+  // Advisories do not count: any account can set one off, and what a tenant sees must not depend on its neighbours.
+  const seenAt = lastSeenAt(server);
   const announced = announcedDeparture(server);
   const from = seenAt ?? announced?.at;
   if (from === undefined) return neverSeenPresence(rounds, now);
@@ -50,14 +51,6 @@ export function presenceOf(server: ServerFacts, { facts, rounds, peerReports, no
     ...(isLeaving && { leaving: { since: announced?.at ?? null } }),
     ...(missed.length > 0 && { late: { since: from } }),
   };
-}
-
-/** Its alarms count too. They are no part of `lastSeenAt`, which tenants see, because any account can set one off. */
-function lastSignOfLife(server: ServerFacts, { alarms }: ClusterFacts): LocalMs | null {
-  let last = lastSeenAt(server);
-  for (const alarm of [alarms.outOfStorage.get(server.name), alarms.apiLimitReached.get(server.name)])
-    if (alarm && last !== null && alarm.at > last) last = alarm.at;
-  return last;
 }
 
 /** The presence of a server that is only mentioned by others. */
