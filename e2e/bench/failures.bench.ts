@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { goTo, openDemo, streamRow } from '../support/console';
-import { recordMarks } from '../support/marks';
+import { after, recordMarks } from '../support/marks';
 import { holderOf } from '../support/monitoring';
 import { hearAdvisories, startWorld, type World } from '../support/world';
 import { report } from './results';
@@ -160,10 +160,13 @@ async function replaceStreamLeader(page: Page, world: World) {
   const elected = () => advisories.heard.find(({ subject }) => subject.endsWith('STREAM.LEADER_ELECTED.ORDERS_1'));
   const since = Date.now();
   await world.cluster.kill(leader);
-  const lost = await saidAt(marks, ['ORDERS_1'], since, { 'data-leader': '' });
   await expect.poll(elected, { timeout: settleTimeout }).toBeDefined();
   const { at, leader: next } = elected()!;
   const shown = await saidAt(marks, ['ORDERS_1'], since, { 'data-leader': next });
+  // The election may be over before the server is down, so that the stream is never shown without a leader.
+  const lost = after(await marks.entries(), 'ORDERS_1', since).find(
+    ({ values }) => values['data-leader'] !== leader,
+  )!.at;
   await advisories.close();
   await world.cluster.start(leader);
   // The page may receive the advisory before the test does.
