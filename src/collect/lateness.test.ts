@@ -77,6 +77,13 @@ describe('a server that is far away', () => {
     expect(await wordsIn(10_000)).toEqual([]);
   });
 
+  it('does not slow the polls down, because distance is no load', async () => {
+    const { during, replay } = await watching({ n3: 1800 });
+    await during(20_000);
+    const [last, before] = replay.facts.rounds.get('summary')!;
+    expect(last!.startedAt - before!.startedAt).toBe(5000);
+  });
+
   it('does not lend its deadline to a near one that has died', async () => {
     const { cluster, during } = await watching({ n3: 1200 });
     await during(200);

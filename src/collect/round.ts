@@ -28,7 +28,7 @@ export interface RoundSpec {
 export interface RoundResult {
   readonly answered: ReadonlySet<ServerName>;
   readonly replies: number;
-  /** Time taken by the servers that were awaited to the end. Excludes waiting for those that stopped responding. */
+  /** Time taken by the servers that were awaited to the end. Excludes their distance, and those that went down. */
   readonly tookMs: DurationMs;
   /** Why there was no reply, or `null` if there was one. */
   readonly failure: TransportError | null;
@@ -63,7 +63,7 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const urgent = spec.urgent ?? false;
   const enough = new AbortController();
   const begun = clock.now();
-  let latest = begun;
+  let longestWork = 0;
   let replies = 0;
   /** Until the first reply, the request may not even have left the connected server. */
   let firstReplyAfter = 0;
@@ -93,9 +93,9 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
     expect(reply) {
       if (replies === 0) firstReplyAfter = reply.receivedAt - begun;
       replies += 1;
-      latest = reply.receivedAt;
       const server = ingest(reply);
       if (server === null) return false;
+      longestWork = Math.max(longestWork, reply.receivedAt - begun - deps.allowanceOf(server));
       answered.add(server);
       waiting.delete(server);
       return isComplete();
@@ -106,6 +106,6 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const interrupted = !gathered.ok || gathered.value.interrupted || replies === 0;
   const damaged = gathered.ok ? gathered.value.damaged.length : 0;
   take({ kind: 'roundEnd', at: clock.now(), round, interrupted, damaged }, urgent);
-  const tookMs = (waiting.size === 0 ? latest : clock.now()) - begun;
+  const tookMs = waiting.size === 0 ? longestWork : clock.now() - begun;
   return { answered, replies: replies + damaged, tookMs, failure, interrupted };
 }

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isResponding } from '../../domain/cluster/model/presence';
+import { isInService, isResponding } from '../../domain/cluster/model/presence';
 import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';
 import type { Translate } from '../../ui/translate';
@@ -29,17 +29,19 @@ export function nameColumn(t: Translate): ServerColumn {
     cell: (server) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />
-        <span className={clsx('type-strong truncate', !isUnremarkable(server.presence) && 'max-w-1/2 shrink-0')}>
+        <span className={clsx('type-strong truncate', !isInService(server.presence) && 'max-w-1/2 shrink-0')}>
           <Name text={server.name} />
         </span>
         {server.metaRole === 'leader' && <Crown />}
         {!isUnremarkable(server.presence) && (
-          <span className={clsx('truncate', presenceTextClass(server.presence))}>
+          <span
+            className={clsx(isInService(server.presence) ? 'shrink-0' : 'truncate', presenceTextClass(server.presence))}
+          >
             <PresenceLabel presence={server.presence} />
           </span>
         )}
         {isUnremarkable(server.presence) && server.responseTime !== null && server.responseTime >= farAway && (
-          <span className="shrink-0 text-text-3" title={t('servers:response.help')}>
+          <span className="flex-1 truncate text-text-3" title={t('servers:response.help')}>
             {t('servers:response.far', { time: formatDuration(server.responseTime) })}
           </span>
         )}
