@@ -32,9 +32,11 @@ async function watching(roundTrips: Record<string, number> = {}) {
   /** Everything but a responding server and a healthy stream that is shown in this time, with when it first was. */
   async function during(duration: number) {
     const seen: Record<string, number> = {};
+    let wasStale = false;
     for (let ms = 100; ms <= duration; ms += 100) {
       await clock.advance(100);
       if (arrived.length === 0 && ms % 1000 !== 0) continue;
+      wasStale ||= arrived.some((one) => one.kind === 'link' && one.link === 'stale');
       const { servers, streams } = replay.then(clock.now() - at(0), arrived.splice(0));
       const words = [
         ...[...servers.values()].map(({ name, presence }) => `${name} ${isLate(presence) ? 'late' : presence.kind}`),
@@ -43,6 +45,7 @@ async function watching(roundTrips: Record<string, number> = {}) {
       ];
       for (const word of words) if (!/ (answering|healthy)$/.test(word)) seen[word] ??= ms;
     }
+    if (wasStale) seen['link stale'] = duration;
     return seen;
   }
 
@@ -154,6 +157,6 @@ describe('a failure', () => {
     const { link, during, wordsIn } = await watching();
     await during(200);
     link.freeze('n1', 60_000);
-    expect(await wordsIn(4000)).toEqual(['n1 unknown', 'n2 unknown', 'n3 unknown', 'stream unknown']);
+    expect(await wordsIn(4000)).toEqual(['n1 unknown', 'n2 unknown', 'n3 unknown', 'stream unknown', 'link stale']);
   });
 });

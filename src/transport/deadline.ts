@@ -5,6 +5,8 @@ import { afterReading, onSilence } from './silence';
 
 /** A shorter hold-up is not made up for (ms). */
 const negligible: DurationMs = 100;
+/** A server that has just resumed answers the PING before it gets to the request (ms). */
+const lastChance: DurationMs = 250;
 /** How long a link may be silent after a PING: as long as the request had, within these bounds (ms). */
 const minSilence: DurationMs = 1000;
 const maxSilence: DurationMs = 2000;
@@ -23,6 +25,7 @@ export class Deadline {
   constructor(
     private readonly link: ServerLink,
     private readonly clock: Clock,
+    private readonly hasReply: () => boolean,
     /** `silent`: the link itself has stopped, so a missing reply proves nothing. */
     private readonly onEnd: (link: 'drained' | 'silent') => void,
   ) {
@@ -36,8 +39,9 @@ export class Deadline {
     this.#cancel();
     this.#isDue = false;
     this.#drainAfter(left, time, (lost) => {
-      if (lost <= negligible) this.onEnd('drained');
-      else this.#drainAfter(Math.min(lost, time), time, () => this.onEnd('drained'));
+      const more = Math.max(Math.min(lost, time), this.hasReply() ? 0 : lastChance);
+      if (more <= negligible) this.onEnd('drained');
+      else this.#drainAfter(more, time, () => this.onEnd('drained'));
     });
   }
 

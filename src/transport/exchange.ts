@@ -58,7 +58,8 @@ class Exchange {
   ) {
     this.#startedAt = context.clock.now();
     this.#interrupted = context.states.state !== 'live';
-    this.#deadline = new Deadline(context.link, context.clock, (link) => {
+    const hasReply = () => this.#replies.length + this.#damaged.length > 0;
+    this.#deadline = new Deadline(context.link, context.clock, hasReply, (link) => {
       this.#isLinkSilent = link === 'silent';
       this.#finish();
     });

@@ -295,7 +295,7 @@ describe('a change request', () => {
 
   it('has an unknown outcome if no reply arrives for any reason, and is never resent', async () => {
     const slow = session.change(question, '', { deadlineMs: 1000 });
-    await clock.pass(1000);
+    await clock.pass(1250);
     expect(await slow).toEqual(failed('outcomeUnknown'));
 
     const unread = session.change(question, '', { deadlineMs: 1000 });

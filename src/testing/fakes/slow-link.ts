@@ -42,14 +42,15 @@ class SlowLink extends FakeLink {
       }
   }
 
+  /** A server answers a PING at once, ahead of the requests that it has just read. */
   override ping(): Promise<void> {
-    return new Promise((resolve) => this.#send('n1', resolve));
+    return new Promise((resolve) => this.#send('n1', resolve, 0));
   }
 
-  #send(server: string, arrive: () => void): void {
+  #send(server: string, arrive: () => void, takes = this.roundTrips.get(server) ?? 2): void {
     const { clock } = this;
     const thawed = Math.max(clock.now(), ...['n1', server].map((name) => this.#frozenUntil.get(name) ?? 0));
-    clock.after(thawed - clock.now() + (this.roundTrips.get(server) ?? (server === 'n1' ? 0 : 2)), () =>
+    clock.after(thawed - clock.now() + takes, () =>
       clock.after(Math.max(0, this.#busyUntil - clock.now()), () => {
         this.frames += 1;
         arrive();
