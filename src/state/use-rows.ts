@@ -18,6 +18,7 @@ import type { ClusterRow } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import type { TopicListing } from './row-store';
 import { useStaleness } from './use-engine-state';
+import { useLateMark, useLateMarks } from './use-late-marks';
 import { eachOf, useSelected, useStaleIfEngineLost, whole } from './use-topic';
 
 /** For rows that describe a period: while the engine is lost, whatever is open was last seen at the time of the last model. */
@@ -102,7 +103,7 @@ export function useStreamList(): TopicListing<StreamModel> & { readonly first: r
     const timer = setTimeout(() => setWantsAll(true), hasMore ? screenfulDrawTime : 0);
     return () => clearTimeout(timer);
   }, [first.loaded, hasMore]);
-  return { ...all, first: first.loaded ? first.rows : null };
+  return { ...useLateMarks(all), first: first.loaded ? first.rows : null };
 }
 
 const noMetas: readonly MetaGroup[] = [];
@@ -126,14 +127,14 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
     rows.some(({ accounts }) => accounts.some(({ id, streams }) => id === account && streams === 'reading')),
   );
   return useStaleIfEngineLost<StreamModel | null | undefined>(
-    row === null && isBeingRead ? undefined : row,
+    useLateMark(row === null && isBeingRead ? undefined : row),
     toStaleStream,
   );
 }
 
 /** The consumers of one stream, or none for `null`. The engine polls the stream's details while this is mounted. */
 export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerModel> {
-  return useStaleIfEngineLost(useSelected('consumers', stream && { stream }, whole), toStaleConsumers);
+  return useStaleIfEngineLost(useLateMarks(useSelected('consumers', stream && { stream }, whole)), toStaleConsumers);
 }
 
 /** The consumers of all streams. The engine polls every account's details while this is mounted. */

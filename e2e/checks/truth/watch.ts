@@ -38,6 +38,8 @@ const streams = '[data-testid="stream-row"]';
 const overview = '[data-testid="server-row"], [data-testid="overview-sentence"]';
 const consumers = '[data-testid="consumer-row"]';
 
+/** Time until a server is down (ms). While it is late, its streams have lost their green but keep their leader. */
+const untilDown = 6_000;
 /** Time until a stream poll reflects changes in message flow (ms). */
 export const byStreams = 9_000;
 /** Time until a poll reflects another client's change to a configuration (ms). */
@@ -76,7 +78,8 @@ export async function watchPages(browser: Browser, world: World, consumersOf: st
       // Only stream polls reveal recovered replicas and message flow.
       const isSlow = (fact: Fact) => fact === 'refusing' || (fact === 'well' && ended.length > 0);
       const span = { from, to, floor: (fact: Fact) => (isSlow(fact) ? Math.max(floor, byStreams) : floor) };
-      const found = faults(facts.streams, words, span);
+      const downSpan = { ...span, floor: (fact: Fact) => Math.max(span.floor(fact), untilDown) };
+      const found = [...faults(facts.streams, withoutLeaders(words), span), ...faults(facts.streams, words, downSpan)];
       for (const { kind, row, said: word, fact, ...when } of found)
         console.log(
           `${kind}: ${row} showed ${word.state} (leader: ${word.leader || 'none'}) but was ${fact}:`,
@@ -85,7 +88,7 @@ export async function watchPages(browser: Browser, world: World, consumersOf: st
       return {
         ...score(found, span),
         seconds: (to - begun) / 1000,
-        hidden: hidden(facts, said, span),
+        hidden: hidden(facts, said, downSpan),
         greenLost: greenLost(ended, said),
         back: back(facts, words),
         pageErrors: errors.length,
@@ -101,6 +104,11 @@ function linesOf(entries: readonly MarkEntry[]): ReadonlyMap<string, Timeline<Di
     lines.set(key, [...(lines.get(key) ?? []), { at, value }]);
   }
   return lines;
+}
+
+function withoutLeaders(words: ReadonlyMap<string, Timeline<DisplayedState>>): typeof words {
+  const markOnly = ({ at, value }: Moment<DisplayedState>) => ({ at, value: { ...value, leader: '' } });
+  return new Map([...words].map(([row, line]) => [row, line.map(markOnly)]));
 }
 
 /** While the overview omits an unavailable stream, it is scored like a lost stream that is shown as healthy. */

@@ -34,6 +34,19 @@ describe('the console during a failure', () => {
     await until(() => expect(textOf('answered')).toBe('4/5 respondingn3'));
   });
 
+  it('takes the green from the streams of a late server, and nothing else', async () => {
+    const cluster = demoCluster();
+    addStream(cluster, 'APP', 'A_HERE', ['n3']);
+    addStream(cluster, 'APP', 'A_ELSEWHERE', ['n1']);
+    await openConsole(code, cluster, 'streams?filter=A_');
+    const shown = (name: string) => marked('stream-row', `[data-stream="${name}"]`).dataset;
+    await until(() => expect(shown('A_HERE')['state']).toBe('ok'));
+    nodeOf(cluster, 'n3').up = false;
+    await until(() => expect(textOf('answered')).toContain('1 late'));
+    expect(shown('A_HERE')).toMatchObject({ state: 'unknown', health: 'healthy', leader: 'n3' });
+    expect(shown('A_ELSEWHERE')['state']).toBe('ok');
+  });
+
   it('keeps the plan and the typed confirmation of a removal while another server is late', async () => {
     const cluster = demoCluster();
     addStream(cluster, 'APP', 'SHARED', ['n2', 'n3']);

@@ -1,0 +1,35 @@
+import { useMemo } from 'react';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import type { TopicListing } from './row-store';
+import { useSelected } from './use-topic';
+
+type Replicated = Pick<StreamModel, 'mark' | 'replicas'>;
+
+/*
+ * A stream or consumer loses its green while one of its servers is late. Only on screen, and only the mark: its health
+ * and its replicas stay as they are, because plans and checklists rest on them.
+ */
+
+/** Their names, a line each, so that the value is the same from poll to poll. */
+function useLateServers(): string {
+  return useSelected('cluster', {}, ({ rows }) => rows[0]?.rounds.flatMap(({ late }) => late).join('\n') ?? '');
+}
+
+function marked<Row extends Replicated>(row: Row, late: readonly (string | null)[]): Row {
+  return row.mark === 'ok' && row.replicas.some(({ server }) => late.includes(server))
+    ? { ...row, mark: 'unknown' }
+    : row;
+}
+
+export function useLateMark(row: StreamModel | null | undefined): StreamModel | null | undefined {
+  const late = useLateServers();
+  return useMemo(() => row && marked(row, late.split('\n')), [row, late]);
+}
+
+export function useLateMarks<Row extends Replicated>(listing: TopicListing<Row>): TopicListing<Row> {
+  const late = useLateServers();
+  return useMemo(() => {
+    const names = late.split('\n');
+    return late === '' ? listing : { ...listing, rows: listing.rows.map((row) => marked(row, names)) };
+  }, [listing, late]);
+}
