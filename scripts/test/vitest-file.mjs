@@ -10,6 +10,10 @@ import { cpuSeconds } from './cpu-time.mjs';
 
 const before = cpuSeconds();
 
+// A runner that is interrupted leaves its workers running, and with them their servers. Vitest disables `process.exit`.
+const end = () => process.kill(process.pid, 'SIGKILL');
+process.on('disconnect', end);
+
 // A busy machine can stall for longer than the default of 1 s.
 if ('document' in globalThis) (await import('@testing-library/react')).configure({ asyncUtilTimeout: 30_000 });
 
@@ -17,6 +21,7 @@ if ('document' in globalThis) (await import('@testing-library/react')).configure
 const hasFailed = (task) => task.result?.state === 'fail' || ('tasks' in task && task.tasks.some(hasFailed));
 
 afterAll(async ({}, file) => {
+  process.off('disconnect', end);
   releaseLogs(hasFailed(file) ? `test-results/servers/${file.name}` : null);
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();

@@ -26,7 +26,7 @@ export async function runPart(name, { runner, args, needs, env }, { filters, end
   const { code } = await runPackage(program, [...command, ...args, ...filters, ...mayBeEmpty], {
     env: { ...provided, ...env, [sizeVariable]: 'verify' },
     onLine: (line) => console.log(line),
-    // Both runners stop their workers at SIGINT.
+    // Playwright closes its browsers only at SIGINT.
     ...(endsAt < Infinity && { timeoutMs: Math.max(1, Math.ceil(endsAt - startedAt)), killSignal: 'SIGINT' }),
   });
   const seconds = Math.round((Date.now() - startedAt) / 1000);
