@@ -137,8 +137,11 @@ test(
     // Until a stream has a leader again, it is not known whether its remaining replicas have everything.
     await goTo(page, 'streams');
     await expect(page.locator('[data-testid="stream-row"][data-health="unreachable"]').first()).toBeVisible();
-    const leaderless = page.locator('[data-testid="stream-row"][data-leader=""]:not([data-health="unreachable"])');
-    await expect(leaderless).toHaveCount(0, { timeout: 45_000 });
+    // An R1 or R2 stream on that server gets none.
+    const stopped = '[data-health="unreachable"], [data-health="noQuorum"]';
+    const electing = page.locator(`[data-testid="stream-row"][data-leader=""]:not(${stopped})`);
+    await expect(electing).toHaveCount(0, { timeout: 45_000 });
+    await world.cluster.waitForMetaLeader();
     await goTo(page, 'meta');
     await page.getByRole('button', { name: 'Remove server…' }).click();
     const dialog = page.getByRole('dialog');
