@@ -10,8 +10,7 @@ import { webSocketWire, type Wire } from './wire';
 
 /**
  * Connects to the first URL that responds and authenticates. After that, the transport reconnects by itself
- * indefinitely. Each URL is tried once, so that the operator sees an initial failure. The first call loads the client
- * library.
+ * indefinitely. An initial failure is returned, so that the operator sees it. The first call loads the client library.
  */
 export async function connectTransport(
   options: ConnectOptions,
@@ -33,6 +32,7 @@ export async function connectTransport(
     dial: dialWith(options.credentials),
     clock,
     dialTimeoutMs: options.dialTimeoutMs ?? 2000,
+    slowDialTimeoutMs: options.dialTimeoutMs ?? 6000,
     pingIntervalMs: options.pingIntervalMs ?? 10_000,
   });
   const session = new ReconnectingTransport({

@@ -17,7 +17,14 @@ beforeEach(async () => {
   dial = new FakeDial();
   link = new FakeLink('a');
   dial.outcomes.push(link);
-  keeper = new Reconnector({ urls: ['a'], dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 1_000_000 });
+  keeper = new Reconnector({
+    urls: ['a'],
+    dial: dial.dial,
+    clock,
+    dialTimeoutMs: 2000,
+    slowDialTimeoutMs: 6000,
+    pingIntervalMs: 1_000_000,
+  });
   session = new ReconnectingTransport({
     keeper,
     dialWith: () => dial.dial,

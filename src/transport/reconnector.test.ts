@@ -9,8 +9,10 @@ beforeEach(() => {
   dial = new FakeDial();
 });
 
+const times = { dialTimeoutMs: 2000, slowDialTimeoutMs: 6000, pingIntervalMs: 10_000 };
+
 function keeper(urls: readonly string[]) {
-  return new Reconnector({ urls, dial: dial.dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 10_000 });
+  return new Reconnector({ urls, dial: dial.dial, clock, ...times });
 }
 
 /** Returns a keeper that is connected to its first URL. */
@@ -61,6 +63,60 @@ describe('opening', () => {
     expect((await opening).ok).toBe(false);
     expect(link.dropped).toBe(true);
     expect(kept.link).toBeNull();
+  });
+});
+
+describe('a slow link', () => {
+  /** `needs`: how long a dial of each URL takes, in ms. */
+  function slow(needs: Record<string, number>) {
+    const allowed: string[] = [];
+    const kept = new Reconnector({
+      ...times,
+      urls: Object.keys(needs),
+      clock,
+      dial: async (url, options) => {
+        allowed.push(`${url} ${options.timeoutMs}`);
+        await new Promise<void>((resolve) => clock.after(Math.min(needs[url]!, options.timeoutMs), resolve));
+        dial.outcomes.push(needs[url]! > options.timeoutMs ? 'unreachable' : new FakeLink(url));
+        return dial.dial(url, options);
+      },
+    });
+    void kept.open();
+    return { kept, allowed };
+  }
+
+  it('gets more time once no URL has connected, and keeps it for the next dial', async () => {
+    const { kept, allowed } = slow({ a: 3000, b: 3000 });
+    await clock.pass(7000);
+    kept.redial();
+    await clock.pass(3100);
+    expect(allowed).toEqual(['a 2000', 'b 2000', 'a 6000', 'b 6000']);
+    expect(kept.states.state).toBe('live');
+  });
+
+  it('is reconnected although it was fast at first', async () => {
+    const needs = { a: 10 };
+    const { kept, allowed } = slow(needs);
+    await clock.pass(10);
+    needs.a = 3000;
+    kept.redial();
+    await clock.pass(6500);
+    expect(allowed).toEqual(['a 2000', 'a 2000', 'a 6000']);
+    expect(kept.states.state).toBe('live');
+  });
+
+  it('is not assumed for one frozen server', async () => {
+    const { kept, allowed } = slow({ a: Infinity, b: 10 });
+    await clock.pass(2010);
+    kept.redial();
+    await clock.pass(3000);
+    expect(allowed).toEqual(['a 2000', 'b 2000', 'a 2000', 'b 2000']);
+  });
+
+  it('is given up at first if more time does not help', async () => {
+    const { kept } = slow({ a: Infinity });
+    await clock.pass(8000);
+    expect(kept.states.state).toBe('closed');
   });
 });
 
@@ -233,7 +289,7 @@ describe('listeners', () => {
 });
 
 describe('for the service', () => {
-  const timing = { dialTimeoutMs: 2000, pingIntervalMs: 1_000_000 };
+  const timing = { ...times, pingIntervalMs: 1_000_000 };
 
   it('reports the problem of a configured URL rather than that of a fallback', async () => {
     dial.outcomes.push('unreachable', 'unknown');

@@ -26,6 +26,8 @@ export interface ReconnectorOptions {
   readonly dial: Dial;
   readonly clock: Clock;
   readonly dialTimeoutMs: DurationMs;
+  /** Instead, after a slow dial, or once all URLs have failed and one of them for lack of time. */
+  readonly slowDialTimeoutMs: DurationMs;
   readonly pingIntervalMs: DurationMs;
 }
 
@@ -51,9 +53,13 @@ export class Reconnector {
   readonly #linkListeners = new Set<LinkListener>();
   readonly #retired = new Set<ServerLink>();
   #dial: Dial;
+  #timeoutMs: DurationMs;
+  /** Since the last link. */
+  #hasTimedOut = false;
 
   constructor(private readonly options: ReconnectorOptions) {
     this.#dial = options.dial;
+    this.#timeoutMs = options.dialTimeoutMs;
   }
 
   get link(): ServerLink | null {
@@ -73,7 +79,7 @@ export class Reconnector {
     this.#linkListeners.add(listener);
   }
 
-  /** Tries each URL once. An authentication problem takes precedence over an unreachable server. */
+  /** Tries the URLs in turn. An authentication problem takes precedence over an unreachable server. */
   async open(): Promise<Result<null, LinkProblem>> {
     let worst: LinkProblem = { code: 'unknown', url: null, detail: null };
     for (const [index] of this.#urls().entries()) {
@@ -84,6 +90,7 @@ export class Reconnector {
       if (index === 0 || isAuthProblem(problem) || (isConfigured && worst.code === 'unreachable')) worst = problem;
       if (this.#refusals >= maxAuthFailures) break;
     }
+    if (!isAuthProblem(worst) && this.#allowMoreTime()) return this.open();
     this.close();
     return err(worst);
   }
@@ -102,7 +109,7 @@ export class Reconnector {
     const [old, before] = [this.#link, this.#dial];
     this.#dial = dial;
     if (old === null) return ok(null);
-    const dialled = await dial(old.server.url, { timeoutMs: this.options.dialTimeoutMs, signal: this.#abort.signal });
+    const dialled = await dial(old.server.url, { timeoutMs: this.#timeoutMs, signal: this.#abort.signal });
     const isWanted = () => this.#link === old && this.#dial === dial;
     if (dialled.ok) {
       if (isWanted()) this.#use(dialled.value);
@@ -135,8 +142,12 @@ export class Reconnector {
     if (this.#nextUrl >= urls.length) this.#nextUrl = 0;
     const url = urls[this.#nextUrl] ?? '';
     this.#nextUrl += 1;
-    const dialled = await this.#dial(url, { timeoutMs: this.options.dialTimeoutMs, signal: this.#abort.signal });
+    const { clock, dialTimeoutMs, slowDialTimeoutMs } = this.options;
+    const startedAt = clock.now();
+    const dialled = await this.#dial(url, { timeoutMs: this.#timeoutMs, signal: this.#abort.signal });
+    const took = clock.now() - startedAt;
     if (!dialled.ok) {
+      this.#hasTimedOut ||= took >= dialTimeoutMs;
       this.#failed(dialled.error);
       return dialled.error;
     }
@@ -144,8 +155,17 @@ export class Reconnector {
       dialled.value.drop();
       return { code: 'unknown', url, detail: 'aborted' };
     }
+    this.#hasTimedOut = false;
+    this.#timeoutMs = took > dialTimeoutMs / 2 ? slowDialTimeoutMs : dialTimeoutMs;
     this.#use(dialled.value);
     return null;
+  }
+
+  /** Call when all URLs have failed. Returns whether the next dials get more time than the last. */
+  #allowMoreTime(): boolean {
+    if (!this.#hasTimedOut || this.#timeoutMs >= this.options.slowDialTimeoutMs) return false;
+    this.#timeoutMs = this.options.slowDialTimeoutMs;
+    return true;
   }
 
   #failed(problem: LinkProblem): void {
@@ -210,6 +230,7 @@ export class Reconnector {
       if (this.#isClosed()) return;
       const problem = await this.#attempt();
       if (problem === null || this.#isClosed()) return;
+      if (round > 0) this.#allowMoreTime();
       const isRefused = this.#refusals >= maxAuthFailures;
       // Servers report expired or revoked credentials only once, and after that merely as invalid.
       if (isRefused && cause !== null && problem.code === 'wrongPassword') {

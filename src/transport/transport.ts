@@ -176,7 +176,7 @@ export interface ConnectOptions {
   readonly inboxPrefix: string | null;
   /**
    * Time limit for one dial, from opening the socket to completed authentication. Short, so that a frozen host causes
-   * little delay. Default: 2000.
+   * little delay. Default: 2000, and 6000 on a link that proves too slow for that.
    */
   readonly dialTimeoutMs?: DurationMs;
   /**

@@ -64,7 +64,14 @@ export async function slowTransport(cluster: ScriptedCluster, clock: FakeClock) 
   const link = new SlowLink(cluster, clock);
   const { dial, outcomes } = new FakeDial();
   outcomes.push(link);
-  const keeper = new Reconnector({ urls: ['n1'], dial, clock, dialTimeoutMs: 2000, pingIntervalMs: 10_000 });
+  const keeper = new Reconnector({
+    urls: ['n1'],
+    dial,
+    clock,
+    dialTimeoutMs: 2000,
+    slowDialTimeoutMs: 6000,
+    pingIntervalMs: 10_000,
+  });
   const options = { keeper, dialWith: () => dial, clock, inboxPrefix: ['_INBOX'], maxReplyBytes: 2 ** 20 };
   const transport = new ReconnectingTransport(options);
   await keeper.open();
