@@ -13,6 +13,7 @@ export type UnreachableConsumerRule =
   | 'nameNotSendable'
   | 'notSupported'
   | 'negativeNotTaken'
+  | 'backoffNeedsMoreDeliveries'
   | 'filterOutsideStream'
   | 'nameInUse'
   | 'ackPendingBeyondServer'

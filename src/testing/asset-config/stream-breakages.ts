@@ -13,6 +13,9 @@ type StreamCaseChange = Partial<StreamConfig> & Partial<Pick<StreamCase, 'accoun
  * Rules that no request can break on the newest server with accounts from a configuration file and no server limits.
  */
 export type UnreachableStreamRule =
+  | 'accountMiscounted'
+  | 'transformNeedsSource'
+  | 'tagExclusionNotSupported'
   | 'nameNotSendable'
   | 'notSupported'
   | 'accountHasNoTier'

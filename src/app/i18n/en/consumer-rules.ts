@@ -26,6 +26,7 @@ export default {
   backoffLongerThanDeliveries_one: 'With {{count}} backoff interval, “Maximum deliveries” must be at least {{count}}.',
   backoffLongerThanDeliveries_other:
     'With {{count}} backoff intervals, “Maximum deliveries” must be at least {{count}}.',
+  backoffNeedsMoreDeliveries: 'With this backoff, these servers need “Maximum deliveries” set to {{least}} or more.',
   ackWaitOverruled: 'The backoff overrides the ack wait.',
   flowNeedsPush: 'The ack policy Flow control requires a push consumer.',
   flowNeedsAckPending: 'The ack policy Flow control requires a limit for “Max ack pending”.',

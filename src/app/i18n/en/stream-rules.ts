@@ -80,6 +80,7 @@ export default {
   sourceConsumerTwice: 'Another source already uses this consumer.',
   sourceTwoFilters: 'Use either a filter subject or subject transforms, not both.',
   sourceTransformSource: '{{source}} is not a valid subject.',
+  transformNeedsSource: 'Servers older than 2.11 need a subject here. Enter > for all subjects.',
   sourceTransformDestination: 'The destination is invalid.',
   sourceTransformsOverlap: '{{source}} overlaps with an earlier transform.',
   sourceMessageSize: 'The maximum message size must be at least {{least}}, the limit of upstream stream {{stream}}.',
@@ -102,11 +103,15 @@ export default {
 
   placementPreferred: 'A preferred leader is not allowed in a stream configuration.',
   placementImpossible: 'Not enough eligible servers: {{fitting}} found, {{replicas}} needed.',
+  tagExclusionNotSupported:
+    'Servers older than 2.12 cannot exclude a tag. Replace {{tag}} with the tags that you want.',
   placementOnSilent:
     'Not enough eligible servers are responding: {{fitting}} found, {{replicas}} needed. The remaining replicas will be missing until the other servers return.',
   placementUnknown_one: 'Placement may fail: the eligibility of {{count}} server is unknown.',
   placementUnknown_other: 'Placement may fail: the eligibility of {{count}} servers is unknown.',
   accountStreams: 'The account has reached its stream limit ({{streams}} of {{most}}).',
+  accountMiscounted:
+    'Not enough room in the account: these servers count every stream with the replicas of this one, which makes {{reserved}} of {{most}}. That is fixed in 2.11.15 and 2.12.5.',
   accountStorage:
     'Not enough file storage in the account: {{reserved}} of {{most}} is reserved, and this stream needs {{needed}}.',
   accountMemory:

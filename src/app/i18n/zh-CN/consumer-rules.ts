@@ -22,6 +22,7 @@ export default {
   ackWaitNegative: '确认等待时间不能为负数。',
   backoffNegative: '退避间隔不能为负数。',
   backoffLongerThanDeliveries_other: '有 {{count}} 个退避间隔时，“最大投递次数”至少应为 {{count}}。',
+  backoffNeedsMoreDeliveries: '使用此退避时，这些服务器要求将“最大投递次数”设为 {{least}} 或更大。',
   ackWaitOverruled: '退避会覆盖确认等待时间。',
   flowNeedsPush: '确认策略“流量控制”仅适用于推送消费者。',
   flowNeedsAckPending: '确认策略“流量控制”要求设置“最大待确认数”。',

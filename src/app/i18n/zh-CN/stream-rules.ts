@@ -72,6 +72,7 @@ export default {
   sourceConsumerTwice: '另一个源已在使用此消费者。',
   sourceTwoFilters: '过滤主题和主题转换只能二选一。',
   sourceTransformSource: '{{source}} 不是有效的主题。',
+  transformNeedsSource: '低于 2.11 的服务器要求在此填写主题。输入 > 表示所有主题。',
   sourceTransformDestination: '目标主题无效。',
   sourceTransformsOverlap: '{{source}} 与前面的转换重叠。',
   sourceMessageSize: '最大消息大小不能小于上游流 {{stream}} 的上限 {{least}}。',
@@ -92,10 +93,13 @@ export default {
 
   placementPreferred: '流配置中不能设置首选领导者。',
   placementImpossible: '符合条件的服务器不足：找到 {{fitting}} 台，需要 {{replicas}} 台。',
+  tagExclusionNotSupported: '低于 2.12 的服务器无法排除标签。请将 {{tag}} 替换为所需的标签。',
   placementOnSilent:
     '符合条件且有响应的服务器不足：现有 {{fitting}} 台，需要 {{replicas}} 台。其他服务器恢复前，其余副本将一直缺失。',
   placementUnknown_other: '放置可能失败：无法确定 {{count}} 台服务器是否符合条件。',
   accountStreams: '账户的流数量已达上限（现有 {{streams}} 个，上限 {{most}} 个）。',
+  accountMiscounted:
+    '账户空间不足：这些服务器按此流的副本数计算每个流，共计 {{reserved}}，上限为 {{most}}。该问题已在 2.11.15 和 2.12.5 中修复。',
   accountStorage: '账户的文件存储不足：{{most}} 中已预留 {{reserved}}，此流需要 {{needed}}。',
   accountMemory: '账户的内存存储不足：{{most}} 中已预留 {{reserved}}，此流需要 {{needed}}。',
   accountConsumers: '超过了账户的消费者数量上限 {{most}}。',

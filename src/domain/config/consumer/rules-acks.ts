@@ -1,6 +1,7 @@
 import { compare } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import { second } from '../schema/duration';
+import { hasFix } from '../schema/release';
 import { overlapBetween } from '../schema/subjects';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
@@ -10,13 +11,21 @@ import type { ConsumerProblemCollector } from './rules';
  * Checks acknowledgement and redelivery settings. `given` is the requested configuration, `config` the effective one.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L782
  */
-export function checkAcks(given: ConsumerConfig, config: ConsumerConfig, problems: ConsumerProblemCollector): void {
+export function checkAcks(
+  given: ConsumerConfig,
+  config: ConsumerConfig,
+  { version }: ConsumerContext,
+  problems: ConsumerProblemCollector,
+): void {
   const { backoff, maxDeliver } = config;
   problems.when(given.ackWait < 0, 'ackWaitNegative', 'ackWait');
   for (const [index, step] of backoff.entries()) problems.when(step < 0, 'backoffNegative', `backoff.${index}`);
   const steps = backoff.length;
   const beyond = steps > 0 && maxDeliver !== 'unlimited' && compare(steps, maxDeliver) > 0;
   problems.when(beyond, 'backoffLongerThanDeliveries', ['maxDeliver', 'backoff'], { steps });
+  const lacksSpare =
+    maxDeliver === 'unlimited' ? !hasFix(version, [10, 14]) : maxDeliver === steps && !hasFix(version, [10, 23]);
+  problems.when(steps > 0 && lacksSpare, 'backoffNeedsMoreDeliveries', ['maxDeliver', 'backoff'], { least: steps + 1 });
   const overruled = steps > 0 && given.ackWait !== 0 && given.ackWait !== backoff[0];
   problems.when(overruled, 'ackWaitOverruled', ['ackWait', 'backoff']);
   if (config.ackPolicy === 'flow_control') checkFlow(given, config, problems);

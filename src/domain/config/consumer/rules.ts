@@ -31,6 +31,7 @@ export const consumerRules = {
 
   ackWaitNegative: serverError(10183),
   backoffNegative: serverError(10184),
+  backoffNeedsMoreDeliveries: serverError(10116),
   backoffLongerThanDeliveries: serverError(10116),
   ackWaitOverruled: warningOnly,
   flowNeedsPush: serverError(10218),

@@ -62,6 +62,18 @@ describe('version-dependent rules', () => {
     expect(problemsOf(push, '2.11.17')).toMatchObject([{ rule: 'negativeNotTaken', fields: ['maxWaiting'] }]);
   });
 
+  it.each([
+    ['unlimited', '2.10.12', '2.10.14'],
+    [2, '2.10.22', '2.10.23'],
+  ] as const)(
+    'two backoff intervals with %s deliveries are rejected by %s, but not by %s',
+    (maxDeliver, old, fixed) => {
+      const tried = tryOf({ ackPolicy: 'explicit', backoff: [1e9, 2e9], maxDeliver });
+      expect(problemsOf(tried, old)).toMatchObject([{ rule: 'backoffNeedsMoreDeliveries', parameters: { least: 3 } }]);
+      expect(rulesOf(tried, fixed)).toEqual([]);
+    },
+  );
+
   it('a negative max deliver with a backoff is rejected before 2.12', () => {
     const tried = tryOf({ maxDeliver: -3, backoff: [1_000_000_000] });
     expect(rulesOf(tried, '2.12.0')).toEqual(['limitBelowMinusOne']);

@@ -17,7 +17,7 @@ export function validateConsumer(config: ConsumerConfig, context: ConsumerContex
   const effective = effectiveConsumer(config, context);
   checkIdentity(config, context, problems);
   checkCapacity(effective, context, problems);
-  checkAcks(config, effective, problems);
+  checkAcks(config, effective, context, problems);
   checkDelivery(effective, context, problems);
   checkFilters(effective, context, problems);
   checkPriority(effective, problems);

@@ -2,6 +2,7 @@ import { add, compare, subtract, type Count, type Limit } from '../../base/count
 import { deepEqual } from '../../base/equality';
 import type { ServerModel } from '../../cluster/model/cluster-model';
 import { maxStreamReplicas } from '../../cluster/raft/quorum';
+import { hasFix, supportsRelease } from '../schema/release';
 import {
   limitsFor,
   type AccountLimits,
@@ -19,7 +20,11 @@ import type { StreamProblemCollector } from './problem-collector';
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L8194
  */
 export function checkCapacity(config: StreamConfig, context: StreamContext, problems: StreamProblemCollector): void {
-  const { room, limits, edited } = context;
+  const { room, limits, edited, version } = context;
+  // Older servers take the ! for a part of the tag, and find no server that has it.
+  const excluded = config.placement?.tags.find((tag) => tag.startsWith('!'));
+  if (excluded !== undefined && !supportsRelease(version, '2.12') && replicasToPlace(config, edited) !== null)
+    problems.add('tagExclusionNotSupported', 'placement.tags', { tag: excluded });
   if (room !== null) {
     checkPlacement(config, room, edited, problems);
     if (edited !== null) checkMetaLeader(config, room, edited, problems);
@@ -141,7 +146,8 @@ function checkAccount(
   const consumers = positive(own.maxConsumers);
   if (consumers !== null && config.maxConsumers !== 'unlimited')
     problems.when(compare(config.maxConsumers, consumers) > 0, 'accountConsumers', 'maxConsumers', { most: consumers });
-  if (checkStreamBytes(config, own, problems)) checkReservation(config, own, limits, alike, problems);
+  if (checkStreamBytes(config, own, problems))
+    checkReservation(config, own, replicaCounter(config, limits, context), alike, problems);
 }
 
 /** Returns false if the stream alone is too large, or lacks a required size limit. */
@@ -155,30 +161,44 @@ function checkStreamBytes(config: StreamConfig, own: AccountLimits, problems: St
   return !missing && !beyond;
 }
 
+/** How often a stream's size counts against its account when `sent` is created or updated. */
+function replicaCounter(sent: StreamConfig, limits: Limits, { version }: StreamContext) {
+  const countsEveryReplica = !hasFix(version, [10, 8]) || hasFix(version, [12, 9], [14, 1]);
+  return (stream: StreamConfig): number => {
+    if (limits.kind === 'tiered' || (stream === sent && !countsEveryReplica)) return 1;
+    // Before this fix, every other stream is taken to have the replicas of the one that is sent.
+    const { replicas } = countsEveryReplica || hasFix(version, [11, 15], [12, 5]) ? stream : sent;
+    return Math.max(1, Number(replicas));
+  };
+}
+
 /**
- * Checks the total reservation of all streams. Every replica counts, unless the limits are tiered.
+ * Checks the total reservation of all streams.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2488
  */
 function checkReservation(
   config: StreamConfig,
   own: AccountLimits,
-  limits: Limits,
+  times: (stream: StreamConfig) => number,
   alike: StreamContext['streams'],
   problems: StreamProblemCollector,
 ): void {
   const maxAllowed = config.storage === 'memory' ? own.maxMemory : own.maxStorage;
   if (maxAllowed === 'unlimited' || maxAllowed < 0) return;
-  const times = (one: StreamConfig) => (limits.kind === 'tiered' ? 1 : Math.max(1, Number(one.replicas)));
   const needed = (one: StreamConfig) => BigInt(bytesOf(one)) * BigInt(times(one));
-  const reserved = alike
-    .filter(({ config: other }) => other.storage === config.storage)
-    .reduce<Count>((sum, { config: other }) => add(sum, needed(other)), 0);
+  const others = alike.map((other) => other.config).filter(({ storage }) => storage === config.storage);
+  const reserved = others.reduce<Count>((sum, other) => add(sum, needed(other)), 0);
   // A stream without a size limit counts as one byte on creation.
   // https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream.go#L2490
   const mine = bytesOf(config) === 0 ? 1 : needed(config);
   if (compare(add(reserved, mine), maxAllowed) <= 0) return;
+  const isMiscounted = others.some((other) => bytesOf(other) > 0 && times(other) > Math.max(1, Number(other.replicas)));
   const rule = config.storage === 'memory' ? 'accountMemory' : 'accountStorage';
-  problems.add(rule, ['maxBytes', 'replicas'], { reserved, needed: needed(config), most: maxAllowed });
+  problems.add(isMiscounted ? 'accountMiscounted' : rule, ['maxBytes', 'replicas'], {
+    reserved,
+    needed: needed(config),
+    most: maxAllowed,
+  });
 }
 
 /** In account limits, 0 or less means no limit. */

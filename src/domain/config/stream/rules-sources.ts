@@ -1,4 +1,5 @@
 import { compare } from '../../base/count';
+import { supportsRelease } from '../schema/release';
 import { isAssetName, isLiteral, isPublishSubject, isSubject, isSubset, subjectsOverlap } from '../schema/subjects';
 import { mappingFault } from '../schema/transform';
 import { streamFinder, type StreamContext } from './context';
@@ -74,16 +75,18 @@ function checkSource(
 }
 
 function checkTransforms(
-  { subjectTransforms: all }: StreamSourceConfig,
+  { subjectTransforms: all, external }: StreamSourceConfig,
   path: SourcePath,
   { version }: StreamContext,
   problems: StreamProblemCollector,
 ): void {
   const isMirror = path === 'mirror';
+  const needsSource = !supportsRelease(version, '2.11') && (isMirror || external === null);
   for (const [index, { source, destination }] of all.entries()) {
     const at = `${path}.subjectTransforms.${index}` as const;
     if (source !== '' && !isSubject(source))
       problems.add(isMirror ? 'mirrorTransformSource' : 'sourceTransformSource', `${at}.source`, { source });
+    problems.when(source === '' && needsSource, 'transformNeedsSource', `${at}.source`);
     const fault = mappingFault(source, destination, version);
     if (fault)
       problems.add(

@@ -194,3 +194,23 @@ test.prop([fc.integer({ min: 0, max: 2 ** 31 })])('no combination of settings ma
   };
   expect(Array.isArray(problemsOf({ account: 'APP', before: null, consumer: null, config: merged }))).toBe(true);
 });
+
+describe('what depends on the version of the servers', () => {
+  const withoutSource = source({ name: 'HELD1', subjectTransforms: [{ source: '', destination: '' }] });
+
+  it.each<[StreamRule, string, string, Partial<StreamConfig>]>([
+    ['tagExclusionNotSupported', '2.11.17', '2.12.0', { placement: { cluster: '', tags: ['!az:b'], preferred: '' } }],
+    ['transformNeedsSource', '2.10.29', '2.11.0', { sources: [withoutSource] }],
+    ['transformNeedsSource', '2.10.29', '2.11.0', { subjects: [], mirror: withoutSource }],
+    // The account has 10 MB, of which two R1 streams reserve 8.
+    ['accountMiscounted', '2.10.8', '2.10.7', { replicas: 2 }],
+    ['accountMiscounted', '2.11.14', '2.11.15', { replicas: 2 }],
+    ['accountMiscounted', '2.12.4', '2.12.5', { replicas: 2 }],
+    ['accountStorage', '2.12.9', '2.12.8', { replicas: 3, maxBytes: 1_000_000 }],
+    ['accountStorage', '2.14.1', '2.14.0', { replicas: 3, maxBytes: 1_000_000 }],
+  ])('%s applies to %s, but not to %s', (rule, rejecting, accepting, config) => {
+    const tried: StreamCase = { ...tryOf(config), account: 'LIMITED' };
+    expect(rulesOf(tried, rejecting)).toContain(rule);
+    expect(isRefused(problemsOf(tried, accepting))).toBe(false);
+  });
+});

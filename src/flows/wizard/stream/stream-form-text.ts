@@ -70,6 +70,7 @@ const optionOf = (field: string, value: string) => streamOptions.find((known) =>
 
 /** Rules whose numbers are byte counts. */
 const inBytes: ReadonlySet<StreamRule> = new Set<StreamRule>([
+  'accountMiscounted',
   'accountStorage',
   'accountMemory',
   'accountStreamBytes',
