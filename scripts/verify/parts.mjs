@@ -1,5 +1,7 @@
 // @ts-check
 /** Everything that `npm test` leaves out. A name stands for all parts that begin with it: `matrix` for `matrix/page`. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { root } from '../setup/run.mjs';
 
 /**
  * @typedef {object} Part
@@ -14,6 +16,11 @@
 
 /** @param {...string} files @returns {Run} */
 const units = (...files) => ({ runner: 'vitest', args: ['--project=unit', ...files], needs: [] });
+
+const filesWithProperties = () =>
+  readdirSync(`${root}/src`, { recursive: true, encoding: 'utf8' })
+    .map((file) => `src/${file}`)
+    .filter((file) => /\.test\.tsx?$/.test(file) && readFileSync(`${root}/${file}`, 'utf8').includes("/property';"));
 
 /** @param {string} project of `vitest.config.ts` @param {...string} files @returns {Run} */
 const onServers = (project, ...files) => ({
@@ -176,7 +183,7 @@ export const parts = {
   },
   properties: {
     what: 'Every property on new random cases, ten times its stated number',
-    ...units(),
+    ...units('--project=components', ...filesWithProperties()),
     env: { CONCLAVE_SEARCH: '1' },
   },
 };

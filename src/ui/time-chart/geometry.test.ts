@@ -1,5 +1,5 @@
-import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
+import { fc, test } from '../../testing/property';
 import type { Marker } from './chart';
 import { areaPaths, scaleOf, stacked, timeTicks, unknownPeriods } from './geometry';
 import { groupMarkers } from './marker-groups';

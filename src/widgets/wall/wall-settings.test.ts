@@ -1,7 +1,7 @@
-import { fc, test } from '@fast-check/vitest';
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { wallDraftSchema } from '../../domain/session/access/walls';
+import { fc, test } from '../../testing/property';
 import { defaultWallSettings, readWallSettings, suggestedScale, wallPages, wallQuery } from './wall-settings';
 
 const anySettings = fc.record({
