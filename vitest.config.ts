@@ -16,6 +16,8 @@ export default defineConfig({
   test: {
     environment: 'node',
     maxWorkers: cores,
+    // Models are short-lived garbage. More room for it saves a tenth of the CPU time.
+    execArgv: ['--max-semi-space-size=64'],
     // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
     testTimeout: 60_000,
     hookTimeout: 120_000,

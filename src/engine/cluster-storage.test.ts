@@ -1,6 +1,7 @@
 import '../testing/engine/websocket';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { err } from '../lib/result';
+import { cleanUpAfterEach } from '../testing/clean-up';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { addStream, generateCluster, restart, type ScriptedCluster } from '../testing/scripted-server/cluster';
 import { startScriptedServer, type ScriptedServer } from '../testing/scripted-server/scripted-server';
@@ -10,10 +11,9 @@ import type { EngineDeps } from './deps';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
 
-const ends: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const end of ends.splice(0).reverse()) await end();
-});
+// These tests mostly wait for real polls, so those of a group run side by side.
+const it = test.concurrent;
+const atEnd = cleanUpAfterEach();
 
 /** The storage of one browser, shared by all its pages. */
 const browser = () => ({
@@ -26,7 +26,7 @@ const browser = () => ({
 async function cluster(created: number): Promise<ScriptedServer> {
   const shape = generateCluster({ servers: 3, streams: 0, accounts: ['APP'], name: 'PROD' });
   const server = await startScriptedServer({ cluster: shape });
-  ends.push(() => server.close());
+  atEnd(() => server.close());
   become(shape, created);
   return server;
 }
@@ -39,7 +39,7 @@ function become(shape: ScriptedCluster, created: number): void {
 
 async function visit(server: ScriptedServer, stores: Partial<EngineDeps>): Promise<TestPage> {
   const page = startTestPage(stores);
-  ends.push(() => page.close());
+  atEnd(() => page.close());
   const credentials = { kind: 'password', user: 'admin', password: 'x' } as const;
   const login = { urls: server.urls, credentials, inboxPrefix: null, accountPrefix: '{account}.$JS.API' };
   expect(await page.call('connect', login)).toMatchObject({ ok: true });
@@ -62,7 +62,7 @@ async function keysOf({ clusters }: ReturnType<typeof browser>, server: string):
 }
 
 describe('the stored data of a cluster', () => {
-  it('has its own key, which is found again after all servers restart', async () => {
+  it('has its own key, which is found again after all servers restart', async ({ expect }) => {
     const stores = browser();
     const [one, other] = [await cluster(1000), await cluster(2000)];
     const first = await visit(one, stores);
@@ -77,7 +77,7 @@ describe('the stored data of a cluster', () => {
     expect(await keyIn(await visit(one, stores))).toBe(key);
   });
 
-  it('is also saved for an idle cluster, however slowly the browser storage loads', async () => {
+  it('is also saved for an idle cluster, however slowly the browser storage loads', async ({ expect }) => {
     const stores = browser();
     let answer = () => {};
     const late = new Promise<void>((resolve) => (answer = resolve));
@@ -136,7 +136,7 @@ describe('a URL that now points to a different cluster', () => {
     expect(page.messages.findLast(({ type }) => type === 'status')).toMatchObject({ status: { problem: null } });
   });
 
-  it('is distinguished from a cluster whose servers all restarted', async () => {
+  it('is distinguished from a cluster whose servers all restarted', async ({ expect }) => {
     const server = await cluster(1000);
     const stores = browser();
     const page = await visit(server, stores);

@@ -1,7 +1,8 @@
 import '../testing/engine/websocket';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { periods } from '../collect/periods';
 import { createCommands } from '../commands/create-commands';
+import { cleanUpAfterEach } from '../testing/clean-up';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { memoryKeyStore } from '../testing/fakes/memory-key-store';
 import { addStream, generateCluster, nodeOf, type ClusterShape } from '../testing/scripted-server/cluster';
@@ -19,21 +20,20 @@ const leisurely = periods.summary;
 /** In ms, from the engine's beats, so that a stalled process adds a second at most. */
 const runningTime = ({ messages }: TestPage) => messages.filter(({ type }) => type === 'beat').length * 1000;
 
-const ends: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const end of ends.splice(0).reverse()) await end();
-});
+// These tests mostly wait for real polls, so those of a group run side by side.
+const it = test.concurrent;
+const atEnd = cleanUpAfterEach();
 
 async function scripted(shape: Partial<ClusterShape> = {}, options: Partial<ScriptedServerOptions> = {}) {
   const cluster = generateCluster({ servers: 5, streams: 20, accounts: ['APP', 'ORDERS'], r3Share: 0.5, ...shape });
   const server = await startScriptedServer({ cluster, ...options });
-  ends.push(() => server.close());
+  atEnd(() => server.close());
   return server;
 }
 
 function page(...args: Parameters<typeof startTestPage>): TestPage {
   const started = startTestPage(...args);
-  ends.push(() => started.close());
+  atEnd(() => started.close());
   return started;
 }
 
@@ -143,7 +143,7 @@ describe('connecting', () => {
     await cluster.until((rows) => only(rows).metas.length === 1, 'the meta group');
   });
 
-  it('publishes no model until the cluster name is known', async () => {
+  it('publishes no model until the cluster name is known', async ({ expect }) => {
     const server = await scripted();
     server.switches.delayMs = 500;
     const one = page();

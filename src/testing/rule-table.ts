@@ -71,11 +71,6 @@ export class Watch {
 export function ruleTable(cases: readonly RuleCase[], rules = createRules): void {
   for (const { code, severity, when, says, good, bad, repaired = good, unknown, harmless = {}, ...rest } of cases) {
     const { clearsWithin = 60_000 } = rest;
-    const raised = () => {
-      const watch = new Watch(rules).keep(good, 20_000);
-      expect(watch.find(code)).toBeUndefined();
-      return watch.keep(bad, statedTime(code), () => watch.find(code)?.severity === severity);
-    };
     const isEverRaised = (state: ClusterState) => {
       const watch = new Watch(rules).keep(good, 20_000);
       return watch.keep(state, statedTime(code) + 20_000, () => watch.find(code) !== undefined).find(code);
@@ -83,7 +78,9 @@ export function ruleTable(cases: readonly RuleCase[], rules = createRules): void
 
     describe(when === undefined ? code : `${code}, ${when}`, () => {
       it('is raised within the stated time, with complete texts, and clears after the repair', async () => {
-        const watch = raised();
+        const watch = new Watch(rules).keep(good, 20_000);
+        expect(watch.find(code)).toBeUndefined();
+        watch.keep(bad, statedTime(code), () => watch.find(code)?.severity === severity);
         const finding = watch.find(code);
         expect(finding).toMatchObject({ severity, phase: 'open' });
         const text = describeFinding(await englishTranslator(), finding!);
@@ -94,7 +91,7 @@ export function ruleTable(cases: readonly RuleCase[], rules = createRules): void
         expect(watch.keep(repaired, clearsWithin, () => !watch.find(code)).find(code)).toBeUndefined();
       });
 
-      it('holds with the same id and start', () => {
+      it('holds with the same id and start, and is not cleared while unknown', () => {
         const watch = new Watch(rules).keep(good, 20_000);
         let first: object | undefined;
         watch.keep(bad, statedTime(code) + 60_000, () => {
@@ -104,12 +101,10 @@ export function ruleTable(cases: readonly RuleCase[], rules = createRules): void
           return false;
         });
         expect(first).toBeDefined();
+        expect(watch.keep(unknown, clearsWithin).find(code)).toMatchObject({ phase: 'open' });
       });
 
-      it('is neither raised nor cleared while unknown', () => {
-        expect(isEverRaised(unknown)).toBeUndefined();
-        expect(raised().keep(unknown, clearsWithin).find(code)).toMatchObject({ phase: 'open' });
-      });
+      it('is not raised while unknown', () => expect(isEverRaised(unknown)).toBeUndefined());
 
       for (const [what, state] of Object.entries(harmless))
         it(`is not raised by ${what}`, () => expect(isEverRaised(state)).toBeUndefined());

@@ -59,8 +59,8 @@ export class Diagnosis {
         (isNewPoll || whileDisconnected) && (ranAt === null || Math.abs(now - ranAt) >= period),
     );
     if (due.length === 0) return;
-    const ruleErrors = this.#rules.flatMap(({ error }) => error ?? []);
-    for (const running of this.#share(due, sources.model)) this.#run(running, { ...sources, ruleErrors }, lateness);
+    const input = { ruleErrors: this.#rules.flatMap(({ error }) => error ?? []), ...sources };
+    for (const running of this.#share(due, sources.model)) this.#run(running, input, lateness);
     this.findings = keepIdentity(this.findings, this.#rules.flatMap(({ findings }) => findings).sort(worstFirst));
     this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
   }
@@ -80,7 +80,7 @@ export class Diagnosis {
     const { now } = sources.model;
     running.ranAt = now;
     try {
-      const results = rule({ ...sources, isRaised: (id) => tracks.get(id)?.raised === true });
+      const results = rule({ isRaised: (id) => tracks.get(id)?.raised === true, ...sources });
       running.tracks = advanceTracks(tracks, lateness ? allowForLateness(results, tracks, lateness) : results, now);
       running.error = null;
     } catch (error) {
