@@ -23,8 +23,13 @@ const hasMetaSize =
     expect(jsz).toMatchObject({ meta_cluster: { cluster_size: size } });
   };
 
+interface MetaJsz {
+  readonly meta_cluster?: { readonly leader?: string; readonly replicas?: readonly { readonly name: string }[] };
+}
+
 /** `n4` is removed from the meta group while it runs, and is then restarted. */
-async function removeAndRestart({ cluster }: Stage): Promise<void> {
+async function removeAndRestart(stage: Stage): Promise<void> {
+  const { cluster } = stage;
   const remove = async () => {
     const { clientPort } = cluster.server('n1');
     const reply = (await request(clientPort, cluster.logins.admin, '$JS.API.SERVER.REMOVE', { peer: 'n4' })) as object;
@@ -32,6 +37,10 @@ async function removeAndRestart({ cluster }: Stage): Promise<void> {
   };
   await waitFor(remove, { what: 'the removal of n4', intervalMs: 500 });
   await cluster.restart('n4');
+  // Its start can set off an election, after which the new leader may list it again. There is nothing to repair then.
+  const metaOf = async (name: string) => ((await cluster.monitor(name, '/jsz')) as MetaJsz).meta_cluster;
+  const leader = await waitFor(async () => (await metaOf('n4'))?.leader, { what: 'that n4 knows the meta leader' });
+  if ((await metaOf(leader))?.replicas?.some(({ name }) => name === 'n4')) await removeAndRestart(stage);
 }
 
 /** Also starts `n4` without JetStream, so that `n1` has a route. */
