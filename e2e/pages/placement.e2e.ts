@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
-import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
 import { expect, test } from './test';
 
@@ -112,25 +111,6 @@ test('a stream can be expanded to show its consumers’ replicas', { tag: '@veri
   const leader = page.locator('[data-testid="placement-consumer-cell"][data-state="leader"]');
   await expect(leader.first()).toBeAttached({ timeout: 15_000 });
 });
-
-test(
-  'a cell shows its replica’s lag as it shrinks, until it is in sync',
-  { tag: '@verify' },
-  async ({ page, start }) => {
-    const cluster = demoCluster();
-    const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);
-    behind.set('n3', 50);
-    await openDemo(page, await start(cluster));
-    await goTo(page, 'placement');
-    const cell = page.locator('[data-testid="placement-cell"][data-stream="SLOW"][data-server="n3"]');
-    await expect(cell).toHaveAttribute('data-messages-behind', '50');
-    await expect(cell).toHaveAttribute('data-state', 'behind');
-    behind.set('n3', 20);
-    await expect(cell).toHaveAttribute('data-messages-behind', '20');
-    behind.clear();
-    await expect(cell).toHaveAttribute('data-state', 'follower');
-  },
-);
 
 async function download(page: Page, name: string): Promise<string> {
   const [file] = await Promise.all([

@@ -65,31 +65,6 @@ test(
   },
 );
 
-test(
-  'missing and one-way routes are marked, and a slow server is listed once',
-  { tag: '@verify' },
-  async ({ page, start }) => {
-    const cluster = generateCluster({ servers: 6, streams: 2, accounts: 1 });
-    cutRoute(cluster, 'n1', 'n3');
-    cluster.links.cut.add('n2 n4');
-    cluster.links.rtt = (from, to) => (from === 'n6' || to === 'n6' ? 48 : 0.4);
-    await openDemo(page, await start(cluster));
-    await goTo(page, 'topology');
-    const headline = page.getByTestId('topology-headline');
-    await expect(headline).toHaveAttribute('data-missing', '1', { timeout: settleTimeout });
-    await expect(headline).toHaveAttribute('data-one-way', '1');
-    for (const drawn of [links, rows]) {
-      await expect(drawn(page, '[data-link-state="missing"]')).toHaveAttribute('data-state', 'crit');
-      await expect(drawn(page, '[data-link-state="missing"]')).toHaveAttribute('data-to', 'n3');
-      await expect(drawn(page, '[data-link-state="oneWay"]')).toHaveAttribute('data-state', 'warn');
-      await expect(drawn(page, '[data-outlier="true"]')).toHaveCount(5);
-    }
-    await expect(page.getByRole('button', { name: /^n6/ })).toHaveText(/n6\s*5 links: slow/);
-    await rows(page, '[data-link-state="oneWay"]').click();
-    await expect(page.getByTestId('link-details')).toContainText('Reported by n4 but not by n2, which is responding.');
-  },
-);
-
 test('with 60 servers, problems come first', { tag: '@verify' }, ({ page, start }) =>
   visitSixtyServers(page, start, () => Promise.resolve()),
 );

@@ -1,9 +1,11 @@
 import { useMemo } from 'react';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import type { ConsumerRow } from '../domain/cluster/trends/consumer-row';
 import type { TopicListing } from './row-store';
 import { useSelected } from './use-topic';
 
-type Replicated = Pick<StreamModel, 'mark' | 'replicas'>;
+/** A row of the consumer list names only its leader. */
+type Replicated = Pick<StreamModel, 'mark' | 'replicas'> | Pick<ConsumerRow, 'mark' | 'leader'>;
 
 /*
  * A stream or consumer loses its green while one of its servers is late. Only on screen, and only the mark: its health
@@ -15,8 +17,10 @@ function useLateServers(): string {
   return useSelected('cluster', {}, ({ rows }) => rows[0]?.rounds.flatMap(({ late }) => late).join('\n') ?? '');
 }
 
+const serversOf = (row: Replicated) => ('replicas' in row ? row.replicas.map(({ server }) => server) : [row.leader]);
+
 function marked<Row extends Replicated>(row: Row, late: readonly (string | null)[]): Row {
-  return row.mark === 'ok' && row.replicas.some(({ server }) => late.includes(server))
+  return row.mark === 'ok' && serversOf(row).some((server) => late.includes(server))
     ? { ...row, mark: 'unknown' }
     : row;
 }

@@ -11,6 +11,7 @@ import {
   type TrendRange,
 } from '../domain/cluster/trends/trend';
 import type { TopicListing } from './row-store';
+import { useLateMarks } from './use-late-marks';
 import { eachOf, useSelected, useStaleIfEngineLost, whole } from './use-topic';
 
 const toStaleRowTrends = eachOf(toStaleRowTrend);
@@ -38,7 +39,7 @@ export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number
 /** The consumers of all streams, or of one, with their trends. With `null`, nothing is watched. */
 export function useConsumerList(stream?: StreamKey | null): TopicListing<ConsumerRow> {
   const listing = useSelected('consumerList', stream === undefined ? {} : stream && { stream }, whole);
-  return useStaleIfEngineLost(listing, toStaleConsumerRows);
+  return useStaleIfEngineLost(useLateMarks(listing), toStaleConsumerRows);
 }
 
 /** `null` until known. Only current while the cluster's `link` is live. */

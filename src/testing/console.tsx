@@ -13,7 +13,7 @@ import type { SpawnEngine } from '../state/engine-port';
 import { FlowsProvider, type Flows } from '../state/flows';
 import { queries } from '../state/queries';
 import { memoryEngineDeps } from './engine/test-page';
-import { fakeTransport } from './fakes/fake-transport';
+import { fakeTransport, type ReplyFilter } from './fakes/fake-transport';
 import { loadEnglishMessages } from './messages';
 import type { ScriptedCluster } from './scripted-server/cluster';
 import { stubWindowSize } from './window-size';
@@ -68,6 +68,7 @@ function stubBrowser(): void {
   vi.stubGlobal('isSecureContext', true);
   vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
+  Object.assign(document, { fonts: { ready: Promise.resolve() } });
   Element.prototype.scrollTo = vi.fn();
   HTMLDialogElement.prototype.showModal = function () {
     this.open = true;
@@ -86,6 +87,7 @@ export async function openConsole(
   writing: Pick<EngineDeps, 'commands'> & { readonly flows: Flows },
   cluster: ScriptedCluster,
   path: string,
+  filter?: ReplyFilter,
 ) {
   await loadEnglishMessages();
   stubBrowser();
@@ -113,7 +115,7 @@ export async function openConsole(
     vi.useRealTimers();
   });
   const clock = { ...systemClock(), random: () => 1 };
-  const transport = fakeTransport(cluster, clock);
+  const transport = fakeTransport(cluster, clock, filter);
   const connectTransport = () => Promise.resolve(ok(transport));
   const deps = { ...memoryEngineDeps(), clock, connectTransport, commands: writing.commands };
   const client = new EngineClient(inProcess(deps), deps.build);

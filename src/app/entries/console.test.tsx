@@ -3,15 +3,26 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
 import { openConsole, pass, until } from '../../testing/console';
-import { addStream, nodeOf, restart } from '../../testing/scripted-server/cluster';
+import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
 import { demoCluster } from '../../testing/scripted-server/demo-cluster';
+import { cutRoute } from '../../testing/scripted-server/links';
 import { writing } from './flows';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 const textOf = (id: string) => screen.getByTestId(id).textContent;
 const marked = (id: string, attributes: string) =>
   document.querySelector<HTMLElement>(`[data-testid="${id}"]${attributes}`)!;
-const says = (text: string) => until(() => expect(document.querySelector('main')?.textContent).toContain(text));
+const allMarked = (id: string, attributes: string) => document.querySelectorAll(`[data-testid="${id}"]${attributes}`);
+const mainText = () => document.querySelector('main')?.textContent;
+const says = (text: string) => until(() => expect(mainText()).toContain(text));
+
+/** Reduces a response to what a request for streams only would return. */
+const withoutDetails = (json: unknown): unknown =>
+  JSON.parse(JSON.stringify(json), (_key, value: unknown) =>
+    typeof value === 'object' && value !== null && 'consumer_detail' in value
+      ? { ...value, config: undefined, consumer_detail: undefined }
+      : value,
+  );
 
 const advisory = (type: string, fields: object) => ({
   type: `io.nats.jetstream.advisory.v1.${type}`,
@@ -45,6 +56,19 @@ describe('the console during a failure', () => {
     await until(() => expect(textOf('answered')).toContain('1 late'));
     expect(shown('A_HERE')).toMatchObject({ state: 'unknown', health: 'healthy', leader: 'n3' });
     expect(shown('A_ELSEWHERE')['state']).toBe('ok');
+  });
+
+  it.each([
+    ['kv', 'bucket-row'],
+    ['consumers', 'consumer-row'],
+  ])('takes the green from the list of %s too', async (path, row) => {
+    const cluster = generateCluster({ servers: 3, streams: 0, accounts: ['APP'] });
+    addStream(cluster, 'APP', 'KV_here', ['n3'], { consumers: ['reader'] });
+    await openConsole(code, cluster, path);
+    await until(() => expect(marked(row, '').dataset['state']).toBe('ok'));
+    nodeOf(cluster, 'n3').up = false;
+    await until(() => expect(textOf('answered')).toContain('1 late'));
+    expect(marked(row, '').dataset['state']).toBe('unknown');
   });
 
   it('keeps the plan and the typed confirmation of a removal while another server is late', async () => {
@@ -158,6 +182,88 @@ describe('the console during a failure', () => {
     await until(() => expect(now.textContent).toMatch(/Behind now\s*0/));
     expect(rowsIn(/^Behind now/)).toHaveLength(0);
     expect(rowsIn(/^Caught up in the last hour/)).toHaveLength(1);
+  });
+
+  it('shows a replica’s lag in its placement cell as it shrinks, until it is in sync', async () => {
+    const cluster = demoCluster();
+    const { behind } = addStream(cluster, 'APP', 'SLOW', ['n1', 'n2', 'n3']);
+    behind.set('n3', 50);
+    await openConsole(code, cluster, 'placement');
+    const cell = () => marked('placement-cell', '[data-stream="SLOW"][data-server="n3"]').dataset;
+    await until(() => expect(cell()).toMatchObject({ messagesBehind: '50', state: 'behind' }));
+    behind.set('n3', 20);
+    await until(() => expect(cell()['messagesBehind']).toBe('20'));
+    behind.clear();
+    await until(() => expect(cell()['state']).toBe('follower'));
+  });
+
+  it('marks missing and one-way routes, and lists a slow server once', async () => {
+    const cluster = generateCluster({ servers: 6, streams: 2, accounts: 1 });
+    cutRoute(cluster, 'n1', 'n3');
+    cluster.links.cut.add('n2 n4');
+    cluster.links.rtt = (from, to) => (from === 'n6' || to === 'n6' ? 48 : 0.4);
+    await openConsole(code, cluster, 'topology');
+    await until(() => expect(marked('topology-headline', '').dataset).toMatchObject({ missing: '1', oneWay: '1' }));
+    for (const drawn of ['topology-link', 'topology-row']) {
+      await until(() => expect(allMarked(drawn, '[data-outlier="true"]')).toHaveLength(5));
+      expect(marked(drawn, '[data-link-state="missing"]').dataset).toMatchObject({ state: 'crit', to: 'n3' });
+      expect(marked(drawn, '[data-link-state="oneWay"]').dataset['state']).toBe('warn');
+    }
+    expect(screen.getByRole('button', { name: /^n6/ }).textContent).toMatch(/n6\s*5 links: slow/);
+    fireEvent.click(marked('topology-row', '[data-link-state="oneWay"]'));
+    await until(() => expect(textOf('link-details')).toContain('Reported by n4 but not by n2, which is responding.'));
+  });
+});
+
+describe('the console while it loads', () => {
+  it('shows the progress of the accounts, and does not report the cluster as healthy', async () => {
+    const servers = ['n1', 'n2', 'n3'];
+    const accounts = Array.from({ length: 12 }, (_, index) => `TENANT_${index}`);
+    const cluster = generateCluster({ servers, streams: 0, accounts });
+    // Too many replicas for one response, so each account is requested separately.
+    for (const account of accounts) for (let n = 0; n < 100; n += 1) addStream(cluster, account, `S${n}`, servers);
+    let unanswered = '$SYS.REQ.ACCOUNT.TENANT_7.JSZ';
+    const { goTo } = await openConsole(code, cluster, 'overview', (subject, json) =>
+      subject === unanswered ? null : json,
+    );
+    const verdict = () => screen.getByTestId('overview-sentence').dataset['state'];
+    await until(() => expect(marked('reading', '').textContent).toBe('Loading streams: 92%'));
+    expect(verdict()).toBe('unknown');
+    expect(textOf('overview-reasons')).toContain('Streams are loading (92%).');
+    await goTo('streams/TENANT_1/NONE');
+    await until(() => screen.getByRole('link', { name: 'All streams' }));
+    await goTo('streams/TENANT_7/S1');
+    await until(() => expect(document.querySelector('h1')?.textContent).toBe('S1'));
+    expect(screen.queryByRole('link', { name: 'All streams' })).toBeNull();
+    await goTo('overview');
+    unanswered = '';
+    await until(() => expect(verdict()).toBe('ok'));
+    expect(marked('reading', '')).toBeNull();
+  });
+
+  it('counts the consumers, and shows them as neither absent nor healthy', async () => {
+    const cluster = generateCluster({ servers: 5, streams: 0, accounts: ['APP'] });
+    addStream(cluster, 'APP', 'JOBS', ['n1', 'n2', 'n3'], { consumers: ['first', 'second'] });
+    let hasDetails = false;
+    const { goTo } = await openConsole(code, cluster, 'overview', (_, json) =>
+      hasDetails ? json : withoutDetails(json),
+    );
+    await says('Consumers are loading (0%).');
+    expect(textOf('overview-sentence')).toBe('Checking');
+    await goTo('consumers');
+    await says('Loading consumers: 0 of 2');
+    expect(mainText()).not.toContain('No consumers');
+    await goTo('what-if?servers=n1&show=consumers');
+    await until(() => expect(textOf('what-if-consumers')).toContain('Loading consumers'));
+    await goTo('streams/APP/JOBS');
+    await until(() => expect(allMarked('copy-row', '')).toHaveLength(3));
+    await says('Loading consumers: 0 of 2');
+    expect(mainText()).not.toContain('No consumers');
+
+    hasDetails = true;
+    await until(() => expect(allMarked('consumer-row', '')).toHaveLength(2));
+    await goTo('overview');
+    await until(() => expect(textOf('overview-sentence')).toBe('Healthy'));
   });
 });
 

@@ -5,6 +5,7 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { compareStreams } from '../../domain/cluster/model/stream-order';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
+import { useLateMarks } from '../../state/use-late-marks';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useCluster, useStreams } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
@@ -38,7 +39,7 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
   const cluster = useCluster();
   const { CreateBucket, KeyValueBucket, ObjectStore } = useFlows();
   const canOpen = (kind === 'keyValue' ? KeyValueBucket : ObjectStore) !== undefined;
-  const streams = useStreams();
+  const streams = useLateMarks(useStreams());
   const [{ filter, sort, account }, set] = usePageSearch(search);
   const columns = useMemo(() => bucketColumns(t, kind), [t, kind]);
   const buckets = useMemo(

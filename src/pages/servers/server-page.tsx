@@ -3,6 +3,7 @@ import type { ServerName } from '../../domain/base/ids';
 import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
+import { useLateMarks } from '../../state/use-late-marks';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServer, useStreams } from '../../state/use-rows';
 import { useTenant } from '../../state/use-tenant';
@@ -204,7 +205,7 @@ function loadFacts(t: Translate, server: ServerModel) {
 /** Lists the streams with a replica on this server, those it leads first. */
 function Holdings({ server, answers: isResponding }: { readonly server: ServerName; readonly answers: boolean }) {
   const { t } = useTranslation();
-  const streams = useStreams();
+  const streams = useLateMarks(useStreams());
   const { led, held } = useMemo(() => split(streams.rows, server), [streams.rows, server]);
   if (!streams.loaded) return <Skeleton label={t('model:loading')} lines={6} />;
   return (

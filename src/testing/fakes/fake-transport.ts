@@ -28,7 +28,14 @@ export interface FakeTransport extends Transport {
   readonly emit: (event: ScriptedEvent) => void;
 }
 
-export function fakeTransport(cluster: ScriptedCluster, clock: Clock): FakeTransport {
+/** Changes a reply on its way. `null` drops it. */
+export type ReplyFilter = (subject: string, json: unknown) => unknown;
+
+export function fakeTransport(
+  cluster: ScriptedCluster,
+  clock: Clock,
+  filter: ReplyFilter = (_, json) => json,
+): FakeTransport {
   const requests: { at: number; subject: string; body: string; gzip: boolean }[] = [];
   const handlers = new Set<{ readonly subject: Subject; readonly handler: SubscriptionHandler }>();
   const listeners = new Set<(state: ConnectionState) => void>();
@@ -75,7 +82,9 @@ export function fakeTransport(cluster: ScriptedCluster, clock: Clock): FakeTrans
     const replies: Reply[] = [];
     let complete = false;
     for (const { json } of answered.replies) {
-      const reply = replyOf(subject, json);
+      const filtered = filter(subject, json);
+      if (filtered === null) continue;
+      const reply = replyOf(subject, filtered);
       replies.push(reply);
       if (typeof options.expect === 'function') complete = options.expect(reply) || complete;
       else complete = replies.length === options.expect;
