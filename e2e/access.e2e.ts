@@ -1,10 +1,10 @@
 import { configuredAccounts } from '../src/testing/account-worlds';
+import { holderOf } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { createStream } from './support/account';
 import { expectClean } from './support/axe';
 import { goTo, pressEnter } from './support/console';
 import { logIn } from './support/login';
-import { holderOf } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page, Response } from '@playwright/test';
 import { changingSubject } from '../scripts/changing-subject.mjs';
+import { holderOf, sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console';
 import { isServiceMode, pageOnly } from './support/mode';
-import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
+import { sampleServers } from '../src/testing/monitoring';
 import { askApp, createStream, publishAsApp } from './support/account';
 import { chooseAction } from './support/action-menu';
 import { expectClean } from './support/axe';
 import { goTo, openDemo, pressEnter, streamRow } from './support/console';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -1,9 +1,9 @@
 import { configuredAccounts } from '../src/testing/account-worlds';
+import { sampleServers } from '../src/testing/monitoring';
 import { askAs, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo } from './support/console';
 import { addConnection, logIn, passwordOf } from './support/login';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -2,9 +2,9 @@ import { demoAccounts } from '../scripts/cluster/accounts.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
 import { serverName } from '../src/domain/base/ids';
 import { peerIdOf } from '../src/domain/cluster/raft/peer-id';
+import { sampleServers } from '../src/testing/monitoring';
 import { createStream, publishAsApp } from './support/account';
 import { goTo, openDemo, pressEnter } from './support/console';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -1,8 +1,8 @@
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { createStream } from './support/account';
 import { goTo, openHealthy, streamRow } from './support/console';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

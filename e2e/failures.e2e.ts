@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
+import { holderOf, sampleServers } from '../src/testing/monitoring';
 import { copyRow, expectMetaLeader, goTo, openDemo, openHealthy, serverRow, streamRow } from './support/console';
 import { after, recordMarks } from './support/marks';
-import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, hearAdvisories, startWorld, type World } from './support/world';
 

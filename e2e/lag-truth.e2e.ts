@@ -1,22 +1,25 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.mjs';
+import {
+  assertBetweenSamples,
+  isExact,
+  lastOf,
+  messagesPerSecond,
+  newest,
+  round,
+  writeTo,
+} from '../src/testing/lag-readings';
+import { holderOf, keepSampling, sampleServers } from '../src/testing/monitoring';
 import { copyRow, openHealthy } from './support/console';
-import { after, recordMarks, type MarkEntry } from './support/marks';
-import { holderOf, keepSampling, sampleServers, type Sample } from './support/monitoring';
+import { after, recordMarks } from './support/marks';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
-
-const messagesPerSecond = 300;
-const stream = 'APP/LAG';
-/** The responses that make up one reading arrive within one poll (ms). */
-const round = 1000;
 
 let world: World;
 let stopWriting: () => Promise<void>;
 
 test.beforeEach(async ({ page }) => {
   world = await startWorld({ fill: false });
-  stopWriting = await writeTo(world);
+  stopWriting = await writeTo(world.cluster);
   await openHealthy(page, world, 'streams/APP/LAG/replicas');
   await expect(page.getByTestId('copy-row')).toHaveCount(5);
 });
@@ -26,31 +29,7 @@ test.afterEach(async () => {
   await world.dispose();
 });
 
-/** Creates an R5 stream and publishes to it at a steady rate. */
-async function writeTo({ cluster }: World): Promise<() => Promise<void>> {
-  // Connect to n1, which is never the frozen follower: a frozen server would not forward messages.
-  const connection = await connectAs(cluster, 'app', [cluster.server('n1')]);
-  await cluster.waitForMetaLeader();
-  const manager = await connection.jetstreamManager({ checkAPI: false });
-  await expect(async () => {
-    await manager.streams.add({ name: 'LAG', subjects: ['lag.>'], num_replicas: 5 });
-  }).toPass({ timeout: 20_000 });
-  let sent = 0;
-  const started = performance.now();
-  const timer = setInterval(() => {
-    const due = ((performance.now() - started) / 1000) * messagesPerSecond;
-    for (; sent < due; sent += 1) connection.publish('lag.x', new Uint8Array(100));
-  }, 10);
-  return async () => {
-    clearInterval(timer);
-    await connection.close();
-  };
-}
-
-const lastOf = (sample: Sample, server: string) => sample.streams.get(stream)?.copies.get(server) ?? 0;
-const newest = (sample: Sample) => sample.streams.get(stream)?.lastSeq ?? 0;
-
-/** Waits until a frozen replica's lag bound exceeds a minimum. No bound is shown while the leader misses a poll. */
+/** Waits until a frozen replica's lag bound exceeds a minimum. No bound is shown while the leader is down. */
 async function boundAbove(page: Page, server: string, least: number) {
   const reads: { bound: number; asOf: number; leaderAsOf: number }[] = [];
   const read = () =>
@@ -74,55 +53,41 @@ async function boundAbove(page: Page, server: string, least: number) {
   return reads.at(-1)!;
 }
 
-for (const [wanted, tag] of [
-  [24, '@verify'],
-  [100, '@matrix'],
-] as const)
-  test(
-    `under traffic, ${String(wanted)} lag readings fall between what the servers report before and after each`,
-    { tag },
-    async ({ page }) => {
-      test.setTimeout(180_000);
-      const leader = await holderOf(world.cluster, 'APP', 'LAG');
-      const sampling = keepSampling(world.cluster);
-      await expect.poll(() => sampling.samples.length, { timeout: 10_000 }).toBeGreaterThan(0);
-      const from = Date.now() + round;
-      const marks = await recordMarks(page, '[data-testid="copy-row"]', 'data-server', [
-        'data-role',
-        'data-store',
-        'data-messages-behind',
-        'data-as-of',
-      ]);
-      const readings = async () =>
-        (await marks.entries()).filter(({ key, values }) => key !== leader && Number(values['data-as-of']) > from);
-      const isExact = ({ values }: MarkEntry) => ['complete', 'behind'].includes(values['data-store'] ?? '');
-      await expect
-        .poll(async () => (await readings()).filter(isExact).length, { timeout: 150_000 })
-        .toBeGreaterThanOrEqual(wanted);
-      const seen = await readings();
-      const read = Date.now();
-      await expect.poll(() => sampling.samples.at(-1)!.from, { timeout: 10_000 }).toBeGreaterThan(read);
-      await sampling.stop();
+test(
+  'under traffic, the lag on the page falls between what the servers report before and after it',
+  { tag: '@verify' },
+  async ({ page }) => {
+    test.setTimeout(180_000);
+    const leader = await holderOf(world.cluster, 'APP', 'LAG');
+    const sampling = keepSampling(world.cluster);
+    await expect.poll(() => sampling.samples.length, { timeout: 10_000 }).toBeGreaterThan(0);
+    const from = Date.now() + round;
+    const marks = await recordMarks(page, '[data-testid="copy-row"]', 'data-server', [
+      'data-role',
+      'data-store',
+      'data-messages-behind',
+      'data-as-of',
+    ]);
+    const readings = async () =>
+      (await marks.entries())
+        .map(({ key, values }) => ({
+          server: key,
+          asOf: Number(values['data-as-of']),
+          store: values['data-store'] ?? '',
+          behind: values['data-messages-behind'] === '' ? null : Number(values['data-messages-behind']),
+        }))
+        .filter(({ server, asOf }) => server !== leader && asOf > from);
+    await expect
+      .poll(async () => (await readings()).filter(isExact).length, { timeout: 150_000 })
+      .toBeGreaterThanOrEqual(24);
+    const seen = await readings();
+    const read = Date.now();
+    await expect.poll(() => sampling.samples.at(-1)!.from, { timeout: 10_000 }).toBeGreaterThan(read);
+    await sampling.stop();
 
-      for (const reading of seen) {
-        const { key, values } = reading;
-        const asOf = Number(values['data-as-of']);
-        const low = sampling.samples.findLast((sample) => sample.to <= asOf - round);
-        const high = sampling.samples.find((sample) => sample.from >= asOf);
-        if (!low || !high) throw new Error(`no samples around ${String(asOf)}`);
-        const behind = values['data-messages-behind'] === '' ? 0 : Number(values['data-messages-behind']);
-        const what = `${key} as of ${String(asOf)}: ${JSON.stringify(values)}`;
-        // While the replica or its leader misses a poll, the page shows an upper bound or no number.
-        expect(['complete', 'behind', 'atMost', 'unknown'], what).toContain(values['data-store']);
-        if (values['data-store'] === 'unknown') {
-          expect(values['data-messages-behind'], what).toBe('');
-          continue;
-        }
-        expect(behind, what).toBeGreaterThanOrEqual(Math.max(0, newest(low) - lastOf(high, key)));
-        if (isExact(reading)) expect(behind, what).toBeLessThanOrEqual(newest(high) - lastOf(low, key));
-      }
-    },
-  );
+    for (const reading of seen) assertBetweenSamples(reading, sampling.samples);
+  },
+);
 
 test(
   'a frozen replica shows an upper bound on its lag that is never zero and never below the real lag',

@@ -2,11 +2,11 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
 import { request } from '../scripts/cluster/request.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { sampleServers } from '../src/testing/monitoring';
 import { createStream } from './support/account';
 import { goTo, openHealthy, pressChord } from './support/console';
 import { exportJson } from './support/export';
 import { after, recordMarks, type MarkEntry } from './support/marks';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type Cluster, type World } from './support/world';
 
@@ -63,7 +63,7 @@ function gapsOf(page: Page, server: string) {
   );
 }
 
-/** The leader's last sequence and the follower's lag bound, read together. A missed poll hides the bound. */
+/** The leader's last sequence and the follower's lag bound, read together. */
 async function boundOf(page: Page, leader: string, follower: string) {
   const reads: { last: number; behind: number }[] = [];
   const read = ([first, second]: readonly [string, string]) => {
@@ -243,7 +243,7 @@ test(
       .toBeGreaterThan(missing / 2);
 
     const said = after(await marks.entries(), follower, silentAt);
-    // No lag is shown for it while its leader misses a poll.
+    // No lag is shown for it while its leader is not responding.
     const unknown = said.filter(({ values }) => values['data-messages'] === 'unknown');
     expect(valuesOf(unknown, 'data-messages-behind').filter((behind) => behind !== '')).toEqual([]);
     const frozen = said.filter((entry) => !unknown.includes(entry));

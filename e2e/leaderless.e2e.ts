@@ -1,3 +1,4 @@
+import { request } from '../scripts/cluster/request.mjs';
 import { createStream, publishAsApp } from './support/account';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';
@@ -9,6 +10,14 @@ test.beforeEach(async () => {
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
 });
 test.afterEach(() => world.dispose());
+
+async function isReadable(): Promise<boolean> {
+  const { cluster } = world;
+  const reading = request(cluster.server('n1').clientPort, cluster.logins.app, '$JS.API.STREAM.MSG.GET.LED', {
+    seq: 1,
+  });
+  return 'message' in ((await reading.catch(() => ({}))) as object);
+}
 
 test(
   'a stream that loses its leader shows the failure, keeps the input, and works again with a new leader',
@@ -41,22 +50,19 @@ test(
     const title = page.getByTestId('stream-title');
     const again = page.getByRole('button', { name: 'Try again' });
     // The old leader keeps responding for a few seconds, and loaded messages stay until the list is refreshed.
-    await expect(async () => {
-      await page.getByRole('button', { name: 'Refresh' }).click();
-      await expect(again).toBeVisible({ timeout: 8_000 });
-    }).toPass({ timeout: 60_000 });
+    await expect.poll(isReadable, { timeout: 60_000 }).toBe(false);
+    await page.getByRole('button', { name: 'Refresh' }).click();
+    await expect(again).toBeVisible({ timeout: 30_000 });
     await expect(page.getByTestId('message-row')).toHaveCount(0);
     await goTo(page, 'streams/APP/LED');
     await expect(title).toHaveAttribute('data-health', 'noQuorum', { timeout: 30_000 });
 
     await Promise.all(['n2', 'n3'].map((name) => cluster.start(name)));
     await expect(title).toHaveAttribute('data-health', 'healthy', { timeout: 60_000 });
+    await expect.poll(isReadable, { timeout: 60_000 }).toBe(true);
     await goTo(page, 'streams/APP/LED/messages');
-    await expect(async () => {
-      if (await again.isVisible()) await again.click({ timeout: 1_000 });
-      // The new leader may have stored the unacknowledged message, so there can be more than three.
-      await expect(page.getByTestId('message-row').nth(2)).toBeVisible({ timeout: 2_000 });
-    }).toPass({ timeout: 30_000 });
+    // The new leader may have stored the unacknowledged message, so there can be more than three.
+    await expect(page.getByTestId('message-row').nth(2)).toBeVisible();
     await goTo(page, 'streams/APP/LED/publish');
     await expect(send).not.toHaveAttribute('aria-disabled', 'true', { timeout: 30_000 });
     await send.click();

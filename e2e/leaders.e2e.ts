@@ -1,6 +1,6 @@
+import { sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { goTo, openHealthy } from './support/console';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -67,7 +67,7 @@ test.describe('five real servers', () => {
         ({ values }) => values['data-server'] === next,
       );
 
-      // There may be a gap before the new leader's term, and another within it if the leader has missed a poll.
+      // There may be a gap before the new leader's term, and another within it if the leader was unreachable.
       const reigns = page.locator('[data-testid="leadership"][data-kind="reign"]');
       await expect(reigns.first()).toHaveAttribute('data-leader', next);
       await expect(reigns.first()).toHaveAttribute('data-to', '');

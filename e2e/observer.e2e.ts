@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
+import { holderOf } from '../src/testing/monitoring';
 import { goTo, openDemo, serverRow, streamRow, waitForHealthy } from './support/console';
 import { isServiceMode } from './support/mode';
-import { holderOf } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

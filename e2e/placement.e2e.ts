@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { sampleServers, type StreamSample } from '../src/testing/monitoring';
 import { goTo, openHealthy } from './support/console';
 import { catchUpSlowly, publishAll, storedOn, withOrders } from './support/held-back';
 import { after, recordMarks } from './support/marks';
-import { sampleServers, type StreamSample } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, startWorld, type Cluster, type World } from './support/world';
 

@@ -1,9 +1,9 @@
 import { request } from '../scripts/cluster/request.mjs';
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { sampleServers } from '../src/testing/monitoring';
 import { actionsButton, chooseAction, offeredActions } from './support/action-menu';
 import { createStream } from './support/account';
 import { goTo, openDemo } from './support/console';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -2,10 +2,10 @@ import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { readBatch } from '../scripts/demo/read.mjs';
+import { holderOf } from '../src/testing/monitoring';
 import { askAs } from './support/account';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openHealthy, serverRow, streamRow } from './support/console';
-import { holderOf } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, startWorld, type World } from './support/world';
 

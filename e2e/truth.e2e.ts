@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
+import { keepSampling, sampleServers, type Sample, type StreamSample } from '../src/testing/monitoring';
 import { expectMetaLeader, goTo, openHealthy } from './support/console';
 import { exportJson } from './support/export';
-import { keepSampling, sampleServers, type Sample, type StreamSample } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -61,7 +61,7 @@ function boundsOf(low: StreamSample, high: StreamSample): Bounds {
   };
 }
 
-/** After a server misses a poll, the leader or the lag can be unknown until the next one. */
+/** After a server's absence, the leader or the lag can be unknown until the next poll. */
 const isKnown = ({ leader, behind }: Row) => leader !== '' && behind !== '';
 
 /** Whether every stream has a leader. A sample has no numbers for a stream without one. */

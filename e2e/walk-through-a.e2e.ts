@@ -140,17 +140,9 @@ const fetchPlace = (consumer: string) => `${place}/consumers/${consumer}/fetch`;
 
 async function fetchAndAcknowledge(page: Page, count: number): Promise<readonly number[]> {
   const open = page.locator('[data-testid="delivery"][data-state="open"]');
-  const outcome = page.getByTestId('fetch-outcome');
-  // A consumer created while a server is down may have no leader yet. The fetch then has no responders and is repeated.
-  await expect(async () => {
-    await expect(outcome).not.toHaveAttribute('data-state', 'fetching', { timeout: 8_000 });
-    const missing = count - (await open.count());
-    if (missing > 0) {
-      await page.getByLabel('Batch size').fill(String(missing));
-      await page.getByTestId('fetch').click({ timeout: 8_000 });
-    }
-    await expect(open).toHaveCount(count, { timeout: 8_000 });
-  }).toPass({ timeout: 40_000 });
+  await page.getByLabel('Batch size').fill(String(count));
+  await page.getByTestId('fetch').click();
+  await expect(open).toHaveCount(count);
   const sequences = await open.evaluateAll((rows) => rows.map((row) => Number(row.getAttribute('data-sequence'))));
   await page.getByTestId('acknowledge-all').click();
   // Not "none is open": an acknowledgement that is still on its way is lost if the window closes.
@@ -200,9 +192,9 @@ test(
     await stage(page, '2-stream');
 
     await startPublishing(page);
-    await expect.poll(() => stored(page), { timeout: 20_000 }).toBeGreaterThanOrEqual(3);
+    await expect.poll(() => stored(page), { timeout: 20_000 }).toBeGreaterThanOrEqual(6);
     await stage(page, '3-publishing');
-    await createConsumer(page, 'foo_consumer');
+    await createConsumer(page, world, 'foo_consumer');
 
     const second = await otherWindow(browser, world);
     const shared = await Promise.all(
@@ -234,17 +226,17 @@ test(
     const progress = page.getByTestId('publish-progress');
     await expect(progress).toHaveAttribute('data-state', /running|failed/, { timeout: 15_000 });
     const { lastSeq: before } = await ledByOther(world);
-    await expect(async () => {
-      const state = await progress.getAttribute('data-state');
-      if (state === 'failed') await page.getByTestId('publish-go-on').click({ timeout: 5_000 });
-      expect(state).toBe('running');
-      expect((await toldOf(world)).lastSeq).toBeGreaterThan(before + 3);
-    }).toPass({ timeout: 45_000 });
+    const isPublishing = async () => (await toldOf(world)).lastSeq > before + 3;
+    const hasFailed = async () => (await progress.getAttribute('data-state')) === 'failed';
+    await expect.poll(async () => (await hasFailed()) || isPublishing(), { timeout: 45_000 }).toBe(true);
+    if (await hasFailed()) await page.getByTestId('publish-go-on').click();
+    await expect.poll(isPublishing).toBe(true);
+    await expect(progress).toHaveAttribute('data-state', 'running');
     await goTo(page, place);
     await expectAgreement(page, world);
     await expect(copyRow(page, leader)).toHaveAttribute('data-messages-behind', /^[1-9]/);
 
-    await createConsumer(page, 'foo_consumer2');
+    await createConsumer(page, world, 'foo_consumer2');
     await goTo(page, fetchPlace('foo_consumer2'));
     const fromTheStart = await fetchAndAcknowledge(page, 5);
     expect(fromTheStart.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 5]);
@@ -332,9 +324,11 @@ async function createStream(page: Page) {
 }
 
 /** Explicit acknowledgements, starting at the first message. */
-async function createConsumer(page: Page, name: string) {
+async function createConsumer(page: Page, world: World, name: string) {
   await goTo(page, `${place}/create/consumer?step=essentials`);
   await field(page, 'Durable name').fill(name);
   await goTo(page, `${place}/create/consumer?step=review`);
   await expectCreated(page, name);
+  // One that is created while a server is down may have no leader yet.
+  await waitFor(() => consumerOf(world, name), { what: `${name} has a leader` });
 }

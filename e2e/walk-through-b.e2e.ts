@@ -2,9 +2,9 @@ import type { Locator, Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { askUntilAnswered } from '../scripts/demo/ask.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { holderOf, sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openHealthy, serverRow, streamRow } from './support/console';
-import { holderOf, sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 

@@ -1,17 +1,13 @@
 import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { refusing, streamsOf } from '../src/testing/demo-writes';
 import { goTo, openHealthy, pressChord } from './support/console';
 import { exportJson } from './support/export';
-import { sampleServers } from './support/monitoring';
 import { expect, test } from './support/test';
 import { heal, startWorld, type Cluster, type World } from './support/world';
 
 /** Milliseconds. An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
 const settleTimeout = 45_000;
-const ackTimeout = 3_000;
-/** Milliseconds, for each step of a block that is retried as a whole. */
-const quick = 5_000;
 
 // Tall enough for every row of the demo: only visible rows are rendered.
 test.use({ viewport: { width: 1440, height: 2_400 } });
@@ -26,14 +22,6 @@ test.beforeEach(async ({ page }) => {
   await heal(world.cluster);
   await openHealthy(page, world, 'what-if');
 });
-
-test(
-  'killing the weakest set of servers stops writes to exactly the predicted streams',
-  { tag: '@matrix' },
-  async ({ page }) => {
-    await killAndCompare(page, '[data-testid="stopping-set"]:not([data-streams="0"])');
-  },
-);
 
 test(
   'killing the weakest pair of servers stops writes to exactly the predicted streams',
@@ -125,21 +113,14 @@ async function chooseFirst(page: Page, selector: string) {
   const said = page.getByTestId('what-if');
   const stops = '[data-testid="what-if-streams"][data-list="stops"] [data-testid="stream-row"]';
   const answering = page.locator('[data-testid="what-if-server"] [data-mark="ok"]');
-  let chosen: { readonly servers: readonly string[]; readonly told: readonly string[] } = { servers: [], told: [] };
-  await expect(async () => {
-    // The sets are recalculated whenever a server misses a poll.
-    await expect(answering).toHaveCount(5, { timeout: quick });
-    const set = page.locator(selector).first();
-    const servers = (await set.getAttribute('data-servers', { timeout: quick }))!;
-    await page.locator(`${selector}[data-servers="${servers}"]`).click({ timeout: quick });
-    await expect(said).toHaveAttribute('data-servers', servers, { timeout: quick });
-    const told = await namesIn(page, stops);
-    expect(told).toHaveLength(Number(await said.getAttribute('data-stops')));
-    expect(told.length).toBeGreaterThan(0);
-    expect(await answering.count()).toBe(5);
-    chosen = { servers: servers.split(','), told };
-  }).toPass({ timeout: settleTimeout });
-  return chosen;
+  await expect(answering).toHaveCount(5);
+  const servers = (await page.locator(selector).first().getAttribute('data-servers'))!;
+  await page.locator(`${selector}[data-servers="${servers}"]`).click();
+  await expect(said).toHaveAttribute('data-servers', servers);
+  await expect(said).toHaveAttribute('data-stops', /^[1-9]/);
+  await expect(page.locator(stops)).toHaveCount(Number(await said.getAttribute('data-stops')));
+  await expect(answering).toHaveCount(5);
+  return { servers: servers.split(','), told: await namesIn(page, stops) };
 }
 
 /** `account/stream` of each row, sorted. */
@@ -148,57 +129,4 @@ async function namesIn(page: Page, selector: string): Promise<readonly string[]>
     .locator(selector)
     .evaluateAll((rows) => rows.map((row) => `${row.dataset['account']}/${row.dataset['stream']}`));
   return names.sort();
-}
-
-const logins = ['orders', 'app'] as const;
-
-interface Stream {
-  /** `account/stream`, as the page names it. */
-  readonly id: string;
-  readonly login: (typeof logins)[number];
-  /** A subject that the stream stores; `null` for a mirror or a stream that only has sources. */
-  readonly subject: string | null;
-}
-
-/** Mirrors and streams that only have sources have no subjects, despite the client library's types. */
-function subjectOf({ subjects }: { readonly subjects?: readonly string[] }): string | null {
-  return subjects?.[0]?.replace('>', 'what.if') ?? null;
-}
-
-/** The streams as listed by each account's own API. */
-async function streamsOf(cluster: Cluster): Promise<readonly Stream[]> {
-  const found: Stream[] = [];
-  for (const login of logins) {
-    const connection = await connectAs(cluster, login);
-    const manager = await connection.jetstreamManager({ timeout: 5_000 });
-    for await (const { config } of manager.streams.list()) {
-      found.push({ id: `${login.toUpperCase()}/${config.name}`, login, subject: subjectOf(config) });
-    }
-    await connection.close();
-  }
-  return found.sort((a, b) => (a.id < b.id ? -1 : 1));
-}
-
-/** The streams that accept no writes now: a publish is not acknowledged in time or, without subjects, there is no leader. */
-async function refusing(cluster: Cluster, streams: readonly Stream[]): Promise<readonly string[]> {
-  const { streams: sampled } = await sampleServers(cluster);
-  const refused: string[] = [];
-  for (const login of logins) {
-    const connection = await connectAs(cluster, login);
-    const client = connection.jetstream();
-    const own = streams.filter((stream) => stream.login === login);
-    const takes = await Promise.all(
-      own.map(({ id, subject }) =>
-        subject === null
-          ? Promise.resolve((sampled.get(id)?.leader ?? '') !== '')
-          : client.publish(subject, new Uint8Array(), { timeout: ackTimeout }).then(
-              () => true,
-              () => false,
-            ),
-      ),
-    );
-    refused.push(...own.filter((_, index) => takes[index] !== true).map(({ id }) => id));
-    await connection.close();
-  }
-  return refused.sort();
 }

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
+import { holderOf } from '../../src/testing/monitoring';
 import { goTo, openDemo, streamRow } from '../support/console';
 import { after, recordMarks } from '../support/marks';
-import { holderOf } from '../support/monitoring';
 import { hearAdvisories, startWorld, type World } from '../support/world';
 import { report } from './results';
 import { saidAt } from './seen';

@@ -1,8 +1,8 @@
 import type { Browser } from '@playwright/test';
+import { holderOf, keepSampling, sampleServers, type Sample } from '../../src/testing/monitoring';
 import { goTo, openDemo } from '../support/console';
 import { catchUpSlowly, publishAll, storedOn } from '../support/held-back';
 import { recordMarks, type MarkEntry } from '../support/marks';
-import { holderOf, keepSampling, sampleServers, type Sample } from '../support/monitoring';
 import { expect, test } from '../support/test';
 import { startWorld, type World } from '../support/world';
 

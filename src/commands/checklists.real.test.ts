@@ -120,7 +120,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       const plan = planLeadersOff({ ...picture(), consumers: [], rateOf: () => null, isReached }, server);
       const steps = plan.moves.map((move) => stepOf(move, isAtLeast(line, 2, 11)));
       await runSteps(steps, sequencePort(page), () => undefined);
-      // While a server misses a poll, this step can count as done, but the next one is locked.
+      // While a server is not responding, this step can count as done, but the next one is locked.
       return stateOf(server, 'leaders') === 'done' && stateOf(server, 'copies') === 'open';
     };
     await waitFor(leadersAreGone, { what: 'that it leads nothing', timeoutMs: 60_000 });

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
+import { holderOf, sampleServers } from '../../../src/testing/monitoring';
 import { actionsButton } from '../../support/action-menu';
 import { openHealthy } from '../../support/console';
 import { catchUpSlowly, publishAll, storedOn } from '../../support/held-back';
-import { holderOf, sampleServers } from '../../support/monitoring';
 import { expect, test } from '../../support/test';
 import { startWorld, type World } from '../../support/world';
 import { navLink, patient, startTally } from './tally';

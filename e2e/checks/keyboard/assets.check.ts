@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
+import { sampleServers } from '../../../src/testing/monitoring';
 import { askApp } from '../../support/account';
 import { streamRow } from '../../support/console';
-import { sampleServers } from '../../support/monitoring';
 import { journey, patient } from './journey';
 import type { Keys } from './keys';
 import {

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
+import { holderOf } from '../../../src/testing/monitoring';
 import { streamRow, waitForOverview } from '../../support/console';
-import { holderOf } from '../../support/monitoring';
 import { journey, test } from './journey';
 import { button, dialog, field, link, openStream, openTab } from './steps';
 

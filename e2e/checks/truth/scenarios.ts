@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { connectAs } from '../../../scripts/demo/client.mjs';
+import { holderOf } from '../../../src/testing/monitoring';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';
 import { askApp, askAs, createStream } from '../../support/account';
 import { streamRow } from '../../support/console';
-import { holderOf } from '../../support/monitoring';
 import { heal, type World, type WorldOptions } from '../../support/world';
 import type { Facts } from './facts';
 import { byConfiguration, byStreams } from './watch';
