@@ -25,6 +25,6 @@ function fits(replicas: number, context: StreamContext): boolean {
     ({ rule }) =>
       rule === 'placementImpossible' ||
       rule === 'accountHasNoTier' ||
-      (isTiered && (rule === 'accountStreams' || rule === 'accountMiscounted', 'accountStorage')),
+      (isTiered && (rule === 'accountStreams' || rule === 'accountStorage')),
   );
 }
