@@ -13,6 +13,7 @@ const screens: readonly (readonly [path: string, selector: string])[] = [
   ['access', testId('access-row')],
   ['activity', 'h1:has-text("Activity")'],
   ['lag', testId('lag-sentence')],
+  ['streaming', 'h1:has-text("NATS Streaming")'],
   ['servers/n1/take-out', testId('check-step')],
   ['rolling-restart', testId('restart-row')],
   [`${orders}/messages`, testId('message-row')],
