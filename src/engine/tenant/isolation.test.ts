@@ -113,6 +113,8 @@ async function messagesIn(world: World, opensAt: number, account: string | null)
     await advance(1000);
   }
   holder.stop();
+  // The spies would keep every session alive.
+  vi.clearAllMocks();
   expect(faults).toEqual([]);
   return page?.messages ?? [];
 }
