@@ -92,7 +92,8 @@ test(`a wall's memory is constant over ${String(wantedPolls)} polls`, async ({ p
     const before = { all: polls(), liveness: polls('IDZ'), second };
     let last = first;
     while (polls('IDZ') - before.liveness < wantedPolls) {
-      last = await runCycle();
+      // Outside a step, Playwright searches all earlier calls for the parent of each new one.
+      last = await test.step('a cycle', runCycle);
       console.log(`${String(polls('IDZ') - before.liveness).padStart(6)} polls: ${describe(last)}`);
     }
     const hours = ((second - before.second) / 3600).toFixed(1);
