@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { holderOf, sampleServers } from '../../../src/testing/monitoring';
+import { createStream } from '../../support/account';
 import { actionsButton } from '../../support/action-menu';
 import { openHealthy } from '../../support/console';
 import { catchUpSlowly, publishAll, storedOn } from '../../support/held-back';
@@ -42,13 +43,15 @@ for (const [job, failure, cause, viewport] of [
 
 test('know what to do about a lagging replica', async ({ page }, { title }) => {
   const { cluster } = world;
+  // Without a size limit, which would let the replica skip most of what it has missed.
+  await createStream(cluster, { name: 'HEAVY', subjects: ['heavy'], num_replicas: 3 }, 'orders');
   await openHealthy(page, world);
-  const { leader, copies } = (await sampleServers(cluster)).streams.get('ORDERS/INVOICES')!;
+  const { leader, copies } = (await sampleServers(cluster)).streams.get('ORDERS/HEAVY')!;
   const held = await otherServer([...copies.keys()].filter((name) => name !== leader && name !== 'n1'));
   await cluster.freeze(held);
-  await publishAll(cluster, 'invoices.late', 40_000);
-  const last = await storedOn(cluster, await holderOf(cluster, 'ORDERS', 'INVOICES'), 'INVOICES');
-  const catching = catchUpSlowly(cluster, held, () => storedOn(cluster, held, 'INVOICES'), last);
+  await publishAll(cluster, 'heavy', 40_000);
+  const last = await storedOn(cluster, await holderOf(cluster, 'ORDERS', 'HEAVY'), 'HEAVY');
+  const catching = catchUpSlowly(cluster, held, () => storedOn(cluster, held, 'HEAVY'), last);
   const user = startTally(page);
   await user.click(navLink(page, 'Replica lag'));
   await user.see(page.getByTestId('lag-advice').filter({ hasText: held }));
@@ -56,7 +59,7 @@ test('know what to do about a lagging replica', async ({ page }, { title }) => {
   await catching;
   await expect(page.getByTestId('lag-sentence')).toHaveAttribute('data-behind', '0', patient);
   await expect(page.getByTestId('lag-advice')).toHaveCount(0);
-  await expect(page.getByRole('region', { name: /^Caught up/ })).toContainText('INVOICES');
+  await expect(page.getByRole('region', { name: /^Caught up/ })).toContainText('HEAVY');
 });
 
 test('replace every replica of a dead server', async ({ page }, { title }) => {
