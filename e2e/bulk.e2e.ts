@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { sampleServers } from '../src/testing/monitoring';
-import { askApp, createStream, publishAsApp } from './support/account';
+import { askApp, askAs, createStream, publishAsApp } from './support/account';
 import { chooseAction } from './support/action-menu';
 import { expectClean } from './support/axe';
 import { goTo, openDemo, pressEnter, streamRow } from './support/console';
@@ -78,10 +78,13 @@ test('a dead server’s peer is removed from 13 streams in one run', { tag: '@ma
   await create(names, 3);
   await world.cluster.start('n4');
   await world.cluster.waitUntilHealthy();
+  if ((await world.cluster.waitForMetaLeader()) === 'n3') await askAs(world.cluster, 'admin', 'META.LEADER.STEPDOWN');
   await selectAll(page, 13);
   await world.cluster.kill('n3');
-  await chooseAction(page, 'Remove peer n3…', patient);
-  // A peer can be removed only once its stream has a leader that has lost contact with it.
+  // The plan leaves out a stream that has not elected a new leader yet.
+  const led = '[data-testid="stream-row"][data-health="reduced"]:is([data-leader="n1"], [data-leader="n2"])';
+  await expect(page.locator(led)).toHaveCount(13, patient);
+  await chooseAction(page, 'Remove peer n3…');
   await expectSteps(page, 13);
   await expect(dialog(page)).toContainText('The servers create 13 new replicas');
   await expectClean(page);

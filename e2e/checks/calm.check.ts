@@ -1,7 +1,7 @@
 import type { Browser } from '@playwright/test';
 import { holderOf, keepSampling, sampleServers, type Sample } from '../../src/testing/monitoring';
 import { goTo, openDemo } from '../support/console';
-import { catchUpSlowly, publishAll, storedOn } from '../support/held-back';
+import { catchUpSlowly, publishAll, storedOn, withOrders } from '../support/held-back';
 import { recordMarks, type MarkEntry } from '../support/marks';
 import { expect, test } from '../support/test';
 import { startWorld, type World } from '../support/world';
@@ -41,6 +41,10 @@ test('in-sync replicas are never shown as behind, and a held-back replica is', a
   expect(wrong).toEqual([]);
 
   const stream = 'INVOICES';
+  // A size limit would let the replica skip most of what it has missed.
+  await withOrders(world.cluster, async (connection) => {
+    await (await connection.jetstreamManager()).streams.update(stream, { max_bytes: -1, max_msgs: -1 });
+  });
   const leader = await holderOf(world.cluster, 'ORDERS', stream);
   const { copies } = (await sampleServers(world.cluster)).streams.get(`ORDERS/${stream}`)!;
   // Avoid the server that the pages are connected to.

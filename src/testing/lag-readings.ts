@@ -49,7 +49,10 @@ export function assertBetweenSamples(reading: LagReading, samples: readonly Samp
   const high = samples.find(({ from }) => from >= asOf);
   assert(low && high, `no samples around ${what}`);
   // While the replica or its leader is not responding, there is an upper bound or no number.
-  if (store === 'unknown') return assert(behind === null, what);
+  if (store === 'unknown') {
+    assert(behind === null, what);
+    return;
+  }
   assert(isExact(reading) || store === 'atMost', what);
   const min = Math.max(0, newest(low) - lastOf(high, server));
   const max = isExact(reading) ? newest(high) - lastOf(low, server) : Infinity;
