@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
-import { sampleServers, type StreamSample } from '../src/testing/monitoring';
+import { sampleServers, type SampledStream } from '../src/testing/monitoring';
 import { goTo, openHealthy } from './support/console';
 import { catchUpSlowly, publishAll, storedOn, withOrders } from './support/held-back';
 import { after, recordMarks } from './support/marks';
@@ -169,7 +169,7 @@ async function holders(cluster: Cluster, id: string): Promise<readonly string[]>
 }
 
 /** What the servers report for a stream, once it has a leader and the given number of replicas. */
-function ledOf(cluster: Cluster, id: string, copies = 3): Promise<StreamSample> {
+function ledOf(cluster: Cluster, id: string, copies = 3): Promise<SampledStream> {
   const led = async () => {
     const found = (await sampleServers(cluster)).streams.get(id);
     return found?.copies.size === copies && found.leader !== '' ? found : null;

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { keepSampling, sampleServers, type Sample, type StreamSample } from '../src/testing/monitoring';
+import { keepSampling, sampleServers, type ClusterSample, type SampledStream } from '../src/testing/monitoring';
 import { expectMetaLeader, goTo, openHealthy } from './support/console';
 import { exportJson } from './support/export';
 import { expect, test } from './support/test';
@@ -48,7 +48,7 @@ type Bounds = Record<'messages' | 'lastSeq' | 'behind', readonly [number, number
  * The range of possible values between two samples. Sequences only grow. The message count varies by no more than
  * the totals written and removed. Lag is largest if a replica stored nothing while the leader kept writing.
  */
-function boundsOf(low: StreamSample, high: StreamSample): Bounds {
+function boundsOf(low: SampledStream, high: SampledStream): Bounds {
   const written = high.lastSeq - low.lastSeq;
   const removed = low.messages + written - high.messages;
   return {
@@ -65,11 +65,11 @@ function boundsOf(low: StreamSample, high: StreamSample): Bounds {
 const isKnown = ({ leader, behind }: Row) => leader !== '' && behind !== '';
 
 /** Whether every stream has a leader. A sample has no numbers for a stream without one. */
-const isLed = ({ streams }: Sample) =>
+const isLed = ({ streams }: ClusterSample) =>
   streams.size === demoStreams && [...streams.values()].every(({ leader }) => leader !== '');
 
 /** The leader and the replicas of each stream. */
-function placesOf({ streams }: Sample) {
+function placesOf({ streams }: ClusterSample) {
   return [...streams]
     .map(([name, { copies, leader }]) => [name, leader, ...[...copies.keys()].sort()].join(' '))
     .sort();
@@ -148,7 +148,7 @@ test('with traffic paused, every number matches what the servers report', async 
   await goTo(page, 'streams');
   await world.traffic!.pause();
   // Work queues drain and mirrors catch up after the last publish, so use only rows read between two equal samples.
-  let still: Sample = { from: 0, to: 0, streams: new Map() };
+  let still: ClusterSample = { from: 0, to: 0, streams: new Map() };
   let rows: readonly Row[] = [];
   await expect(async () => {
     still = await sampleServers(world.cluster);

@@ -1,5 +1,5 @@
 import type { Browser } from '@playwright/test';
-import { holderOf, keepSampling, sampleServers, type Sample } from '../../src/testing/monitoring';
+import { holderOf, keepSampling, sampleServers, type ClusterSample } from '../../src/testing/monitoring';
 import { goTo, openDemo } from '../support/console';
 import { catchUpSlowly, publishAll, storedOn, withOrders } from '../support/held-back';
 import { recordMarks, type MarkEntry } from '../support/marks';
@@ -96,7 +96,7 @@ function wordOf({ at, values }: MarkEntry, of: string | null): Word {
 }
 
 /** Whether the replica (or every replica) was in sync with its leader in the second before the data's timestamp. */
-function wasInSync(samples: readonly Sample[], { asOf, stream, server }: Word): boolean {
+function wasInSync(samples: readonly ClusterSample[], { asOf, stream, server }: Word): boolean {
   return samples.some(({ from, to, streams }) => {
     const sample = streams.get(stream);
     if (sample === undefined || to < asOf - round || from > asOf) return false;

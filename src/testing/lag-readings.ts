@@ -2,7 +2,7 @@ import { ok as assert } from 'node:assert';
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
-import type { Sample } from './monitoring';
+import type { ClusterSample } from './monitoring';
 
 export const messagesPerSecond = 300;
 const stream = 'APP/LAG';
@@ -28,8 +28,8 @@ export async function writeTo(cluster: Cluster): Promise<() => Promise<void>> {
   };
 }
 
-export const lastOf = (sample: Sample, server: string) => sample.streams.get(stream)?.copies.get(server) ?? 0;
-export const newest = (sample: Sample) => sample.streams.get(stream)?.lastSeq ?? 0;
+export const lastOf = (sample: ClusterSample, server: string) => sample.streams.get(stream)?.copies.get(server) ?? 0;
+export const newest = (sample: ClusterSample) => sample.streams.get(stream)?.lastSeq ?? 0;
 
 /** What Conclave says of a follower's store. */
 export interface LagReading {
@@ -42,7 +42,7 @@ export interface LagReading {
 export const isExact = ({ store }: LagReading) => store === 'complete' || store === 'behind';
 
 /** Throws unless the lag lies between what the servers reported before and after the reading. */
-export function assertBetweenSamples(reading: LagReading, samples: readonly Sample[]): void {
+export function assertBetweenSamples(reading: LagReading, samples: readonly ClusterSample[]): void {
   const { server, asOf, store, behind } = reading;
   const what = JSON.stringify(reading);
   const low = samples.findLast(({ to }) => to <= asOf - round);

@@ -1,15 +1,15 @@
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 
 /** What the servers report over HTTP at one time. Tests compare the page with this. */
-export interface Sample {
+export interface ClusterSample {
   /** Unix time in milliseconds, before the first request and after the last response. */
   readonly from: number;
   readonly to: number;
   /** Keyed by `account/stream`, as reported by the stream's leader. */
-  readonly streams: ReadonlyMap<string, StreamSample>;
+  readonly streams: ReadonlyMap<string, SampledStream>;
 }
 
-export interface StreamSample {
+export interface SampledStream {
   readonly messages: number;
   readonly lastSeq: number;
   readonly leader: string;
@@ -34,7 +34,7 @@ const slow = 10_000;
 const frozen = 2_000;
 
 /** Queries every running server. */
-export async function sampleServers(cluster: Cluster, timeoutMs = slow): Promise<Sample> {
+export async function sampleServers(cluster: Cluster, timeoutMs = slow): Promise<ClusterSample> {
   const from = Date.now();
   const names = cluster.servers.filter((server) => server.state === 'running').map((server) => server.name);
   const replies = await Promise.all(
@@ -60,7 +60,7 @@ export async function sampleServers(cluster: Cluster, timeoutMs = slow): Promise
 
 /** Samples continuously until stopped. Drops samples that time out because a server was frozen. */
 export function keepSampling(cluster: Cluster) {
-  const samples: Sample[] = [];
+  const samples: ClusterSample[] = [];
   const failures: unknown[] = [];
   const stopping = new AbortController();
   const sample = async () => {
