@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
+import { holderOf, sampleServers } from '../../../src/testing/monitoring';
 import { askApp } from '../../support/account';
 import { verdict } from '../../support/maintenance';
-import { holderOf, sampleServers } from '../../support/monitoring';
 import type { World } from '../../support/world';
 import { journey, patient } from './journey';
 import type { Keys } from './keys';
