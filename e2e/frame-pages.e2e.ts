@@ -106,11 +106,17 @@ test(
       const gap = async () => Math.abs((await iframe.boundingBox())!.height - Math.max(await content(), 200));
       await expect.poll(gap, route).toBeLessThan(2);
       // Content that depends on the frame's height would make each report larger than the last.
-      const before = await content();
-      await iframe.evaluate((element) => (element.style.minHeight = '4000px'));
-      await expect.poll(() => frame.locator('html').evaluate(() => innerHeight)).toBe(4000);
-      expect(await content(), route).toBeLessThan(before + 200);
-      await iframe.evaluate((element) => (element.style.minHeight = ''));
+      const limit = (height: string) =>
+        iframe.evaluate(({ style }, to) => (style.minHeight = style.maxHeight = to), height);
+      const contentIn = async (height: number) => {
+        await limit(`${String(height)}px`);
+        await expect.poll(() => frame.locator('html').evaluate(() => innerHeight)).toBe(height);
+        return content();
+      };
+      // Data that arrives in between changes the height too, but for good.
+      const [before, tall, after] = [await contentIn(800), await contentIn(4000), await contentIn(800)];
+      expect(tall, route).toBeLessThan(Math.max(before, after) + 200);
+      await limit('');
     }
   },
 );
