@@ -37,13 +37,8 @@ test.describe('checklists', () => {
 
       // The server may or may not have replicas and leaders. Its leaders move first.
       const hasReplicas = ((await world.cluster.monitor(server, '/jsz')) as Jsz).streams > 0;
-      const move = page.getByRole('button', { name: /^Move \d+ leaders?$/ });
-      await expect(async () => {
-        const soon = { timeout: 2000 };
-        if (await move.isVisible()) await move.press('Enter', soon);
-        await expect(step(page, 'leaders')).toHaveAttribute('data-state', 'done', soon);
-        await expect(step(page, 'copies')).toHaveAttribute('data-state', hasReplicas ? 'open' : 'done', soon);
-      }).toPass({ timeout: 90_000, intervals: [100] });
+      await proceedTo(page, step(page, 'leaders').and(page.locator('[data-state="done"]')));
+      await expect(step(page, 'copies')).toHaveAttribute('data-state', hasReplicas ? 'open' : 'done');
       if (hasReplicas) {
         await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
         await expect(page).toHaveURL(/open=evacuation/);

@@ -1,17 +1,29 @@
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 
 export const verdict = (page: Page) => page.getByTestId('maintenance-verdict');
 export const step = (page: Page, id: string) => page.locator(`[data-testid="check-step"][data-step="${id}"]`);
 
-/** Presses the buttons that prepare a server or move leaders until the page reaches a verdict. */
-export async function proceedTo(page: Page, wanted: string) {
-  const next = verdict(page).getByRole('button', {
-    name: /^(Accept|Prepare|Continue|Balance:|Move \d)/,
-  });
-  const reached = verdict(page).and(page.locator(`[data-state="${wanted}"]`));
-  await expect(async () => {
-    if (await next.isVisible()) await next.press('Enter', { timeout: 1000 });
-    await expect(reached).toBeVisible({ timeout: 2000 });
-    expect(await next.count()).toBe(0);
-  }).toPass({ timeout: 90_000, intervals: [100] });
+const patient = { timeout: 90_000 };
+
+/** The offer to balance is withdrawn if the write rates even out, so this does not wait for the button. */
+async function pressIfOffered(button: Locator): Promise<void> {
+  await button.evaluateAll(([offered]) => offered?.focus());
+  await button.page().keyboard.press('Enter');
+}
+
+/**
+ * Presses each button that prepares a server or moves leaders once, until the page shows a verdict or an element. Which
+ * steps need one depends on the server's leaders. A step that fails offers *Retry*, which is never pressed.
+ */
+export async function proceedTo(page: Page, wanted: string | Locator, press = pressIfOffered) {
+  const next = verdict(page).getByRole('button', { name: /^(Accept|Prepare|Continue|Balance:|Move \d)/ });
+  const goal = typeof wanted === 'string' ? verdict(page).and(page.locator(`[data-state="${wanted}"]`)) : wanted;
+  for (;;) {
+    await expect(next.or(goal).first()).toBeVisible(patient);
+    const [offered] = await next.elementHandles();
+    if (offered === undefined && (await goal.isVisible())) return;
+    if (offered === undefined) continue;
+    await press(next);
+    await offered.waitForElementState('hidden', patient);
+  }
 }

@@ -42,12 +42,13 @@ export async function until<Found>(look: () => Found): Promise<Found> {
   return look();
 }
 
-function inProcess(deps: EngineDeps): SpawnEngine {
+function inProcess(deps: EngineDeps, link: { readonly delay: number }): SpawnEngine {
+  const deliver = (send: () => void) => void (link.delay === 0 ? queueMicrotask(send) : setTimeout(send, link.delay));
   return (page) => {
     const listeners = new Set<(event: never) => void>();
     const engine = startEngine(
       {
-        postMessage: (message) => queueMicrotask(() => page.message(message)),
+        postMessage: (message) => deliver(() => page.message(message)),
         addEventListener: (_type, listener) => void listeners.add(listener),
         removeEventListener: (_type, listener) => void listeners.delete(listener),
         start: () => undefined,
@@ -56,7 +57,7 @@ function inProcess(deps: EngineDeps): SpawnEngine {
     );
     onTestFinished(() => engine.stop());
     return {
-      post: (data) => queueMicrotask(() => listeners.forEach((listener) => listener({ data } as never))),
+      post: (data) => deliver(() => listeners.forEach((listener) => listener({ data } as never))),
       close: () => engine.stop(),
     };
   };
@@ -118,7 +119,8 @@ export async function openConsole(
   const transport = fakeTransport(cluster, clock, filter);
   const connectTransport = () => Promise.resolve(ok(transport));
   const deps = { ...memoryEngineDeps(), clock, connectTransport, commands: writing.commands };
-  const client = new EngineClient(inProcess(deps), deps.build);
+  const link = { delay: 0 };
+  const client = new EngineClient(inProcess(deps, link), deps.build);
   const login = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null } as const;
   void client.request('connect', { ...login, accountPrefix: '{account}.$JS.API' });
   await pass(1000);
@@ -137,6 +139,8 @@ export async function openConsole(
   );
   return {
     emit: transport.emit,
+    /** From now on each message between the page and its engine takes this long. */
+    delayLink: (ms: number) => void (link.delay = ms),
     address: () => history.location.href,
     goTo: async (next: string) => {
       act(() => history.push(`/c/${cluster.name}/${next}`));

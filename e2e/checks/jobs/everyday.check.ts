@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { askApp, askAs } from '../../support/account';
 import { demoAddress, openHealthy, serverRow, streamRow, waitForHealthy } from '../../support/console';
-import { verdict } from '../../support/maintenance';
+import { proceedTo, verdict } from '../../support/maintenance';
 import { expect, test } from '../../support/test';
 import { startWorld, type World } from '../../support/world';
 import { navLink, patient, startTally } from './tally';
@@ -85,25 +85,14 @@ test('take a server out for a restart', async ({ page, context }, { title }) => 
   await context.grantPermissions(['clipboard-write']);
   await openHealthy(page, world);
   const user = startTally(page);
-  const next = verdict(page).getByRole('button', { name: /^(Accept|Prepare|Continue|Retry|Balance:|Move \d)/ });
-  const proceedTo = async (wanted: string) => {
-    const reached = verdict(page).and(page.locator(`[data-state="${wanted}"]`));
-    for (;;) {
-      await expect(next.or(reached).first()).toBeVisible(patient);
-      if (!(await next.isVisible())) return;
-      const label = await next.innerText();
-      await user.click(next);
-      await expect(button(page, label)).toHaveCount(0, patient);
-    }
-  };
   await user.click(serverRow(page, 'n4').getByRole('link', { name: 'n4' }));
   await user.click(page.getByRole('link', { name: 'Maintenance…' }));
-  await proceedTo('safe');
+  await proceedTo(page, 'safe', (next) => user.click(next));
   await user.click(verdict(page).getByRole('button', { name: /^Copy/ }));
   await world.cluster.stop('n4');
   await expect(verdict(page)).toHaveAttribute('data-state', 'down', patient);
   await world.cluster.start('n4');
-  await proceedTo('ended');
+  await proceedTo(page, 'ended', (next) => user.click(next));
   user.end(title, 6);
   await navLink(page, 'Overview').click();
   await waitForHealthy(page);

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { holderOf, sampleServers } from '../../../src/testing/monitoring';
 import { askApp } from '../../support/account';
-import { verdict } from '../../support/maintenance';
+import { proceedTo, verdict } from '../../support/maintenance';
 import type { World } from '../../support/world';
 import { journey, patient } from './journey';
 import type { Keys } from './keys';
@@ -50,18 +50,7 @@ journey('repair a forgotten pause from its guide', async ({ page, keys, world })
 journey('restart a server through its maintenance page', async ({ page, keys, world }) => {
   await keys.jump('maintenance n4', /^Maintenance… n4/);
   const reached = (state: string) => verdict(page).and(page.locator(`[data-state="${state}"]`));
-  // Which steps need a button depends on the leaders that the server has.
-  const proceedTo = async (goal: ReturnType<typeof reached>) => {
-    const next = button(verdict(page), /^(Accept|Prepare|Continue|Retry|Balance:|Move \d)/);
-    for (;;) {
-      await expect(next.or(goal).first()).toBeVisible(patient);
-      if (!(await next.isVisible())) return;
-      const pressed = await next.elementHandle();
-      await keys.activate(next);
-      await pressed.waitForElementState('hidden');
-    }
-  };
-  await proceedTo(reached('safe'));
+  await proceedTo(page, 'safe', (next) => keys.activate(next));
   await expect(verdict(page)).toContainText('Safe to stop n4');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await keys.activate(button(verdict(page), /^Copy/));
@@ -69,7 +58,7 @@ journey('restart a server through its maintenance page', async ({ page, keys, wo
   await world.cluster.stop('n4');
   await expect(reached('down')).toBeVisible(patient);
   await world.cluster.start('n4');
-  await proceedTo(page.locator('[data-testid="check-list"][data-state="ended"]'));
+  await proceedTo(page, page.locator('[data-testid="check-list"][data-state="ended"]'), (next) => keys.activate(next));
 });
 
 journey('read the guide of a crashed server and copy its summary', async ({ page, keys, world }) => {

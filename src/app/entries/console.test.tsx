@@ -267,6 +267,28 @@ describe('the console while it loads', () => {
   });
 });
 
+describe('a maintenance over a slow link', () => {
+  it.each([
+    ['no leader', 'n1'],
+    ['a leader', 'n3'],
+  ])('does not offer again what it has just done for a server with %s', async (_, metaLeader) => {
+    const cluster = generateCluster({ servers: 3, streams: 0, accounts: ['APP'] });
+    cluster.metaLeader = metaLeader;
+    const { delayLink } = await openConsole(code, cluster, 'servers/n3/maintenance');
+    const verdict = await until(() => screen.getByTestId('maintenance-verdict'));
+    const offer = /^(Prepare|Continue|Move \d)/;
+    const button = await until(() => within(verdict).getByRole('button', { name: offer }));
+    delayLink(300);
+    fireEvent.click(button);
+    const offeredAgain = new Set<string | undefined>();
+    await until(() => {
+      offeredAgain.add(within(verdict).queryByRole('button', { name: offer })?.textContent);
+      expect(verdict.dataset['state']).toBe('safe');
+    });
+    expect([...offeredAgain]).toEqual([undefined]);
+  });
+});
+
 describe('the stream wizard', () => {
   const field = (name: string) => within(screen.getByTestId('wizard-step')).getByLabelText<HTMLInputElement>(name);
   const fill = (input: HTMLElement, value: string) => fireEvent.change(input, { target: { value } });

@@ -9,6 +9,7 @@ import { LeadersButton } from '../leaders-button';
 import { useLeaderPlan, type LeaderSteps } from '../use-leader-plan';
 import { useLeaderRun } from '../use-leader-run';
 import type { MaintenanceState } from './use-maintenance';
+import { useStepsInProgress } from './use-steps-in-progress';
 
 /** The current step's buttons. Those with a dialog stay mounted, so that it can show its outcome. */
 export function StepControls({ state }: { readonly state: MaintenanceState }) {
@@ -16,8 +17,8 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const { current, server, impact, balance } = state;
   const away = useLeaderPlan(server?.name ?? null);
   const { agreed, start, stop } = useLeaderRun();
-  const isRunning = agreed?.ended === false;
-  const id = isRunning || current?.state === 'unknown' ? null : current?.id;
+  const { isInProgress, carryOut } = useStepsInProgress(current?.id ?? null);
+  const id = isInProgress || current?.state === 'unknown' ? null : current?.id;
   const states = agreed?.states ?? [];
   const failed = states.findIndex(({ kind }) => kind === 'stopped');
   const failure = (id === 'leaders' || id === 'balance') && agreed?.steps[failed];
@@ -30,6 +31,22 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
       {label}
     </GuardedButton>
   );
+  const prepare = () =>
+    carryOut(['impact', 'leaders'], async () => {
+      const [, isComplete] = await Promise.all([state.prepare(), start(away.plan, away.steps)]);
+      return isComplete;
+    });
+  const moveLeaders = () =>
+    carryOut(['leaders'], () => {
+      state.begin();
+      return start(away.plan, away.steps);
+    });
+  const balanceLeaders = () =>
+    carryOut(['balance'], async () => {
+      const isComplete = await start(balance.plan, balance.steps);
+      if (isComplete) state.onBalanced(balance.steps.length);
+      return isComplete;
+    });
   const count = away.steps.length;
   const stops = impact === null ? 0 : impact.streams.length + impact.consumers.length;
   return (
@@ -46,26 +63,16 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
       )}
       <div className="flex flex-wrap items-center gap-2 empty:hidden">
         {id === 'impact' &&
-          button(t(stops > 0 ? 'checks:impact.accept' : 'checks:impact.start', { count }), away, () => {
-            void state.prepare();
-            void start(away.plan, away.steps);
-          })}
+          button(t(stops > 0 ? 'checks:impact.accept' : 'checks:impact.start', { count }), away, prepare)}
         {id === 'leaders' &&
-          button(t(failure ? 'checks:leaders.retry' : 'leaders:start', { count }), away, () => {
-            state.begin();
-            void start(away.plan, away.steps);
-          })}
+          button(t(failure ? 'checks:leaders.retry' : 'leaders:start', { count }), away, moveLeaders)}
         {id === 'balance' &&
-          button(t('checks:balance.start', { count: balance.steps.length }), balance, () => {
-            void start(balance.plan, balance.steps).then(
-              (isComplete) => isComplete && state.onBalanced(balance.steps.length),
-            );
-          })}
+          button(t('checks:balance.start', { count: balance.steps.length }), balance, balanceLeaders)}
         {id === 'balance' && <Button onClick={() => state.onBalanced('skipped')}>{t('checks:balance.skip')}</Button>}
         {id === 'stop' && current?.state === 'open' && state.mute?.isStored === false && (
           <Button onClick={() => void state.prepare()}>{t('checks:mute.retry')}</Button>
         )}
-        {isRunning && (
+        {isInProgress && agreed !== null && agreed.steps.length > 0 && (
           <>
             <span role="status">
               {t('checks:leaders.progress', {
@@ -73,7 +80,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
                 of: agreed.steps.length,
               })}
             </span>
-            <Button onClick={stop}>{t('leaders:stop')}</Button>
+            {!agreed.ended && <Button onClick={stop}>{t('leaders:stop')}</Button>}
           </>
         )}
         {server !== null && (
