@@ -53,15 +53,24 @@ test('in-sync replicas are never shown as behind, and a held-back replica is', a
   const missing = 40_000;
   await publishAll(world.cluster, 'invoices.late', missing);
   const last = await storedOn(world.cluster, leader, stream);
-  const since = Date.now();
-  const catching = catchUpSlowly(world.cluster, held, () => storedOn(world.cluster, held, stream), last);
-  const named = async () => {
-    const words = (await Promise.all(pages.map((page) => page.behind()))).flat();
-    return words.find((word) => word.server === held && word.stream === `ORDERS/${stream}` && word.at > since)?.at;
+  const resumedAt = Date.now();
+  // A server that returns sets off an election, and without a leader there is no lag to show.
+  let ledSince = resumedAt;
+  const stored = async () => {
+    const { to, streams } = await sampleServers(world.cluster);
+    const now = streams.get(`ORDERS/${stream}`)!;
+    if (now.leader === '') ledSince = to;
+    return now.copies.get(held) ?? 0;
   };
-  await expect.poll(named, { timeout: limit }).toBeDefined();
-  console.log(`${held} was held back and shown as behind after ${((await named())! - since) / 1000} s`);
-  await catching;
+  await catchUpSlowly(world.cluster, held, stored, last);
+  const words = (await Promise.all(pages.map((page) => page.behind()))).flat();
+  const named = words.filter((word) => word.server === held && word.stream === `ORDERS/${stream}`);
+  // While it was frozen, the pages showed an upper bound from its last reply.
+  const shownAt = Math.min(...named.filter(({ asOf }) => asOf > resumedAt).map(({ at }) => at));
+  console.log(
+    `${held} was shown as behind ${shownAt - resumedAt} ms after it resumed; no leader until ${ledSince - resumedAt} ms`,
+  );
+  expect(shownAt - ledSince).toBeLessThanOrEqual(limit);
 });
 
 interface Word {
