@@ -43,7 +43,10 @@ export async function until<Found>(look: () => Found): Promise<Found> {
 }
 
 function inProcess(deps: EngineDeps, link: { readonly delay: number }): SpawnEngine {
-  const deliver = (send: () => void) => void (link.delay === 0 ? queueMicrotask(send) : setTimeout(send, link.delay));
+  const deliver = (send: () => void) => {
+    if (link.delay === 0) queueMicrotask(send);
+    else setTimeout(send, link.delay);
+  };
   return (page) => {
     const listeners = new Set<(event: never) => void>();
     const engine = startEngine(
