@@ -137,9 +137,17 @@ export const parts = {
     what: 'Journeys by key presses alone with the focus in view; axe on dialogs and guides at 100, 200 and 400 % zoom',
     ...checks('checks/keyboard/', 'zoom.check'),
   },
-  service: {
-    what: 'The first view of the service, its requests for 1, 10 and 50 pages, a shortage of CPU, and its memory',
-    ...checks('checks/service.check'),
+  'service/first-view': {
+    what: 'How soon a page of the service shows the cluster, with 30 and with 10,000 streams',
+    ...checks('checks/service.check', '--grep=first view', '--trace=off'),
+  },
+  'service/load': {
+    what: 'The requests of the service for 1, 10 and 50 pages, and a shortage of CPU',
+    ...checks('checks/service.check', '--grep-invert=first view|memory over'),
+  },
+  'service/memory': {
+    what: 'The memory of the service over 20 minutes',
+    ...checks('checks/service.check', '--grep=memory over'),
   },
   'wall/failures': {
     what: 'What a wall says while servers, the service and the network fail',
