@@ -139,15 +139,15 @@ export const parts = {
   },
   'service/first-view': {
     what: 'How soon a page of the service shows the cluster, with 30 and with 10,000 streams',
-    ...checks('checks/service.check', '--grep=first view', '--trace=off'),
+    ...checks('service/first-view.check'),
   },
   'service/load': {
     what: 'The requests of the service for 1, 10 and 50 pages, and a shortage of CPU',
-    ...checks('checks/service.check', '--grep-invert=first view|memory over'),
+    ...checks('service/load.check'),
   },
   'service/memory': {
     what: 'The memory of the service over 20 minutes',
-    ...checks('checks/service.check', '--grep=memory over'),
+    ...checks('service/memory.check'),
   },
   'wall/failures': {
     what: 'What a wall says while servers, the service and the network fail',

@@ -21,8 +21,9 @@ export async function runPart(name, { runner, args, needs, env }, { filters, end
     runner === 'vitest'
       ? ['vitest/vitest.mjs', ['run']]
       : ['@playwright/test/cli.js', ['test', `--output=test-results/${name}`]];
-  // The browser tests are divided among several parts, so a filter may leave nothing for this one.
-  const mayBeEmpty = filters.length > 0 && env?.['CONCLAVE_MODE'] !== undefined ? ['--pass-with-no-tests'] : [];
+  // Where tests are divided among several parts, a filter may leave nothing for this one.
+  const isDivided = runner === 'playwright' && (name.includes('/') || env?.['CONCLAVE_MODE'] !== undefined);
+  const mayBeEmpty = filters.length > 0 && isDivided ? ['--pass-with-no-tests'] : [];
   const { code } = await runPackage(program, [...command, ...args, ...filters, ...mayBeEmpty], {
     env: { ...provided, ...env, [sizeVariable]: 'verify' },
     onLine: (line) => console.log(line),

@@ -1,4 +1,5 @@
-import type { Browser, BrowserContext } from '@playwright/test';
+import type { Browser } from '@playwright/test';
+import { signedInBrowser } from './pages';
 import type { Subject } from './subjects';
 
 export type FirstScreen = 'overview' | 'streams';
@@ -9,13 +10,6 @@ export interface FirstView {
   readonly sinceSocket: number;
   readonly sinceOpen: number;
   readonly sinceNavigation: number;
-}
-
-/** A browser that is signed in to the service and has nothing in its cache. */
-export async function signedInBrowser(browser: Browser, { service }: Subject): Promise<BrowserContext> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-  await context.request.post(`${service.url}/session`, { data: service.code, headers: { Origin: service.url } });
-  return context;
 }
 
 /** Opens a screen in a new browser. The page takes the times itself, so that the test runner adds no delay. */

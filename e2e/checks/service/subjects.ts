@@ -10,6 +10,7 @@ import { serveCluster, type ClusterService } from '../../../scripts/service/for-
 import { demoBuild } from '../../../scripts/setup/build.mjs';
 import { generateCluster } from '../../../src/testing/scripted-server/cluster';
 import { startScriptedServer } from '../../../src/testing/scripted-server/scripted-server';
+import { test } from '../../support/test';
 
 /** A service and the cluster that it is measured against. */
 export interface Subject {
@@ -19,6 +20,18 @@ export interface Subject {
   /** Requests from the service so far, as counted by the cluster. */
   requests(): Promise<number>;
   dispose(): Promise<void>;
+}
+
+/** A list whose subjects are disposed of after each test. */
+export function subjectsOfEachTest(): Subject[] {
+  const subjects: Subject[] = [];
+  test.afterEach(async ({}, { status }) => {
+    for (const subject of subjects.splice(0)) {
+      if (status !== 'passed') console.log(subject.service.output().replace(/#code=\S+/, ''));
+      await subject.dispose();
+    }
+  });
+  return subjects;
 }
 
 /** Five real servers without a WebSocket listener, with the demo's streams and traffic. */
