@@ -18,13 +18,14 @@ for (const [path, content] of [
     const subject = await realSubject();
     subjects.push(subject);
     const context = await signedInBrowser(browser, subject);
+    await context.addInitScript(renderOnlyWhileDisplayed);
     const rates = [];
     for (const pages of [1, 10, 50]) {
       while (context.pages().length < pages) {
         const page = await open(context, subject, path);
         await expect(page.getByTestId(content).first()).toBeVisible({ timeout: minute });
-        // Drawing 50 pages would starve the service, and so lower its rate. They still count as visible.
-        await page.evaluate(() => (document.body.style.display = 'none'));
+        // Rendering 50 pages would starve the service, and so lower its rate. They still count as visible.
+        await page.evaluate(() => (document.body.hidden = true));
       }
       // What pages request once, when they open, is not part of the rate.
       await measureFor(10_000);
@@ -34,7 +35,12 @@ for (const [path, content] of [
     }
     console.log(`requests a minute with 1, 10 and 50 pages on ${path}: ${rates.join(', ')}`);
     expect(Math.max(...rates)).toBeLessThanOrEqual(1.15 * Math.min(...rates));
-    await expect(context.pages().at(-1)!.locator('p[data-as-of]').first()).toHaveAttribute('data-state', 'live');
+    const last = context.pages().at(-1)!;
+    const freshness = last.locator('p[data-as-of]').first();
+    const asOf = await freshness.getAttribute('data-as-of');
+    await last.evaluate(() => (document.body.hidden = false));
+    await expect(freshness).not.toHaveAttribute('data-as-of', asOf!);
+    await expect(freshness).toHaveAttribute('data-state', 'live');
     await context.close();
   });
 }
@@ -63,6 +69,15 @@ test('short of CPU with 10,000 streams, the service reports no false problem and
   expect(Math.max(0, ...pauses)).toBeLessThanOrEqual(10_000);
   await context.close();
 });
+
+/** Runs in the page. React begins each render in a microtask; watches, credits and queries go on without it. */
+function renderOnlyWhileDisplayed() {
+  const queue = queueMicrotask;
+  globalThis.queueMicrotask = (task) => {
+    if (document.querySelector('body[hidden]')) setTimeout(() => queueMicrotask(task), 1000);
+    else queue(task);
+  };
+}
 
 /** Lets a process run for 12 ms in every 100, much as a container's CPU limit does. */
 async function throttle(pid: number, duration: number): Promise<void> {
