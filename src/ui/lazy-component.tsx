@@ -24,7 +24,11 @@ export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   placeholder?: ReactNode,
 ): ComponentType<Props> {
-  return lazyScreen<Props>(() => load().catch(() => NotLoaded), placeholder);
+  return lazyScreen<Props>(async () => {
+    // Requests that start in the middle of a render delay the page around the part by a fifth.
+    await new Promise((resolve) => setTimeout(resolve));
+    return load().catch(() => NotLoaded);
+  }, placeholder);
 }
 
 function NotLoaded() {

@@ -10,6 +10,7 @@ import { useRowTrends } from '../../state/use-trends';
 import { Button, ButtonLink } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
+import { maxRowsAtOnce } from '../../ui/data-table/use-shown-rows';
 import { EmptyState } from '../../ui/empty-state';
 import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
@@ -37,6 +38,12 @@ export function StreamsPage() {
   const cluster = useCluster();
   const { BulkActions, CreateStream, RestoreStream } = useFlows();
   const streams = useStreamList();
+  // Rows that were loaded with the document are drawn with it. Otherwise they follow in short tasks.
+  const [isPreloaded] = useState(streams.first !== null);
+  const first = useMemo(
+    () => (isPreloaded && streams.first !== null ? streams.first.slice(0, maxRowsAtOnce) : streams.first),
+    [isPreloaded, streams.first],
+  );
   const trends = useRowTrends(streams.loaded ? 'stream' : null);
   const [{ filter, sort, account, health }, set] = usePageSearch(search);
   const rows = useMemo(
@@ -59,7 +66,7 @@ export function StreamsPage() {
   const isReading = cluster !== null && cluster.summary.reading !== null;
   const filtered = filter !== '' || account !== '' || health !== '';
   // The first screenful is only the start of the unfiltered list in its default order.
-  const shown = streams.loaded ? rows : filtered || sort !== '' ? null : streams.first;
+  const shown = streams.loaded ? rows : filtered || sort !== '' ? null : first;
   return (
     <Page
       fill

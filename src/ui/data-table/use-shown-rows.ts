@@ -9,11 +9,11 @@ export interface ShownRows<Row> extends RowSelection<Row> {
 }
 
 /** A table with more rows than fill a screen is sorted in short tasks. */
-const maxAtOnce = 60;
+export const maxRowsAtOnce = 60;
 
 /** The rows to show. Those of a long table follow their selection after a moment, and are `null` at first. */
 export function useShownRows<Row>(selection: RowSelection<Row>): ShownRows<Row> | null {
-  const isLong = selection.rows.length > maxAtOnce;
+  const isLong = selection.rows.length > maxRowsAtOnce;
   const select = useCallback(
     function* () {
       return { ...selection, shown: yield* shownRows(selection), isLong };
