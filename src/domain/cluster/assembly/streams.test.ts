@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, live, type TestCluster } from '../../../testing/builders';
 import { fold, modelOf, Replay, streamIn } from '../../../testing/replay';
@@ -41,6 +42,14 @@ describe('the streams of one account', () => {
     expect([block(replay, '\nAPP'), block(replay, '\nOTHER')]).toEqual([app, other]);
     expect(block(replay, '\nAPP')).toBe(app);
     expect(block(replay, '\nOTHER')).toBe(other);
+  });
+
+  it('hold on to no reply about another account, which may be replaced long before they are', () => {
+    const replay = new Replay();
+    replay.then(100, numerous.poll(0));
+    const held = inspect(block(replay, '\nOTHER'), { depth: null });
+    expect(held).toContain("name: 'O'");
+    expect(held).not.toContain("name: 'S'");
   });
 
   it('are the only ones rebuilt when a server reports on just that account', () => {

@@ -207,14 +207,22 @@ function gapOf(sources: readonly ServerListing[]): DurationMs {
 /** Each stream's records, in server name order (the snapshots are sorted). */
 function recordsOf(sources: readonly ServerListing[]): Map<StreamName, StreamRecord[]> {
   const records = new Map<StreamName, StreamRecord[]>();
-  for (const { snapshot, listing, own } of sources)
+  for (const source of sources) {
+    const { listing, own } = source;
+    const snapshot = withoutOtherAccounts(source);
     for (const detail of listing.streams.values()) {
       const record: StreamRecord = { snapshot, stamp: listing.stamp, detail, source: own };
       const known = records.get(detail.name);
       if (known) known.push(record);
       else records.set(detail.name, [record]);
     }
+  }
   return records;
+}
+
+/** A block outlives the polls of other accounts, and would keep their outdated replies in memory. */
+function withoutOtherAccounts({ snapshot, own }: ServerListing): ServerSnapshot {
+  return { ...snapshot, facts: snapshot.facts && { ...snapshot.facts, accounts: new Map([[own.account, own]]) } };
 }
 
 function canBeDropped(
