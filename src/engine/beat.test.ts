@@ -32,6 +32,27 @@ describe('the heartbeat', () => {
     beat.stop();
     expect(seen).toEqual(['beat', 'jump', 'beat']);
   });
+
+  it.each([
+    ['its own work with an eighth of a processor', 1000, []],
+    ['a freeze after a moment of work', 100, ['ahead']],
+  ])('tells %s from the processor time', async (_, used, expected) => {
+    const clock = fakeClock();
+    let total = 60_000;
+    const jumps: string[] = [];
+    const beat = new Beat(
+      { ...clock, processorTime: () => total },
+      () => undefined,
+      (jump) => jumps.push(jump),
+    );
+    total += 900;
+    await clock.advance(1000);
+    total += used;
+    clock.jump(8000);
+    await clock.advance(0);
+    beat.stop();
+    expect(jumps).toEqual(expected);
+  });
 });
 
 describe('internal errors', () => {

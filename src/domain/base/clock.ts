@@ -7,6 +7,8 @@ export interface Clock {
   after(delay: DurationMs, run: () => void): Cancel;
   /** Uniform in [0, 1). */
   random(): number;
+  /** How much the program has used so far. Browsers do not tell. */
+  processorTime?(): DurationMs;
 }
 
 export type Cancel = () => void;

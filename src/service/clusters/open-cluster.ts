@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { createCommands } from '../../commands/create-commands';
+import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { EngineDeps } from '../../engine/deps';
 import { systemClock } from '../../engine/system-clock';
@@ -49,7 +50,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   const { id, target, accounts, streaming, settings, frameOrigins } = setup;
   const { state, label, build, terminal } = deps;
   const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
-  const clock = systemClock();
+  const clock = { ...systemClock(), processorTime };
   const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
   const history = fileHistoryStore(state.path, terminal.warn);
   const engine: EngineDeps = {
@@ -113,4 +114,9 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       await downloads.close();
     },
   };
+}
+
+function processorTime(): DurationMs {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
 }
