@@ -1,10 +1,9 @@
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
-import type { RefusalReason } from '../domain/actions/commands/refusal';
+import type { Command, Outcome } from '../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../domain/base/ids';
 import { ok } from '../lib/result';
 import { runAudited } from './audited';
 import type { PipelineDeps } from './deps';
-import { planNow, runCommand } from './run';
+import { planUnattended, runCommand } from './run';
 
 /**
  * Error code for cancelling a move when none is in progress.
@@ -18,10 +17,8 @@ export async function runWithLockHeld(
   command: Command,
   isCancelled: () => boolean = () => false,
 ): Promise<Outcome> {
-  if (refusalOf(await planNow(deps, command)) === 'dataTooOld') await readAgain(deps, command);
-  const plan = await planNow(deps, command);
-  const reason = refusalOf(plan);
-  if (reason !== null) return { kind: 'aborted', reason };
+  const plan = await planUnattended(deps, command);
+  if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
   const ran = await runAudited(deps, plan, async () => ok(await runCommand(deps, plan, isCancelled)));
   return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
 }
@@ -53,8 +50,4 @@ export function nothingToCancel(outcome: Outcome): boolean {
 /** Replication that outlasts the verification deadline is not a failure. */
 export function isFailure(outcome: Outcome): boolean {
   return outcome.kind !== 'verified' && !(outcome.kind === 'notVerified' && outcome.reason === 'running');
-}
-
-function refusalOf({ permit }: Plan): RefusalReason | null {
-  return permit.kind === 'refused' ? permit.reason : null;
 }

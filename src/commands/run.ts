@@ -48,6 +48,14 @@ export async function planNow(deps: PipelineDeps, command: Command, maxAge = def
   return withConnection(deps, plan);
 }
 
+/** Plans a command that no dialog keeps up to date: if the data is too old, it is read first. */
+export async function planUnattended(deps: PipelineDeps, command: Command): Promise<Plan> {
+  const plan = await planNow(deps, command);
+  if (plan.permit.kind !== 'refused' || plan.permit.reason !== 'dataTooOld') return plan;
+  await deps.read(rereadScopeOf(command));
+  return planNow(deps, command);
+}
+
 /** Adds the connection that the request goes over, and refuses the plan if that connection cannot send it. */
 function withConnection({ senders, tenant }: PipelineDeps, plan: Plan): Plan {
   if (tenant !== undefined && !mayRun({ role: 'administrator', account: tenant }, plan.command.kind))

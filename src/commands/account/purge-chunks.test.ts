@@ -4,7 +4,7 @@ import { commandSession, replyOf } from '../../testing/command-session';
 import { AccountConnections } from '../account-connections';
 import { createCommands } from '../create-commands';
 import type { PipelineDeps } from '../deps';
-import { cleanUpChunks } from './purge-chunks';
+import { cleanUpChunks, purgeChunks } from './purge-chunks';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const chunks = { kind: 'streamPurge', stream, filter: 'S.x', upToSequence: null, keep: null } as const;
@@ -26,7 +26,7 @@ async function broken() {
     return state.left;
   };
   session.answerWith(replyOf({ success: true }), () => (session.stream.firstSeq = session.stream.lastSeq + 1));
-  return { ...session, clear };
+  return { ...session, deps, clear };
 }
 
 describe('the chunks of an interrupted upload', () => {
@@ -35,6 +35,21 @@ describe('the chunks of an interrupted upload', () => {
     const answers = [null, null, false];
     expect(store.lastSeq).toBeGreaterThan(0);
     expect(await clear(() => Promise.resolve(answers.shift() ?? false))).toBe('removed');
+    expect(changes).toEqual(['APP.$JS.API.STREAM.PURGE.S']);
+  });
+
+  it('are removed at the first attempt if no poll of the streams has ended yet', async () => {
+    const { deps, clock, changes } = await broken();
+    const model = () => {
+      const polled = deps.model()!;
+      const rounds = [...polled.rounds].filter(([, { endedAt }]) => endedAt >= begun);
+      return { ...polled, rounds: new Map(rounds).set('liveness', polled.rounds.get('liveness')!) };
+    };
+    await clock.advance(1);
+    const begun = clock.now();
+    const purged = purgeChunks({ ...deps, model }, chunks);
+    for (let step = 0; step < 100; step += 1) await clock.advance(50);
+    expect(await purged).toBe('removed');
     expect(changes).toEqual(['APP.$JS.API.STREAM.PURGE.S']);
   });
 

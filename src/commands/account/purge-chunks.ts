@@ -6,7 +6,7 @@ import { ok } from '../../lib/result';
 import type { Transport } from '../../transport/transport';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
-import { pause, planNow, runCommand } from '../run';
+import { pause, planUnattended, runCommand } from '../run';
 
 type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 
@@ -36,7 +36,7 @@ export async function cleanUpChunks(
 
 /** Purges through the action pipeline. `null`: not done or not verified, and worth retrying. */
 export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand): Promise<LeftoverChunks | null> {
-  const plan = await planNow(deps, purge);
+  const plan = await planUnattended(deps, purge);
   const { permit } = plan;
   if (permit.kind === 'refused') return refusedFor(permit.reason);
   const ran = await runAudited(deps, plan, async () => ok(await runCommand(deps, plan)));
