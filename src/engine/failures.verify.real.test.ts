@@ -104,7 +104,9 @@ describe(`failures among five ${line} servers`, { timeout: 180_000 }, () => {
     expect(replica()?.store.kind).toMatch(/atMost|unknown/);
     await cluster.thaw(frozen);
     await seen.untilServer(frozen, 'answering');
-    await seen.streams.until(() => replica()?.store.kind === 'complete', 'an in-sync replica again', settle);
+    // Its election timer may have run out while it was frozen, and then it can win the election.
+    const isInSync = () => replica()?.store.kind === 'complete' || replica()?.store.kind === 'leader';
+    await seen.streams.until(isInSync, 'an in-sync replica again', settle);
   });
 
   it('a frozen server that the page is connected to is never shown as responding, and the others soon are', async () => {

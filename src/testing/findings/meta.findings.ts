@@ -78,8 +78,12 @@ it('a broken route, one-way traffic, a peer behind, an unstable leader and dropp
     names: ['n1', 'n2', 'n3'],
     separateRoutes: true,
     jetstream: 'request_queue_limit: 20',
+    tags: { n1: ['pair'], n2: ['pair'] },
   });
   for (const name of ['A', 'B', 'C', 'D', 'E', 'F']) await createStream(cluster, 'n1', name, name < 'D' ? 3 : 1);
+  // Every other group may elect n3, which reaches both ends. Then no leader is cut off, and the finding is a P2.
+  const pair = { name: 'PAIR', num_replicas: 2, placement: { tags: ['pair'] } };
+  await ask(cluster, 'n1', 'app', '$JS.API.STREAM.CREATE.PAIR', pair);
   await elect(cluster, 'n1');
 
   const atOneEnd = await watch(cluster, 'n1');
@@ -96,6 +100,7 @@ it('a broken route, one-way traffic, a peer behind, an unstable leader and dropp
   atOneEnd.page.close();
 
   await cluster.waitUntilHealthy();
+  await ask(cluster, 'n1', 'app', '$JS.API.STREAM.DELETE.PAIR');
   await elect(cluster, 'n1');
   const { prove } = await watch(cluster, 'n3', {
     'meta-lag-critical': 2,
