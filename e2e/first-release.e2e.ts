@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import type { Page } from '@playwright/test';
 import { releasedLines, releasedText } from '../src/testing/first-release';
 import { goTo } from './support/console';
 import { logIn } from './support/login';
 import { pageOnly } from './support/mode';
+import { leaveStorage } from './support/released-storage';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -14,54 +14,12 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-/** Re-creates the browser storage of the first release. Like a page of that release, it never closes the database. */
-async function leaveStorage(page: Page): Promise<void> {
-  await page.route('**/nothing', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
-  await page.goto(`${world.url}/nothing`);
-  const [local, session, database] = ['local-storage', 'session-storage', 'indexed-db'].map((name) =>
-    releasedText(`${name}.json`),
-  );
-  await page.evaluate(
-    async ([localText = '', sessionText = '', databaseText = '']) => {
-      for (const [storage, text] of [
-        [localStorage, localText],
-        [sessionStorage, sessionText],
-      ] as const)
-        for (const [key, value] of Object.entries(JSON.parse(text) as Record<string, string>))
-          storage.setItem(key, value);
-
-      interface Tagged {
-        readonly $bigint?: string;
-        readonly $map?: [unknown, unknown][];
-      }
-      const revive = (_key: string, value: Tagged | null) =>
-        value?.$bigint !== undefined ? BigInt(value.$bigint) : value?.$map !== undefined ? new Map(value.$map) : value;
-      const { version, tables } = JSON.parse(databaseText, revive) as {
-        readonly version: number;
-        readonly tables: Record<string, readonly { readonly key: IDBValidKey; readonly value: unknown }[]>;
-      };
-      await new Promise((resolve, reject) => {
-        const opening = indexedDB.open('conclave', version);
-        opening.onerror = reject;
-        opening.onupgradeneeded = () => {
-          for (const [table, rows] of Object.entries(tables)) {
-            const store = opening.result.createObjectStore(table);
-            for (const { key, value } of rows) store.put(value, key);
-          }
-        };
-        opening.onsuccess = resolve;
-      });
-    },
-    [local, session, database],
-  );
-}
-
 test(
   'the URLs, audit log and drafts that the first release saved in the browser are still available',
   pageOnly('the browser’s database'),
   async ({ page, context }) => {
-    await leaveStorage(await context.newPage());
-    await leaveStorage(page);
+    await leaveStorage(await context.newPage(), world.url, releasedText);
+    await leaveStorage(page, world.url, releasedText);
 
     await page.goto(world.url);
     const [address = ''] = JSON.parse(

@@ -31,14 +31,14 @@ const policy = [
 const hostPage = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Host</title>
 <button id="before">Before</button><main></main><button id="after">After</button></html>`;
 
-export async function startHost(): Promise<Host> {
+export async function startHost(sdkFile = `${demoBuild.directory}/conclave-embed.js`): Promise<Host> {
   const server = createServer(({ url }, response) => {
     const isSdk = url === '/conclave-embed.js';
     response.writeHead(200, {
       'content-type': isSdk ? 'text/javascript' : 'text/html',
       'content-security-policy': policy,
     });
-    response.end(isSdk ? readFileSync(`${demoBuild.directory}${url}`) : hostPage);
+    response.end(isSdk ? readFileSync(sdkFile) : hostPage);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;

@@ -7,6 +7,8 @@ import { readProtobuf, writeProtobuf, type ProtobufFields, type ProtobufMessage 
 export interface SimulatedChannel {
   /** Ascending. The body of each message is `<channel> <sequence>`. */
   sequences: number[];
+  /** Of the messages from sequence 1 on, in ns. Default: made up. */
+  readonly times?: readonly bigint[];
   /** Offline, of the client `app`, by name. */
   readonly durables: Record<string, { readonly lastSent: number; readonly unacknowledged: readonly number[] }>;
   /** Each is lost on its way once. */
@@ -40,7 +42,8 @@ export async function simulateStreamingServer(client: NatsConnection, channels: 
     const unsent = resumed ? [...resumed] : sequences.filter((sequence) => sequence >= request.number(11));
     const send = (count: number) => {
       for (const sequence of unsent.splice(0, count)) {
-        const fields = { 1: sequence, 2: name, 4: `${name} ${String(sequence)}`, 5: sequence * 1000 };
+        const time = channels[name]?.times?.[sequence - 1] ?? sequence * 1000;
+        const fields = { 1: sequence, 2: name, 4: `${name} ${String(sequence)}`, 5: time };
         if (lost?.delete(sequence) !== true) client.publish(request.text(4), writeProtobuf(fields));
       }
     };

@@ -1,7 +1,7 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 
 /** By field number. NATS Streaming uses only whole numbers and byte strings. */
-export type ProtobufFields = Readonly<Record<number, number | string | Uint8Array>>;
+export type ProtobufFields = Readonly<Record<number, number | bigint | string | Uint8Array>>;
 
 /** A missing field has the empty value of its type. */
 export interface ProtobufMessage {
@@ -16,7 +16,7 @@ const utf8 = new TextDecoder();
 export function writeProtobuf(fields: ProtobufFields): Uint8Array {
   const writer = new BinaryWriter();
   for (const [key, value] of Object.entries(fields)) {
-    if (typeof value === 'number') writer.tag(Number(key), WireType.Varint).uint64(value);
+    if (typeof value === 'number' || typeof value === 'bigint') writer.tag(Number(key), WireType.Varint).uint64(value);
     else if (typeof value === 'string') writer.tag(Number(key), WireType.LengthDelimited).string(value);
     else writer.tag(Number(key), WireType.LengthDelimited).bytes(value);
   }

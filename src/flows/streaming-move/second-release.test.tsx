@@ -1,0 +1,46 @@
+// @vitest-environment jsdom
+import { cleanup, screen } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { moveMessages } from '../../app/i18n/move-messages';
+import { addMessages } from '../../app/i18n/start';
+import { accountId } from '../../domain/base/ids';
+import { readConsumerMark, readStreamMark } from '../../domain/streaming/move/marks';
+import type { MovedDurable } from '../../domain/streaming/move/move';
+import { queries } from '../../state/queries';
+import { loadEnglishMessages } from '../../testing/messages';
+import stored from '../../testing/second-release/local-storage.json';
+import released from '../../testing/second-release/streaming-move.json';
+import { showMove } from '../../testing/streaming-move';
+import { stubWindowSize } from '../../testing/window-size';
+import { reportJson } from './report-files';
+import { StreamingMove } from './streaming-move';
+
+afterEach(() => {
+  cleanup();
+  queries.clear();
+  localStorage.clear();
+});
+
+it('the marks of the second release give the report that it exported', () => {
+  const { stream, consumers } = released.channels.done;
+  const { clusterId, channel, proof } = readStreamMark(stream.metadata)!;
+  const durables = consumers.map(({ metadata }) => readConsumerMark(metadata) as MovedDurable);
+  const channels = [{ ...proof!, channel, stream: stream.name, consumers: durables }];
+  const exported = reportJson({
+    report: { clusterId, account: accountId('APP'), channels, skipped: ['begun'] },
+    system: 'old',
+    late: new Map([[channel, 0]]),
+    exportedAt: released.report.exported_at,
+  });
+  expect(JSON.parse(exported)).toMatchObject(released.report);
+});
+
+it('the choices for a move that the second release remembered are filled in', async () => {
+  for (const [key, text] of Object.entries(stored))
+    if (key.startsWith('conclave.streaming-move.')) localStorage.setItem(key.replace(/~\w+/, 'c1'), text);
+  stubWindowSize();
+  await loadEnglishMessages();
+  addMessages('en', moveMessages);
+  await showMove(StreamingMove);
+  expect((await screen.findByLabelText<HTMLInputElement>('Prefix for stream names')).value).toBe('STAN_');
+});

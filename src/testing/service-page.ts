@@ -1,0 +1,36 @@
+import { once } from 'node:events';
+import { onTestFinished } from 'vitest';
+import { WebSocket } from 'ws';
+import type { Person } from '../domain/session/access/roles';
+import { Codec } from '../engine/codec';
+import type { FromEngine, TopicFilter, TopicName, Topics } from '../engine/protocol';
+
+/** A page's socket to a running service, closed when the test ends. Rejects if it is refused. */
+export async function openServicePage(url: string, headers: Readonly<Record<string, string>>) {
+  const socket = new WebSocket(url, { headers, origin: new URL(url).origin });
+  onTestFinished(() => socket.terminate());
+  const codec = new Codec();
+  const watches: Map<number, unknown>[] = [];
+  const hello = new Promise<Person | undefined>((resolve) => {
+    socket.on('message', (data: Buffer, isBinary) => {
+      const message = (isBinary ? codec.decode(data) : JSON.parse(data.toString())) as FromEngine;
+      if (message.type === 'hello') resolve(message.person);
+      if (message.type !== 'patch') return;
+      const rows = watches[message.watch - 1]!;
+      if (message.seq === 1) rows.clear();
+      for (const handle of message.gone) rows.delete(handle);
+      for (const { handle, row } of message.rows) rows.set(handle, row);
+      socket.send(codec.encode({ type: 'credit', n: 1 }));
+    });
+  });
+  await once(socket, 'open');
+  return {
+    person: await hello,
+    /** Returns a function that gives the current rows. */
+    watch<Name extends TopicName>(topic: Name, filter: TopicFilter = {}) {
+      const rows = new Map<number, Topics[Name]>();
+      socket.send(codec.encode({ type: 'watch', id: watches.push(rows), topic, filter }));
+      return () => [...rows.values()];
+    },
+  };
+}
