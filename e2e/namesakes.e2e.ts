@@ -71,8 +71,13 @@ test('drafts and audit log entries are hidden from another cluster with the same
     // The service stays signed in, and would otherwise fail over to the servers that the first cluster advertised.
     for (const name of names) await first.stop(name);
     address.leadTo(portOf(second));
-    // Within a session, a cluster counts as new only after a minute without a familiar stream.
+    // The service asks only after a minute without a familiar stream.
     await expect(nameField(page)).toHaveValue('', { timeout: 120_000 });
+    await goTo(page, 'overview?incident=clusterUnrecognised');
+    await page.getByRole('button', { name: 'Rebuilt, or another cluster?' }).click();
+    await page.getByRole('radio', { name: 'Another cluster' }).check();
+    await page.getByRole('button', { name: 'Confirm' }).click();
+    await expect(page.getByTestId('incident-guide')).toContainText('This incident is not listed');
   } else {
     await page.getByRole('button', { name: 'Disconnect' }).click();
     address.leadTo(portOf(second));

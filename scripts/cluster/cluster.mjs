@@ -69,7 +69,7 @@ export class Cluster {
     const topologies = {
       one: () => oneCluster(clusterName, names),
       super: () => superCluster(names),
-      single: singleServers,
+      single: () => singleServers(names),
     };
     this.#topology = topologies[options.topology ?? 'one']();
     /** Name of the single cluster, or of the whole super-cluster. */

@@ -54,15 +54,16 @@ export function superCluster(names) {
 /**
  * Servers without a meta group: the standalone `hub`, and `leaf1`, a leaf node connected to it with its own JetStream
  * domain.
+ * @param {string[]} [names] the first is the standalone server
  * @returns {Topology}
  */
-export function singleServers() {
+export function singleServers(names = ['hub', 'leaf1']) {
   return {
     name: 'hub',
-    names: ['hub', 'leaf1'],
+    names,
     clusters: ['hub'],
     placeOf: (name) => {
-      if (name === 'hub') return { kind: 'single', cluster: name, tags: [] };
+      if (name === names[0]) return { kind: 'single', cluster: name, tags: [] };
       return leafPlace(name) ?? unplaced(name);
     },
   };

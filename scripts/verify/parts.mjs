@@ -78,6 +78,10 @@ export const parts = {
     what: 'Five minutes each of a distant leaf node, a slow link and short freezes: no server down, no incident',
     ...checks('slow-links.check', '--workers=5'),
   },
+  'lost-disks': {
+    what: 'One and three servers that return with empty disks: the alert, the question, Create again, and the old disks',
+    ...checks('lost-disks.check', '--workers=3'),
+  },
   'other-browsers': {
     what: 'Signing in, the main screens, a step-down and a crash in Firefox and WebKit',
     ...checks('other-browsers.check'),

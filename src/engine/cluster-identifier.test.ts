@@ -220,3 +220,63 @@ describe('the history', () => {
     expect(calls).toEqual([]);
   });
 });
+
+describe('under the label of a service, servers that have nothing of its cluster', () => {
+  async function wiped(before = cluster, after = namesake) {
+    const stores = { ...browser(), isLabelled: true };
+    const run = login(stores);
+    await run.see(100, before.poll(0));
+    await run.see(20_000, before.poll(19_000));
+    const { store: key, documents } = run.recollection;
+    run.link(30_000, 'reconnecting');
+    run.link(120_000, 'live');
+    for (const ms of [121_000, 181_000, 200_000]) await run.see(ms, after.poll(ms - 100));
+    const restart = async (state: TestCluster) => {
+      run.recollection.stop();
+      const next = login(stores);
+      await next.see(300_000, state.poll(299_900));
+      return next.recollection;
+    };
+    return { ...run, key: key ?? '', documents, restart };
+  }
+
+  it('get its documents and audit log but not its drafts, and raise the question, also after a restart', async () => {
+    const { recollection, onOther, audit, stores, key, documents, restart } = await wiped();
+    expect(onOther).not.toHaveBeenCalled();
+    expect(recollection.documents).toBe(documents);
+    expect(recollection.store).not.toBe(key);
+    await audit.keep(entry);
+    expect(await stores.audit.load(key)).toHaveLength(1);
+    expect((await restart(namesake)).stranger?.missing).toMatchObject([{ name: 'S' }]);
+  });
+
+  it('are recognised when one of its streams turns up', async () => {
+    const { recollection, see, key } = await wiped();
+    await see(220_000, restarted.poll(219_900));
+    expect([recollection.stranger, recollection.store]).toEqual([null, key]);
+  });
+
+  it('continue it if a person says that it was rebuilt', async () => {
+    const { recollection, key, restart } = await wiped();
+    expect(await recollection.answer('rebuilt')).toBe(true);
+    expect(await recollection.answer('another')).toBe(false);
+    expect(recollection.store).toBe(key);
+    expect((await restart(namesake)).store).toBe(key);
+  });
+
+  it('start afresh if a person says that they are another, and the first cluster keeps its state', async () => {
+    const { recollection, onOther, key, restart } = await wiped();
+    const { store } = recollection;
+    await recollection.answer('another');
+    expect(onOther).toHaveBeenCalledOnce();
+    expect(await restart(namesake)).toMatchObject({ store, stranger: null });
+    const returned = names.reduce((all, name) => all.restart(name, 250_000), restarted);
+    expect((await restart(returned)).store).toBe(key);
+  });
+
+  it('raise no question if it had no streams', async () => {
+    const { key, restart } = await wiped(cluster.withoutStream('S'), restarted.withoutStream('S'));
+    const again = names.reduce((all, name) => all.restart(name, 250_000), restarted.withoutStream('S'));
+    expect((await restart(again)).store).toBe(key);
+  });
+});

@@ -1,3 +1,4 @@
+import type { RecognitionRequest } from '../domain/cluster/diagnosis/incident';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { fingerprintOf } from '../domain/cluster/known-clusters/fingerprint';
 import type { KnownCluster } from '../domain/cluster/known-clusters/known-cluster';
@@ -5,15 +6,16 @@ import { inheritLegacyInventory } from '../domain/cluster/known-clusters/legacy-
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
 import type { Audit } from './audit';
-import { ClusterIdentifier } from './cluster-identifier';
+import { ClusterIdentifier, type Stranger } from './cluster-identifier';
 import type { EngineDeps } from './deps';
 import type { ClusterDocuments } from './document-store';
 import type { HistoryKeeper } from './history-store';
 import { InventorySaver } from './inventory-saver';
 import type { SessionHistory } from './session-history';
+import { withStorageTimeout } from './storage-timeout';
 
 export interface ClusterStorageDeps {
-  readonly engine: Pick<EngineDeps, 'clock' | 'clusters' | 'inventory' | 'documents' | 'history'>;
+  readonly engine: Pick<EngineDeps, 'clock' | 'isLabelled' | 'clusters' | 'inventory' | 'documents' | 'history'>;
   readonly history: SessionHistory;
   /** Key under which earlier builds stored the data of all clusters with this name. */
   readonly shared: string;
@@ -22,6 +24,8 @@ export interface ClusterStorageDeps {
   readonly recall: (inventory: Inventory) => void;
   /** {@link ClusterStorage.store} or {@link ClusterStorage.isUnread} changed. */
   readonly onChange: () => void;
+  /** Called before `onOther` if that cluster was never seen before, so it may be this one without its data. */
+  readonly handOver?: (to: ClusterDocuments) => Promise<void> | undefined;
   readonly onOther: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -38,7 +42,9 @@ export class ClusterStorage {
   #historyKeeper: HistoryKeeper | null = null;
   /** Something has arrived on a connection whose cluster is not identified, so the history may be of two clusters. */
   #isMixed = false;
+  #isStopped = false;
   #latest: Inventory | null = null;
+  #earlier: Inventory | null = null;
   /**
    * The legacy inventory, stored by cluster name only. `null`: there is none, or this cluster's part has been migrated.
    */
@@ -49,19 +55,26 @@ export class ClusterStorage {
     this.#deps = deps;
     const onKnown = (cluster: KnownCluster) => this.#known(cluster);
     const onLookupFailed = (store: string) => this.#named(store);
-    const onOther = ({ store }: KnownCluster) => {
+    const onOther = ({ store }: KnownCluster, isNew: boolean) => {
       // Actions sent on this connection went to that cluster.
       audit.setCluster(store);
-      deps.onOther();
+      const handed = isNew ? deps.handOver?.(this.#documentsOf(store))?.catch(onError) : undefined;
+      if (handed === undefined) deps.onOther();
+      else void withStorageTimeout(engine.clock, handed).then(() => this.#isStopped || deps.onOther());
     };
     this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, history.since);
   }
 
   /**
-   * Key of the page's stored data for this cluster. `null` until the cluster is identified; never changes afterwards.
+   * Key of the page's stored data for this cluster. `null` until the cluster is identified. Servers that may be another
+   * cluster have a key of their own, so that no draft is sent to the wrong one.
    */
   get store(): string | null {
-    return this.#store;
+    return this.stranger?.record.store ?? this.#store;
+  }
+
+  get stranger(): Stranger | null {
+    return this.#recognition.stranger;
   }
 
   /** The page has its key, but the audit log's key is unknown. */
@@ -74,6 +87,17 @@ export class ClusterStorage {
     return this.#recognition.isCertain ? this.#documents : null;
   }
 
+  /** The inventory as the service's previous run left it, once that is read. It is handed out only once. */
+  takeEarlier(): Inventory | null {
+    const earlier = this.#earlier;
+    this.#earlier = null;
+    return earlier;
+  }
+
+  answer(answer: RecognitionRequest['cluster']): Promise<boolean> {
+    return this.#recognition.answer(answer);
+  }
+
   see(model: ClusterModel): void {
     this.#recognition.see(model);
     if (!this.#isMixed) this.#historyKeeper?.tick(model.now);
@@ -82,7 +106,8 @@ export class ClusterStorage {
 
   keep(inventory: Inventory): void {
     this.#latest = inventory;
-    if (this.#recognition.isCertain) this.#keeper?.keep(inventory);
+    // A stranger's streams would replace all by which the cluster can be recognised.
+    if (this.#recognition.isCertain && this.stranger === null) this.#keeper?.keep(inventory);
   }
 
   /** Call before the observation reaches the history. */
@@ -94,13 +119,15 @@ export class ClusterStorage {
       this.#recognition.connected(observation.at);
       return;
     }
+    this.#keeper?.flush();
     this.#recognition.disconnected(observation.at);
     this.#deps.audit.setCluster(null);
   }
 
   stop(): void {
+    this.#isStopped = true;
     this.#recognition.stop();
-    this.#keeper?.stop();
+    this.#keeper?.flush();
     this.#leaveHistory();
   }
 
@@ -115,15 +142,17 @@ export class ClusterStorage {
     audit.setCluster(store);
     this.#isMixed = false;
     this.#historyKeeper ??= engine.history?.keep(store, history) ?? null;
-    if (this.#latest) this.#keeper?.keep(this.#latest);
+    if (this.#latest) this.keep(this.#latest);
     if (this.#cluster !== null) return;
     this.#cluster = store;
-    this.#documents = {
-      read: (kind) => engine.documents.read(store, kind),
-      write: (kind, value) => engine.documents.write(store, kind, value),
-    };
+    this.#documents = this.#documentsOf(store);
     this.#named(store);
     this.#recall(store, inherited).catch(this.#deps.onError);
+  }
+
+  #documentsOf(store: string): ClusterDocuments {
+    const { documents } = this.#deps.engine;
+    return { read: (kind) => documents.read(store, kind), write: (kind, value) => documents.write(store, kind, value) };
   }
 
   #named(store: string): void {
@@ -136,6 +165,7 @@ export class ClusterStorage {
     const saved = await engine.inventory.load(store);
     this.#keeper = new InventorySaver(engine.clock, engine.inventory, store, saved, onError);
     recall(saved);
+    if (engine.isLabelled === true) this.#earlier = saved;
     if (!inherited) this.#old = await engine.inventory.load(shared);
   }
 

@@ -36,6 +36,8 @@ export interface EngineDeps {
   ) => Promise<Result<Transport, LinkProblem>>;
   /** The NATS Streaming systems that the service has named at its start. */
   readonly streaming?: readonly StreamingSignIn[];
+  /** The stores belong to one cluster, which the service's label names. A browser's are for any that it visits. */
+  readonly isLabelled?: boolean;
   readonly clusters: KnownClusterStore;
   readonly inventory: InventoryStore;
   readonly audit: AuditStore;

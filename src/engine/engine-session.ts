@@ -295,6 +295,7 @@ export class EngineSession {
       audit: this.#audit?.entries ?? noEntries,
       clientActivity,
       incidents: diagnosis?.incidents ?? null,
+      losses: diagnosis?.losses ?? null,
       expected: diagnosis?.expected ?? null,
       topology: () => this.host.topology(next),
       raftLog: (stream) => this.host.raftLog(next, stream),
@@ -319,6 +320,8 @@ export class EngineSession {
       clientActivity: () => this.#clientActivity?.get() ?? null,
       ...{ polls, request, host: this.host },
       documents: () => this.#kept?.documents ?? null,
+      storage: () => this.#kept,
+      engine,
     };
     this.#clientActivity = lazy(async () => new (await import('./client-activity')).ClientActivity(deps));
     this.#diagnosis = own && lazy(async () => new (await import('./diagnosis-view')).DiagnosisView(own));
@@ -336,7 +339,11 @@ export class EngineSession {
       onChange();
     };
     const deps = { engine, history: this.history, shared, audit, recall, onChange: onStored, onOther, onError };
-    const load = async () => new (await import('./cluster-storage')).ClusterStorage(deps);
+    const load = async () =>
+      new (await import('./cluster-storage')).ClusterStorage({
+        ...deps,
+        handOver: (to) => this.diagnosis?.handOver(to),
+      });
     this.#storage = new Lazy(load, onChange, onError);
     this.host.flush();
   }

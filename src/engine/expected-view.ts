@@ -13,11 +13,7 @@ import type { Deviation } from '../domain/cluster/diagnosis/expected/deviation';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { randomId } from '../lib/random-id';
 import type { ClusterDocuments } from './document-store';
-
-const listKind = { name: 'expected-assets', version: 1 };
-const tracesKind = { name: 'expected-traces', version: 1 };
-/** Changes with the list. Other tabs read this to notice that. */
-const revisionKind = { name: 'expected-revision', version: 1 };
+import { listKind, revisionKind, tracesKind } from './expected-kinds';
 
 /** In ms. */
 const revisionPeriod: DurationMs = 10_000;

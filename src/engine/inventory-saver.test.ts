@@ -85,7 +85,7 @@ describe('the inventory of a cluster', () => {
   it('is also saved on stop', async () => {
     const { store, keeper } = keeping();
     keeper.keep(inventory(stream('A', 'one', 1)));
-    keeper.stop();
+    keeper.flush();
     expect((await store.load('C1')).blocks.size).toBe(1);
   });
 

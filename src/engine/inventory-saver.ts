@@ -40,8 +40,7 @@ export class InventorySaver {
     this.#cancel = this.#clock.after(delay, () => this.#save());
   }
 
-  /** Flushes unsaved changes. */
-  stop(): void {
+  flush(): void {
     if (this.#cancel) this.#save();
   }
 

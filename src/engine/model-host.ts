@@ -83,7 +83,10 @@ export class ModelHost {
    * Merges in the inventory of an earlier visit and emits the result, since it may not change again for a long time.
    */
   recall(remembered: Inventory): void {
-    const inventory = mergeInventories(this.#state.inventory, remembered);
+    this.replaceInventory(mergeInventories(this.#state.inventory, remembered));
+  }
+
+  replaceInventory(inventory: Inventory): void {
     this.#state = { ...this.#state, inventory };
     this.#deps.onInventory(inventory);
     this.#schedule(batch);

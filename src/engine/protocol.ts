@@ -9,6 +9,7 @@ import type { EditRefusal, ListEdit } from '../domain/actions/expected/edit';
 import type { ExpectedAsset, ExpectedStatus } from '../domain/actions/expected/rows';
 import type { AccountId, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { Loss } from '../domain/cluster/losses/loss';
 import type { AccountList } from '../domain/cluster/model/account-usage';
 import type { ClientList, ClientQuery } from '../domain/cluster/model/client-list';
 import type { Incident, ProblemCount, TriageRequest } from '../domain/cluster/diagnosis/incident';
@@ -163,6 +164,7 @@ export interface Topics {
   readonly expectedStatus: ExpectedStatus;
   /** The expected assets, and those that exist beside them. Empty without a list. */
   readonly expectedAssets: ExpectedAsset;
+  readonly losses: Loss;
   /** Actions requested from this browser or through this service, and their outcomes. */
   readonly audit: AuditEntry;
   /** The leader history of each meta group. */

@@ -12,7 +12,6 @@ import type { ClusterDocuments } from './document-store';
 import { LinkPolls, LinkSurvey } from './link-survey';
 import type { ModelHost } from './model-host';
 import type { ConnectRequest } from './protocol';
-import { requestedDeletions } from './requested-deletions';
 import type { SessionHistory } from './session-history';
 
 export interface RuleSourcesDeps extends AccountSourcesDeps {
@@ -43,7 +42,7 @@ export class RuleSourcesReader {
   }
 
   /** Called for every model, so anything costly has to be a function. */
-  read(model: ClusterModel): Omit<RuleSources, 'deviations'> {
+  read(model: ClusterModel): Omit<RuleSources, 'deviations' | 'losses' | 'unrecognised'> {
     const { request, history } = this.#deps;
     const links = () => this.#links.read(this.#deps.host.facts, model);
     this.#linkPolls.see(model, links);
@@ -55,7 +54,6 @@ export class RuleSourcesReader {
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,
       varz: this.#varz.read(model.now, model.link === 'live' && this.#deps.collector.isVisible),
-      requestedDeletions: () => requestedDeletions(history.activity.rows.values()),
       failedMessages: history.failedMessages.all,
     };
   }

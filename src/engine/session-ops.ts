@@ -11,8 +11,10 @@ const notAvailable = err({ code: 'notAvailable' } as const);
 function editorOf(
   { engine, status: { identity } }: SessionHolder,
   person: string | undefined,
+  allowsReadOnly = false,
 ): { readonly name: string | null } | null {
-  if (engine.commands === null || !identity || identity.readOnly === true || isReadOnlyUser(identity)) return null;
+  if (engine.commands === null || !identity) return null;
+  if (!allowsReadOnly && (identity.readOnly === true || isReadOnlyUser(identity))) return null;
   return { name: person ?? identity.userName ?? identity.user };
 }
 
@@ -28,7 +30,8 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
     recording: () => Promise.resolve(holder.session ? ok(holder.session.recording()) : notAvailable),
     accountAccess: () => Promise.resolve(holder.session ? ok(holder.session.accountAccess()) : notAvailable),
     triage: async (request) => {
-      const editor = editorOf(holder, person);
+      // Only a person ends these two incidents, so that must be possible without rights in the cluster.
+      const editor = editorOf(holder, person, 'close' in request || 'cluster' in request);
       if (editor === null) return notAvailable;
       const isStored = await holder.session?.diagnosis?.triage(request, editor.name);
       return isStored === true ? ok(null) : notAvailable;

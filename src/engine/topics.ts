@@ -6,6 +6,7 @@ import type { Incident, ProblemCount } from '../domain/cluster/diagnosis/inciden
 import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
+import type { Loss } from '../domain/cluster/losses/loss';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentServers } from '../domain/cluster/model/deployment-name';
 import { firstStreams } from '../domain/cluster/model/stream-order';
@@ -27,6 +28,7 @@ export interface EngineView {
   readonly clientActivity: Pick<ClientActivity, 'coverage'> | null;
   /** `null` until the rules are loaded. */
   readonly incidents: ReadonlyMap<string, Incident> | null;
+  readonly losses: ReadonlyMap<string, Loss> | null;
   readonly expected: Pick<ExpectedView, 'status' | 'rows'> | null;
   readonly incidentRecords: ReadonlyMap<string, IncidentRecord>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
@@ -53,6 +55,7 @@ export function rowsOf(view: EngineView, topic: TopicName, filter: TopicFilter):
   switch (topic) {
     case 'activity':
     case 'incidents':
+    case 'losses':
     case 'incidentRecords':
     case 'audit':
     case 'leaderships':

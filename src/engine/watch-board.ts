@@ -28,6 +28,7 @@ const order: readonly TopicName[] = [
   'consumerList',
   'consumersBehind',
   'expectedAssets',
+  'losses',
   'rowTrends',
 ];
 /** Topics that are still sent to a hidden page. */

@@ -16,5 +16,6 @@ export const MetaActions = lazyComponent(async () => (await import('./actions'))
 export const ServerActions = lazyComponent(async () => (await import('./actions')).ServerActions);
 export const StreamActions = lazyComponent(async () => (await import('./stream-actions')).StreamActions);
 export const TriageActions = lazyComponent(async () => (await import('./triage-actions')).TriageActions);
+export const LossActions = lazyComponent(async () => (await import('./loss-actions')).LossActions);
 export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);
 export const WebhookTest = lazyComponent(async () => (await import('./webhook-test')).WebhookTest);

@@ -1,6 +1,7 @@
 import { useId, useState, type ReactNode, type SubmitEvent } from 'react';
 import { localMs, type DurationMs } from '../domain/base/time';
 import { maxReasonLength, type Incident, type TriageDecision } from '../domain/cluster/diagnosis/incident';
+import { needsPerson } from '../domain/cluster/diagnosis/lasting';
 import { useEngine } from '../state/engine-context';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
@@ -49,7 +50,7 @@ export function TriageActions({ incident }: { readonly incident: Incident }) {
           )
         )}
         {severity !== 'advice' && <Button onClick={() => setAsked('muted')}>{t('incidents:muted.open')}</Button>}
-        <Button onClick={() => setAsked('accepted')}>{t('incidents:accepted.open')}</Button>
+        {!needsPerson(incident) && <Button onClick={() => setAsked('accepted')}>{t('incidents:accepted.open')}</Button>}
       </div>
       {asked === null ? (
         failure

@@ -44,6 +44,7 @@ export interface Flows {
   readonly ServerActions?: ComponentType<{ readonly server: ServerModel }>;
   /** Acknowledges, mutes or accepts an incident. */
   readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
+  readonly LossActions?: ComponentType<{ readonly incident: Incident }>;
   /** Saves the list of expected assets. `replaces`: how many entries that changes; `null` for the first list. */
   readonly SaveExpected?: ComponentType<{
     readonly replaces: Readonly<Record<'gone' | 'changed' | 'added', number>> | null;
@@ -118,6 +119,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   MaintenanceScreen: asks('evacuate'),
   AccountActions: asks('connectAccount'),
   TriageActions: asks('triage'),
+  LossActions: asks('triage'),
   SaveExpected: asks('editExpected'),
   ExpectedAssetActions: asks('editExpected'),
   StreamPublish: asks('query:publish'),

@@ -25,6 +25,7 @@ import {
   ServerActions,
   StreamActions,
   TriageActions,
+  LossActions,
   UnpinAction,
   WebhookTest,
 } from '../../flows/controls';
@@ -101,6 +102,7 @@ export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
     StreamSubjects,
     UnfinishedRestores,
     TriageActions,
+    LossActions,
     UnpinAction,
     WallsScreen,
     WebhookTest,

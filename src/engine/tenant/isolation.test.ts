@@ -53,6 +53,7 @@ const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
 const isTrend: Record<TopicName, boolean> = {
   ...{ cluster: false, servers: false, streams: false, firstStreams: false, consumers: false, consumerList: false },
   ...{ consumersBehind: false, trend: true, rowTrends: true, activity: false, advisoryCoverage: false },
+  losses: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
   topology: false,

@@ -32,8 +32,8 @@ export class TenantDiagnosis {
       ...accountSources(all, account),
       ...{ model, facts, thresholds: all.thresholds },
       ...{ trends: null, varz: null, links: () => null, deviations: [] },
-      requestedDeletions: () =>
-        new Set([...all.requestedDeletions()].filter((stream) => streamPlace(stream).account === account)),
+      losses: all.losses.filter(({ held }) => held.account === account),
+      unrecognised: null,
       failedMessages: failuresIn(all.failedMessages, account),
     });
     this.incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);

@@ -65,6 +65,7 @@ export class TenantView {
       },
       clientActivity: clientActivity && { coverage: () => clientActivity.coverage(account) },
       incidents: diagnosis?.incidents ?? null,
+      losses: whole.losses && new Map([...whole.losses].filter(([, { held }]) => held.account === account)),
       incidentRecords: this.#records.rows,
       audit: tenantAudit(whole.audit, account),
       lag: () => lag?.board(model) ?? null,

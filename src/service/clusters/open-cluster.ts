@@ -55,6 +55,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   const history = fileHistoryStore(state.path, terminal.warn);
   const engine: EngineDeps = {
     ...state.stores,
+    isLabelled: true,
     entry: 'full',
     build,
     clock,

@@ -3,8 +3,10 @@ import type { EvacuationRequest } from '../../domain/actions/evacuation/evacuati
 import type { ListEdit } from '../../domain/actions/expected/edit';
 import { consumerName } from '../../domain/base/ids';
 import type {
+  CloseLossRequest,
   IncidentTriageRequest,
   PlannedStopRequest,
+  RecognitionRequest,
   TriageDecision,
 } from '../../domain/cluster/diagnosis/incident';
 import type { ClientQuery } from '../../domain/cluster/model/client-list';
@@ -54,6 +56,11 @@ const argsOf: { readonly [Name in PlainOp]: Reader<Name extends SignInOp ? never
       server,
       mute: v.nullable(shape<NonNullable<PlannedStopRequest['mute']>>({ ...setAside, assets: v.array(text) })),
     }),
+    shape<CloseLossRequest>({
+      incident: text,
+      close: shape<CloseLossRequest['close']>({ reason: setAside.reason, seenAt: setAside.until }),
+    }),
+    shape<RecognitionRequest>({ cluster: v.picklist(['rebuilt', 'another']) }),
   ]),
   editExpected: byKind<ListEdit>({ save: {}, keep: entry, drop: entry }),
   connectAccount: shape<AccountSignIn>({

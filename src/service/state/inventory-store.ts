@@ -136,13 +136,15 @@ export class FileInventoryStore implements InventoryStore {
   }
 }
 
-/** Whether two blocks have the same streams on the same servers. */
+/** Whether two blocks have the same streams on the same servers, and a restart could take messages from the same. */
 function isAlike(before: Block | undefined, after: Block): boolean {
   if (before?.size !== after.size) return false;
-  return [...after.values()].every(({ name, created, holders }) => {
+  return [...after.values()].every(({ name, created, holders, state, isVolatile }) => {
     const old = before.get(name);
     return (
       old?.created === created &&
+      old.isVolatile === isVolatile &&
+      (old.state?.lastSeq === 0) === (state?.lastSeq === 0) &&
       old.holders.length === holders.length &&
       holders.every((one) => old.holders.includes(one))
     );

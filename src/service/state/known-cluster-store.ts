@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import * as v from 'valibot';
 import { clusterName, serverId } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
@@ -6,6 +7,7 @@ import type { KnownClusterStore } from '../../engine/known-cluster-store';
 import { readJsonFile } from './json-file';
 import { replaceFile } from './replace-file';
 import { Serial } from './serial';
+import { storedClusters } from './stored-clusters';
 
 export interface FileKnownClusterStoreDeps {
   readonly path: string;
@@ -36,14 +38,15 @@ export class FileKnownClusterStore implements KnownClusterStore {
   settle(choose: (known: readonly KnownCluster[]) => KnownCluster | null): Promise<KnownCluster | null> {
     const { path, evict, warn } = this.#deps;
     return this.#serial.run(async () => {
-      const known: readonly KnownCluster[] = (await readJsonFile(path, knownClusters, warn)) ?? [];
+      const listed = (await readJsonFile(path, knownClusters, warn)) ?? [];
+      const known = listed.length > 0 ? listed : await recovered(dirname(path));
       const chosen = choose(known);
       if (!chosen) return null;
       const evicted = clustersToEvict(known, chosen);
       // First, so that a crash leaves no files that nothing refers to.
       for (const { store } of evicted) await evict(store);
-      const others = known.filter((one) => one.store !== chosen.store && !evicted.includes(one));
-      await replaceFile(path, `${JSON.stringify([chosen, ...others])}\n`);
+      const others = listed.filter((one) => one.store !== chosen.store && !evicted.includes(one));
+      await replaceOrHold(path, `${JSON.stringify([chosen, ...others])}\n`);
       return chosen;
     });
   }
@@ -51,4 +54,10 @@ export class FileKnownClusterStore implements KnownClusterStore {
   close(): Promise<void> {
     return this.#serial.close();
   }
+}
+
+/** Without the file, the state that was written last is still the label's. Its streams tell whether it fits. */
+async function recovered(folder: string): Promise<readonly KnownCluster[]> {
+  const [last] = await storedClusters(folder);
+  return last ? [{ store: last.key, clusters: [], runs: [], seenAt: localMs(0), inherited: true }] : [];
 }

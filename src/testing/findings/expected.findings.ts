@@ -8,10 +8,7 @@ import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import type { ExpectedAsset } from '../../domain/actions/expected/rows';
 import { startupGracePeriod } from '../../domain/cluster/assembly/forget';
-import { watchFindings } from './prove';
-
-/** A read-only engine cannot save a list. */
-const withCommands = { commands: () => Promise.reject(new Error('these tests run no action')) };
+import { watchFindings, withCommands } from './prove';
 
 test('expected assets that are deleted, expire or are changed', { timeout: 360_000 }, async () => {
   const { path } = await ensureNatsServer({ line: newestLine });

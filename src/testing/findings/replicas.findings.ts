@@ -9,8 +9,9 @@ import { request } from '../../../scripts/cluster/request.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { localMs } from '../../domain/base/time';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { watchFindings, type Failure } from './prove';
+import { watchFindings, withCommands, type Failure } from './prove';
 import { ReplicaLab, smallBlocks } from './replica-lab';
 
 const names = ['n1', 'n2', 'n3'];
@@ -41,8 +42,13 @@ async function start(line: typeof newestLine | '2.12' | '2.11', options: Partial
 
 /** Everything goes through `n1`, which no failure cuts off. */
 async function connect(consumers: number) {
-  watch = await watchFindings(cluster, { urls: [cluster.server('n1').wsUrl], thresholds });
+  watch = await watchFindings(cluster, { urls: [cluster.server('n1').wsUrl], thresholds }, withCommands);
   await watch.page.watch('consumers').until((rows) => rows.length === consumers, 'the consumers');
+}
+
+async function closeLoss(code: string) {
+  const close = { reason: 'No backup', seenAt: localMs(Date.now()) };
+  expect(await watch.page.call('triage', { incident: `${code}:`, close })).toMatchObject({ ok: true });
 }
 
 async function end() {
@@ -135,7 +141,7 @@ describe('replicas on the newest servers', { timeout: 300_000 }, () => {
         severity: 'P1',
         subject: 'SINGLE',
         cause: nothing,
-        repair: () => lab.api('STREAM.DELETE.SINGLE').then(() => lab.create('SINGLE', 1, 'n3')),
+        repair: () => closeLoss('streamRewound'),
       }),
       watch.prove({
         code: 'replicaDetached',
@@ -176,7 +182,6 @@ describe('replicas on the newest servers', { timeout: 300_000 }, () => {
   });
 
   it('the meta group loses its log', async () => {
-    const streams = await watch.page.watch('streams').until((rows) => rows.length > 0, 'the streams');
     await watch.prove({
       code: 'streamsDropped',
       severity: 'P1',
@@ -185,9 +190,7 @@ describe('replicas on the newest servers', { timeout: 300_000 }, () => {
         for (const name of names) rmSync(join(cluster.dir, name, 'jetstream/$SYS/_js_/_meta_'), { recursive: true });
         await Promise.all(names.map((name) => cluster.start(name)));
       },
-      repair: async () => {
-        for (const { name } of streams) await lab.create(name, 1);
-      },
+      repair: () => closeLoss('streamsDropped'),
     });
   });
 });

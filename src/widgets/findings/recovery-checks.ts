@@ -1,6 +1,7 @@
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import { isLossCode } from '../../domain/cluster/losses/loss';
 import { formatList } from '../../ui/locale';
 import type { Translate } from '../../ui/translator';
 import { literal } from '../literal';
@@ -22,9 +23,10 @@ export function recoveryChecks(t: Translate, { findings, replicas }: Incident): 
   // The line about the server's replicas stands for the under-replicated streams.
   const others = consequences.filter(({ code }) => !outages.has(code) && !(replicas && code === 'streamReduced'));
   const { title } = describeFinding(t, cause);
+  const ofCause = isLossCode(cause.code) ? t('incidents:recovery.loss') : t('incidents:recovery.cause', { title });
   return [
     {
-      label: replicas ? t('incidents:recovery.server', { server }) : t('incidents:recovery.cause', { title }),
+      label: replicas ? t('incidents:recovery.server', { server }) : ofCause,
       done: Number(!isOpen(cause)),
       of: 1,
     },

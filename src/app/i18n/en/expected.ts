@@ -6,7 +6,7 @@ export default {
     title: 'No list has been saved',
     body: 'Save what exists now, with its settings. Conclave then reports anything that goes missing or is set differently, and can create it again. Messages are not saved. The list is kept in this browser.',
     body_service:
-      'Save what exists now, with its settings. Conclave then reports anything that goes missing or is set differently, and can create it again. Messages are not saved. The list is kept by the service.',
+      'Save what exists now, with its settings. Conclave then reports anything that goes missing or is set differently, and can create it again. Messages are not saved. The list is kept by the service. If one was saved before the cluster was rebuilt, the command “conclave state” finds it.',
   },
   unreadable: {
     title: 'The list cannot be read',

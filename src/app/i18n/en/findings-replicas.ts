@@ -45,23 +45,33 @@ export default {
     avoid: 'Do not stop or restart another server.',
   },
   streamsDropped: {
-    title_one: '{{subject}} is gone after a restart',
-    title_other: '{{subject}} are gone after a restart',
+    title_one: '{{subject}} was lost in a restart',
+    title_other: '{{subject}} were lost in a restart',
     evidence:
-      'No longer reported since the restart of {{servers}}, and Conclave saw no request to delete. Messages held before: {{messages}}.',
-    risk: 'A server deletes the streams that the meta group does not know. Other servers may do the same when they restart.',
+      'Messages lost: at least {{messages}}. Held before: {{streams}}. Restarted: {{servers}}. Conclave saw no request to delete.',
+    risk: 'A stream that is created again does not have its messages. Other servers may lose theirs too when they restart.',
     steps:
-      'Stop any further restarts, and copy the store directory of each server that has not restarted yet.\nSearch the log of {{servers}} for “orphaned stream”, and check that it started with the right store directory.\nRestore the streams from a backup.',
-    avoid: 'Do not restart or remove another server.',
+      'Stop any further restarts, and copy the store directory of each server that has not restarted yet.\nCheck that the store directory is on the right disk or volume, and search the log for “orphaned stream”.\nIf the old data exists, stop the servers, put it back and start them. Otherwise restore the streams from a backup.\nWithout a backup, create the streams and their consumers again, and close this incident.',
+    avoid: 'Do not restart or remove another server, and do not save the expected assets again yet.',
   },
   streamRewound: {
     title_one: '{{subject}} lost messages in a restart',
     title_other: '{{subject}} lost messages in a restart',
-    evidence: 'The last sequence of {{first}} was {{before}} before the restart of {{servers}}, and is {{after}} now.',
-    risk: 'Stored messages are missing. New messages reuse their sequences, so consumers and mirrors may skip them.',
+    evidence:
+      'Messages lost: at least {{messages}}. Held before: {{streams}}. Restarted: {{servers}}. Conclave saw no limit or request that explains it.',
+    risk: 'Stored messages are missing. If new messages reuse their sequences, consumers and mirrors may skip them.',
     steps:
-      'Stop the publishers, and check that {{servers}} started with the right disk and store directory.\nIf the old data exists, stop the server, put the data back and start it.\nOtherwise restore the stream from a backup or a mirror.',
+      'Stop the publishers, and check that {{servers}} started with the right disk and store directory.\nIf the old data exists, stop the server, put the data back and start it.\nOtherwise restore the stream from a backup or a mirror, or give the messages up and close this incident.',
     avoid: 'Do not restart another server before you know why the data is missing.',
+  },
+  clusterUnrecognised: {
+    title: 'Nothing is recognised: rebuilt, or another cluster?',
+    evidence:
+      'No server process and no stream at this address is one that Conclave knows. Streams before: {{total}}. They held: {{streams}}.',
+    risk: 'Either all data is gone, or the address leads to another cluster, which any action would now change.',
+    steps:
+      'Check that the address leads to the right servers, and that they started with their own disks or volumes.\nIf they did not, correct that. The question ends when one of the old streams is back.\nOtherwise say which cluster it is, with the button in this guide.',
+    avoid: 'Do not create or restore streams before you know which cluster this is.',
   },
   consumerUnavailable: {
     title_one: '{{subject}} is unavailable',

@@ -84,6 +84,7 @@ export default {
   },
   recovery: {
     cause: 'No longer found: {{title}}',
+    loss: 'The messages are back, or an operator has closed the incident',
     available: '{{names}} available',
     allAvailable: 'All affected streams available',
     server: '{{server}} back in service',
@@ -110,6 +111,35 @@ export default {
     effect: 'It is not counted or reported, and returns on the review date or if it becomes worse.',
     period: 'Review in',
     confirm: 'Accept',
+  },
+  losses: {
+    open: 'What was lost…',
+    title: 'What was lost',
+    none: 'No loss is open.',
+    stream: 'Stream',
+    lost: 'Lost',
+    held: 'Held before',
+    size: 'Size',
+    lastSequence: 'Last sequence',
+    seen: 'Last seen',
+  },
+  close: {
+    open: 'Close incident…',
+    title: 'Close this incident',
+    effect:
+      'The messages stay lost. The incident ends, and its list of streams is not kept, so export that first if you need it.',
+    confirm: 'Close incident',
+  },
+  recognise: {
+    open: 'Rebuilt, or another cluster?',
+    label: 'The servers at this address are',
+    rebuilt: 'The same cluster, rebuilt',
+    rebuiltHelp: 'The expected assets, audit log, history and drafts continue. Lost messages stay an incident.',
+    another: 'Another cluster',
+    anotherHelp:
+      'It starts without expected assets, audit log and history. Those of the old cluster are kept for its return.',
+    missing: 'Choose one.',
+    confirm: 'Confirm',
   },
   withdraw: { acknowledged: 'Withdraw acknowledgement', muted: 'Unmute', accepted: 'Withdraw acceptance' },
   triage: {

@@ -60,7 +60,19 @@ export interface PlannedStop {
   readonly assets: readonly string[];
 }
 
-export type TriageRequest = IncidentTriageRequest | PlannedStopRequest;
+export type TriageRequest = IncidentTriageRequest | PlannedStopRequest | CloseLossRequest | RecognitionRequest;
+
+/** Gives up the messages that an incident reports as lost. */
+export interface CloseLossRequest {
+  readonly incident: string;
+  /** Losses that are found after `seenAt` stay open, because the person has not seen them. */
+  readonly close: { readonly reason: string; readonly seenAt: LocalMs };
+}
+
+/** Answers `clusterUnrecognised`. */
+export interface RecognitionRequest {
+  readonly cluster: 'rebuilt' | 'another';
+}
 
 export interface PlannedStopRequest {
   readonly server: ServerName;

@@ -1,8 +1,10 @@
-import type { ConsumerKey, StreamKey } from '../../base/ids';
+import type { ConsumerKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { VarzReply } from '../../replies/servers';
 import type { Thresholds } from '../../session/installation/thresholds';
 import type { ClusterFacts } from '../facts/facts';
+import type { RememberedStream } from '../inventory/inventory';
+import type { Loss } from '../losses/loss';
 import type { ClusterModel } from '../model/cluster-model';
 import type { TopologyModel } from '../topology/topology-model';
 import type { TrendHistory } from '../trends/history';
@@ -22,8 +24,10 @@ export interface RuleSources extends AccountSources {
   readonly varz: Surveyed<readonly VarzReply[]> | null;
   /** Routes, gateways and leaf nodes as of their latest poll. */
   readonly links: () => Surveyed<TopologyModel> | null;
-  /** The streams that a client or Conclave is known to have asked to delete. */
-  readonly requestedDeletions: () => ReadonlySet<StreamKey>;
+  /** What restarts have taken, until it is back or a person closes the incident. */
+  readonly losses: readonly Loss[];
+  /** The streams that the service's cluster had, while nothing at its address is recognised. */
+  readonly unrecognised: readonly RememberedStream[] | null;
   /** Of the accounts whose advisories arrive. Each consumer's are in order of time. */
   readonly failedMessages: readonly FailureAdvisory[];
   /** From the list of expected assets. */

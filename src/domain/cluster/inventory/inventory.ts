@@ -1,5 +1,5 @@
 import type { AccountId, DomainName, ServerName, StreamName } from '../../base/ids';
-import type { LocalMs, ServerMs } from '../../base/time';
+import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
 
 /**
@@ -34,6 +34,9 @@ export interface RememberedStream {
   /** When a server last reported it. */
   readonly lastSeen: LocalMs;
   readonly state: StreamState | null;
+  /** It is in the memory of one server, so its messages are not meant to outlive a restart. */
+  readonly isVolatile?: true | undefined;
+  readonly maxAge?: DurationMs | undefined;
 }
 
 export function emptyInventory(): Inventory {
@@ -42,4 +45,8 @@ export function emptyInventory(): Inventory {
 
 export function blockKey(domain: DomainName, account: AccountId): BlockKey {
   return `${domain}\n${account}`;
+}
+
+export function streamsIn({ blocks }: Inventory): RememberedStream[] {
+  return [...blocks.values()].flatMap((block) => [...block.values()]);
 }

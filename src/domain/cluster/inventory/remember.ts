@@ -1,4 +1,5 @@
 import type { ServerName, StreamName } from '../../base/ids';
+import type { ReportedStreamConfig } from '../../replies/jsz';
 import type { StreamModel } from '../model/cluster-model';
 import type { BlockKey, Inventory, RememberedStream } from './inventory';
 
@@ -56,11 +57,12 @@ function entryOf(stream: StreamModel, known: RememberedStream | undefined): Reme
     known.replicas === stream.configuredReplicas
   )
     return known;
-  return fresh(stream);
+  return fresh(stream, known);
 }
 
-function fresh(stream: StreamModel): RememberedStream | null {
+function fresh(stream: StreamModel, known?: RememberedStream): RememberedStream | null {
   if (stream.asOf === null) return null;
+  const { isVolatile, maxAge } = stream.config ? lifetimeOf(stream.config) : (known ?? {});
   return {
     domain: stream.domain,
     account: stream.account,
@@ -71,6 +73,19 @@ function fresh(stream: StreamModel): RememberedStream | null {
     holders: holdersOf(stream),
     lastSeen: stream.asOf,
     state: stream.state,
+    isVolatile,
+    maxAge,
+  };
+}
+
+function lifetimeOf({
+  storage,
+  replicas,
+  maxAge,
+}: ReportedStreamConfig): Pick<RememberedStream, 'isVolatile' | 'maxAge'> {
+  return {
+    isVolatile: (storage === 'memory' && replicas === 1) || undefined,
+    maxAge: maxAge === 'unlimited' ? undefined : maxAge,
   };
 }
 

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { count, type Count } from '../../base/count';
 import { accountId, domainName, serverName, streamName, type StreamName } from '../../base/ids';
 import { localMs, serverMs } from '../../base/time';
-import { blockKey, emptyInventory, type BlockKey, type Inventory, type RememberedStream } from './inventory';
+import { blockKey, emptyInventory, streamsIn, type BlockKey, type Inventory, type RememberedStream } from './inventory';
 
 /** Incremented on every incompatible change; other versions are not read. */
 export const storedVersion = 1;
@@ -20,10 +20,10 @@ export interface StoredInventory {
 export const storedInventory = v.object({ version: v.literal(storedVersion), streams: v.array(v.unknown()) });
 
 export function storeInventory(inventory: Inventory): StoredInventory {
-  const all = [...inventory.blocks.values()].flatMap((block) => [...block.values()]);
+  const all = streamsIn(inventory);
   const newest =
     all.length <= maxStoredStreams ? all : all.sort((a, b) => b.lastSeen - a.lastSeen).slice(0, maxStoredStreams);
-  return { version: storedVersion, streams: newest.map(toStored) };
+  return { version: storedVersion, streams: newest.map(storeStream) };
 }
 
 /** Restores stored data, which may be from another build or corrupt. Invalid rows are skipped. */
@@ -32,9 +32,9 @@ export function restoreInventory(stored: unknown): Inventory {
   if (!outer.success) return emptyInventory();
   const blocks = new Map<BlockKey, Map<StreamName, RememberedStream>>();
   for (const row of outer.output.streams.slice(0, maxStoredStreams)) {
-    const parsed = v.safeParse(storedStream, row);
+    const parsed = v.safeParse(rememberedStream, row);
     if (!parsed.success) continue;
-    const stream = fromStored(parsed.output);
+    const stream = parsed.output;
     const key = blockKey(stream.domain, stream.account);
     const block = blocks.get(key);
     if (block) block.set(stream.name, stream);
@@ -70,10 +70,15 @@ const storedStream = v.object({
       consumers: v.number(),
     }),
   ),
+  isVolatile: v.optional(v.literal(true)),
+  maxAge: v.optional(v.number()),
 });
 type StoredStream = v.InferOutput<typeof storedStream>;
 
-function toStored({ state, ...stream }: RememberedStream): StoredStream {
+/** Reads what {@link storeStream} returns. */
+export const rememberedStream = v.pipe(storedStream, v.transform(fromStored));
+
+export function storeStream({ state, ...stream }: RememberedStream): StoredStream {
   return {
     ...stream,
     holders: [...stream.holders],
@@ -97,6 +102,8 @@ function fromStored({ state, ...stream }: StoredStream): RememberedStream {
     created: stream.created === null ? null : serverMs(stream.created),
     holders: stream.holders.map(serverName),
     lastSeen: localMs(stream.lastSeen),
+    isVolatile: stream.isVolatile,
+    maxAge: stream.maxAge,
     state: state && {
       ...state,
       messages: fromStoredCount(state.messages),

@@ -1,13 +1,15 @@
 import { streamKey } from '../../base/ids';
 import type { DurationMs } from '../../base/time';
-import type { Inventory, RememberedStream } from '../inventory/inventory';
+import { streamsIn, type Inventory, type RememberedStream } from '../inventory/inventory';
 import type { ClusterFingerprint } from './fingerprint';
-import type { KnownCluster } from './known-cluster';
+import { latestCluster, type KnownCluster } from './known-cluster';
 
 /** `open`: undecided until more streams are known, from this cluster or from the `unread` stores. */
 export type ClusterIdentification =
   | { readonly kind: 'known'; readonly cluster: KnownCluster }
   | { readonly kind: 'new' }
+  /** Only a person can tell whether this is `cluster` after a rebuild, or another one. */
+  | { readonly kind: 'unrecognised'; readonly cluster: KnownCluster }
   | { readonly kind: 'open'; readonly unread: readonly string[] };
 
 /**
@@ -43,8 +45,34 @@ export function identifyCluster(
   if (kept) return { kind: 'known', cluster: kept };
   const unread = possible.flatMap(({ store }) => (inventories.has(store) ? [] : [store]));
   if (possible.length > 0 && (unread.length > 0 || !fingerprint.streamsReported)) return { kind: 'open', unread };
-  const empty = possible.find(({ store }) => store === followed && inventories.get(store)?.blocks.size === 0);
+  const empty = possible.find(({ store }) => store === followed && isEmpty(inventories.get(store), fingerprint));
   return empty ? { kind: 'known', cluster: empty } : { kind: 'new' };
+}
+
+/**
+ * Identifies the cluster of a service's label. That is the cluster last seen under the label, until another one is
+ * recognised or a person says otherwise. Its name may change, as when a standalone server becomes a cluster.
+ */
+export function identifyLabelled(
+  known: readonly KnownCluster[],
+  fingerprint: ClusterFingerprint,
+  { inventories, followed }: StoredInventories,
+): ClusterIdentification {
+  const current = known.find(({ store }) => store === followed) ?? latestCluster(known);
+  if (current === undefined) return { kind: 'new' };
+  const renamed = known.map((one) => (one === current ? { ...one, clusters: fingerprint.clusters } : one));
+  const found = identifyCluster(renamed, fingerprint, { inventories, followed: current.store });
+  if (found.kind !== 'new') return found;
+  return inventories.has(current.store)
+    ? { kind: 'unrecognised', cluster: current }
+    : { kind: 'open', unread: [current.store] };
+}
+
+/** Whether it had no stream of its own that would outlive a restart. */
+function isEmpty(inventory: Inventory | undefined, fingerprint: ClusterFingerprint): boolean {
+  const isOfLeafNode = (one: RememberedStream) =>
+    one.domain !== fingerprint.domain && isStillReported(one, fingerprint);
+  return inventory !== undefined && streamsIn(inventory).every((one) => one.isVolatile === true || isOfLeafNode(one));
 }
 
 /** One shared name is enough: clusters join and leave super-clusters, and a whole cluster may not be responding. */
@@ -66,10 +94,15 @@ function hasStreamOf(inventory: Inventory | undefined, fingerprint: ClusterFinge
 
 /** Whether a remembered stream, and not just one with its name, has been reported since then. */
 export function isStillReported(
-  { domain, account, name, created }: RememberedStream,
+  { domain, account, name, created, lastSeen, state }: RememberedStream,
   { streams, since }: Pick<ClusterFingerprint, 'streams' | 'since'>,
 ): boolean {
   const now = streams.get(streamKey(domain, account, name));
   if (now?.source !== 'reported' || now.asOf === null || now.asOf < since) return false;
-  return created !== null && now.created === created;
+  if (created === null || now.created === null) return false;
+  // A standalone server before 2.14 may replace the time with that of one of its starts.
+  const mayHaveMoved = now.group.name === null && now.created + now.clockShift < lastSeen;
+  return (
+    now.created === created || (mayHaveMoved && state?.firstTime != null && now.state?.firstTime === state.firstTime)
+  );
 }

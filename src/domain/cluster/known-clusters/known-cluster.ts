@@ -28,6 +28,10 @@ export function clustersToEvict(known: readonly KnownCluster[], latest: KnownClu
   return others.sort((a, b) => b.seenAt - a.seenAt).slice(maxKnownClusters - 1);
 }
 
+export function latestCluster(known: readonly KnownCluster[]): KnownCluster | undefined {
+  return known.toSorted((a, b) => b.seenAt - a.seenAt)[0];
+}
+
 /** Updates a known cluster with a new fingerprint. */
 export function updateKnownCluster(known: KnownCluster, { clusters, runs, at }: ClusterFingerprint): KnownCluster {
   return {

@@ -1,11 +1,13 @@
 import { Ban, Check } from 'lucide-react';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { isLossCode } from '../../../domain/cluster/losses/loss';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { describeCause } from '../../../widgets/findings/cause-text';
 import { describeFinding, guideSteps } from '../../../widgets/findings/finding-text';
 import { ImpactList } from './impact-list';
+import { LossList } from './loss-list';
 import { RecoveryList } from './recovery-list';
 import { Section } from './section';
 import { StepList } from './step-list';
@@ -35,6 +37,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
           <SubjectLinks finding={shown} />
           {isOpen && <p className="text-text-2">{describeFinding(t, shown).risk}</p>}
         </div>
+        {isOpen && isLossCode(shown.code) && <LossList finding={shown.id} />}
       </Section>
       <Cause finding={shown} />
       {isOpen && isProviders && (

@@ -3,8 +3,10 @@ import { useEffect, useId, useRef } from 'react';
 import { findAddressed } from '../../../domain/cluster/diagnosis/concern';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useFlows } from '../../../state/flows';
+import { needsPerson } from '../../../domain/cluster/diagnosis/lasting';
+import { useDocumentFlows, useFlows } from '../../../state/flows';
 import { useIncidents } from '../../../state/use-incidents';
+import { useMay } from '../../../state/use-person';
 import { IconButton } from '../../../ui/button';
 import { formatMoment } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
@@ -35,6 +37,8 @@ const frame = 'flex min-w-0 flex-1 flex-col border-line bg-panel @5xl:w-110 @5xl
 export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideProps) {
   const { t } = useTranslation();
   const { TriageActions } = useFlows();
+  const { LossActions } = useDocumentFlows();
+  const mayTriage = useMay('triage');
   const { rows, loaded } = useIncidents();
   const { incident, consequence } = findAddressed(rows, incidentId, findingId);
   const isCurrent = useIsCurrent();
@@ -88,6 +92,7 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           {incident.phase !== 'resolved' && incident.triage !== null && (
             <p className="w-full text-text-2">{triageText(t, incident.triage)}</p>
           )}
+          {mayTriage && LossActions !== undefined && needsPerson(incident) && <LossActions incident={incident} />}
           <CopySummary incident={incident} isLive={isLive} />
           {incident.phase !== 'resolved' && TriageActions !== undefined && <TriageActions incident={incident} />}
         </footer>

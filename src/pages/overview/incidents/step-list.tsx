@@ -17,7 +17,7 @@ import { RebuildButton } from './rebuild-button';
 import { Section } from './section';
 import { link } from './subject-links';
 
-const clusterScreens: readonly GuideScreen[] = ['meta', 'topology'];
+const clusterScreens: readonly GuideScreen[] = ['meta', 'topology', 'expected'];
 
 /** What to do now, each step with its commands, buttons and links. */
 export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {

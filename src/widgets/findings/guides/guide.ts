@@ -23,6 +23,7 @@ export type StepAid =
 export type GuideScreen =
   | 'servers'
   | 'streams'
+  | 'expected'
   | 'clients'
   | 'accounts'
   | 'placement'

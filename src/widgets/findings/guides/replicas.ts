@@ -3,6 +3,13 @@ import { host, namedServers, pages, repair, screens, subjectStreams } from './ai
 import type { Guides } from './guide';
 
 export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
+  streamsDropped: (finding) => [
+    [],
+    host('log', namedServers(finding, 'servers')),
+    screens('streams'),
+    screens('expected'),
+  ],
+  clusterUnrecognised: () => [screens('servers')],
   consumerUnavailable: (finding) => [host('start', namedServers(finding, 'servers')), pages(finding)],
   consumerLeaderless: () => [screens('topology')],
   replicaConfigDiffers: (finding) => [

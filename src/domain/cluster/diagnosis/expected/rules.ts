@@ -1,4 +1,5 @@
 import { consumerKey, streamPlace } from '../../../base/ids';
+import { keyOfHeld, lossFindingId } from '../../losses/loss';
 import type { FindingSubject } from '../finding';
 import { bad, slowly, type FindingCandidate, type FindingRule, type ScheduledRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
@@ -16,8 +17,10 @@ export function expectedRules(): readonly ScheduledRule[] {
 /** A stream and its consumers share a finding, which therefore lasts until the last of them is back. */
 const missing: FindingRule = (input) => {
   const lost = input.deviations.filter(({ gone }) => gone !== null && gone.how !== 'inConclave');
+  const inRestart = new Map(input.losses.map((loss) => [keyOfHeld(loss.held), loss]));
   return grouped('expectedMissing', lost, input).flatMap(([id, group]) => {
-    const [{ consumer, gone }] = group;
+    const [{ stream, consumer, gone }] = group;
+    const loss = gone?.client ? undefined : inRestart.get(stream);
     const kind = consumer === null ? 'stream' : 'consumer';
     const { name = null, user = null, address = null } = gone?.client ?? {};
     const at = gone?.at ?? input.model.now;
@@ -27,6 +30,7 @@ const missing: FindingRule = (input) => {
       severity: 'P2',
       ...subjectsOf(group),
       since: at,
+      causedBy: loss ? [lossFindingId(loss)] : [],
       values: {
         first: subjectOf(group[0]).name,
         time: { time: at },

@@ -6,6 +6,7 @@ export const replicaCodes = [
   'streamReduced',
   'streamsDropped',
   'streamRewound',
+  'clusterUnrecognised',
   'consumerUnavailable',
   'consumerLeaderless',
   'replicasDiffer',

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { TestCluster } from '../../../../testing/builders';
-import { disconnected, reporting, threeServers, withOrders } from '../../../../testing/replica-states';
+import { disconnected, reporting, withOrders } from '../../../../testing/replica-states';
 import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
-import { accountId, domainName, serverName, streamKey, streamName } from '../../../base/ids';
-import { serverMs } from '../../../base/time';
+import { serverName } from '../../../base/ids';
 import type { StreamState } from '../../../replies/jsz';
 import { replicaRules } from './rules';
 
@@ -128,46 +127,6 @@ const cases: readonly RuleCase[] = [
 
 ruleTable(cases, replicaRules);
 
-const logs = threeServers.withStream('LOGS', ['n3'], { config: true });
-const restarted = logs.restart('n3', 20_000);
-const emptied = restarted.changeStream('LOGS', { lastSeq: 0 });
-const key = streamKey(domainName(''), accountId('APP'), streamName('LOGS'));
-
-const lossCases: readonly RuleCase[] = [
-  {
-    code: 'streamsDropped',
-    severity: 'P1',
-    says: /^APP \/ LOGS is gone after a restart \| No longer reported since the restart of n3, .* before: 100\.$/,
-    good: logs,
-    bad: restarted.withoutStream('LOGS'),
-    repaired: restarted,
-    unknown: disconnected,
-    harmless: {
-      'a deletion without a restart': logs.withoutStream('LOGS'),
-      'a requested deletion': (ms) => ({
-        observations: restarted.withoutStream('LOGS').poll(ms),
-        sources: { requestedDeletions: () => new Set([key]) },
-      }),
-      'one of several streams': restarted.withoutStream('LOGS').withStream('A', ['n3']).withStream('B', ['n3']),
-    },
-  },
-  {
-    code: 'streamRewound',
-    severity: 'P1',
-    says: /^APP \/ LOGS lost messages in a restart \| .* was 100 before the restart of n3, and is 0 now\.$/,
-    good: logs,
-    bad: emptied,
-    repaired: restarted,
-    unknown: emptied.kill('n3'),
-    harmless: {
-      'a stream that was created again': emptied.changeStream('LOGS', { created: serverMs(5) }),
-      'a purge': holding(restarted, { n3: { messages: 0, firstSeq: 101 } }),
-    },
-  },
-];
-
-ruleTable(lossCases, replicaRules);
-
 it('replicas of a busy stream that were repaired agree again, although they report seldom', () => {
   const queue = (last: number) => ({ firstSeq: last - 4, messages: 5 });
   const differing = busy((last, server) => (server === 'n3' ? { firstSeq: 700, messages: last - 699 } : queue(last)));
@@ -179,20 +138,6 @@ it('replicas of a busy stream that were repaired agree again, although they repo
 });
 
 describe('a restart', () => {
-  it('has rewound a stream even if that is first reported much later', () => {
-    const unpolled = (ms: number) => ({ observations: [...emptied.liveness(ms), ...emptied.statsz(ms)] });
-    const watch = new Watch().keep(logs, 20_000).keep(unpolled, 200_000).keep(emptied, 60_000);
-    expect(watch.find('streamRewound')).toBeDefined();
-  });
-
-  it('may empty a memory stream', () => {
-    const inMemory = (cluster: TestCluster) =>
-      reporting(cluster, (_, { config }) => ({ config: config && { ...config, storage: 'memory' } }));
-    expect(
-      new Watch().keep(inMemory(logs), 20_000).keep(inMemory(emptied), 60_000).find('streamRewound'),
-    ).toBeUndefined();
-  });
-
   it('only delays the finding about a replica that it has damaged', () => {
     const watch = new Watch()
       .keep(withOrders, 20_000)

@@ -5,23 +5,23 @@ import { replicasDiffer } from './contents';
 import { replicaBehind } from './lag';
 import { leaderUnstable } from './leader-changes';
 import { haAssets, leadersUneven } from './load';
-import { lostOnRestart } from './lost-on-restart';
+import { clusterUnrecognised, lostOnRestart } from './lost-on-restart';
 import { reconfigurationStuck, replicaCountShort } from './peer-count';
 import { placementProblems } from './placement';
 import { streamAvailability } from './stream-availability';
 import { streamOffline } from './stream-offline';
 
 export function replicaRules(): readonly ScheduledRule[] {
-  return [...assetRules(), ...[leadersUneven, haAssets].map(slowly)];
+  return [...assetRules(), everyPoll(clusterUnrecognised), ...[leadersUneven, haAssets].map(slowly)];
 }
 
 /** The rules that judge each stream or consumer by itself, whatever else its servers hold. */
 export function assetRules(): readonly ScheduledRule[] {
   return [
     everyPoll(streamAvailability()),
+    everyPoll(lostOnRestart),
     ...[
       streamOffline(),
-      lostOnRestart(),
       consumerAvailability(),
       replicasDiffer(),
       replicaCountShort(),

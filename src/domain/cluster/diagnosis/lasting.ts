@@ -1,0 +1,18 @@
+import { isLossCode } from '../losses/loss';
+import type { Finding } from './finding';
+import type { Incident } from './incident';
+
+/** The finding about lost messages, which a person can close. */
+export function openLossOf({ findings }: Incident): Finding | undefined {
+  return findings.find(({ code, phase }) => phase === 'open' && isLossCode(code));
+}
+
+/** The finding that asks whether the cluster is rebuilt or another one. */
+export function openQuestionOf({ findings }: Incident): Finding | undefined {
+  return findings.find(({ code, phase }) => phase === 'open' && code === 'clusterUnrecognised');
+}
+
+/** Whether only a person ends this incident, unless the data comes back. */
+export function needsPerson(incident: Incident): boolean {
+  return (openLossOf(incident) ?? openQuestionOf(incident)) !== undefined;
+}

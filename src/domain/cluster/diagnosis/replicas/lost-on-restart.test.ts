@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { at } from '../../../../testing/builders';
+import { disconnected, threeServers, withOrders } from '../../../../testing/replica-states';
+import { ruleTable, Watch } from '../../../../testing/rule-table';
+import { streamsIn } from '../../inventory/inventory';
+import { isHeld, type LossCode } from '../../losses/loss';
+import { advanceIncidents } from '../incident-board';
+import type { RuleSources } from '../rule-input';
+import { replicaRules } from './rules';
+
+const before = streamsIn(new Watch().keep(withOrders, 2000).replay.picture.inventory).filter(isHeld);
+const lost = (code: LossCode) =>
+  before.map((held) => ({ code, held, servers: held.holders, at: at(0), messages: 60, isPartial: false }));
+const knowing =
+  (sources: Partial<RuleSources>, cluster = threeServers) =>
+  (ms: number) => ({ observations: cluster.poll(ms), sources });
+const common = { severity: 'P1', good: threeServers, unknown: disconnected } as const;
+
+ruleTable(
+  [
+    {
+      ...common,
+      code: 'streamsDropped',
+      says: /^APP \/ ORDERS was lost in a restart \| Messages lost: at least 60\. Held before: APP \/ ORDERS \(100\)\./,
+      bad: knowing({ losses: lost('streamsDropped') }),
+    },
+    {
+      ...common,
+      code: 'streamRewound',
+      says: /^APP \/ ORDERS lost messages in a restart \| .* Restarted: n1, n2, n3\./,
+      bad: knowing({ losses: lost('streamRewound') }),
+    },
+    {
+      ...common,
+      code: 'clusterUnrecognised',
+      says: /^Nothing is recognised: rebuilt, or another cluster\? \| .* APP \/ ORDERS \(100\)\.$/,
+      bad: knowing({ unrecognised: before }),
+    },
+  ],
+  replicaRules,
+);
+
+it('a loss is an incident with the question, apart from that of its server', () => {
+  const sources = { losses: lost('streamsDropped'), unrecognised: before };
+  const { findings, model } = new Watch()
+    .keep(threeServers, 4000)
+    .keep(knowing(sources, threeServers.kill('n3')), 20_000).replay;
+  const incidents = advanceIncidents(new Map(), findings, model);
+  expect(incidents.get('streamsDropped:')?.findings.map(({ code }) => code)).toEqual([
+    'streamsDropped',
+    'clusterUnrecognised',
+  ]);
+  expect(incidents.has('serverDown:n3')).toBe(true);
+});

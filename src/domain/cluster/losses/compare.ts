@@ -1,0 +1,114 @@
+import { approximate, compare, subtract } from '../../base/count';
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { StreamState } from '../../replies/jsz';
+import type { StreamModel } from '../model/cluster-model';
+import type { HeldStream, Loss } from './loss';
+
+/*
+ * Sequences alone prove nothing, because publishers soon fill an emptied stream again. The times of its first and last
+ * message tell old messages from new ones, and a backup keeps them.
+ */
+
+export type StreamWithState = StreamModel & { readonly state: StreamState };
+
+/** `thinned`: it has all its sequences, but messages were removed, and none of its settings removes any. */
+export type Damage = 'gone' | 'replaced' | 'rewound' | 'thinned';
+
+/** Allows for the difference between a server's clock and Conclave's (ms). */
+const clockMargin: DurationMs = 10_000;
+
+/** A standalone server lists a stream that it cannot run as if it were empty. */
+export function isReported(stream: StreamModel | undefined): stream is StreamWithState {
+  return stream?.source === 'reported' && stream.state !== null && stream.offline === null;
+}
+
+/** How a stream differs from what it held. `null`: it continues from there. */
+export function damageOf(held: HeldStream, stream: StreamWithState, now: LocalMs): Damage | null {
+  const [old, { state }] = [held.state, stream];
+  const isShort = compare(state.lastSeq, old.lastSeq) < 0;
+  if (isCreatedSince(held, stream) && (isShort || !(hasOldMessages(old, state) || endsAsBefore(old, state))))
+    return 'replaced';
+  if (isShort || reusesSequences(old, state)) return 'rewound';
+  return removedSince(old, state) > 0 && !removesByItself(old, stream, now) ? 'thinned' : null;
+}
+
+/** The least number of the old messages that are gone. */
+export function messagesLost(held: HeldStream, damage: Damage, state: StreamState | null, now: LocalMs): number {
+  const { state: old, maxAge, lastSeen } = held;
+  if (maxAge !== undefined && lastSeen + maxAge < now) return 0;
+  const all = approximate(old.messages);
+  if (state === null) return all;
+  if (damage === 'thinned') return Math.min(all, removedSince(old, state));
+  if (!hasOldMessages(old, state)) return all;
+  return Math.min(all, Math.max(1, approximate(subtract(old.lastSeq, state.lastSeq)) - old.deleted));
+}
+
+/** Whether the stream has everything again that it held. */
+export function isBack({ code, held, messages, isPartial }: Loss, stream: StreamWithState, now: LocalMs): boolean {
+  const [old, { state }] = [held.state, stream];
+  if (messages === 0) return code === 'streamsDropped' || compare(state.lastSeq, old.lastSeq) >= 0;
+  if (damageOf(held, stream, now) !== null) return false;
+  const isComplete = removedSince(old, state) <= 0;
+  if (isComplete && endsAsBefore(old, state)) return true;
+  // A mirror gets the same messages under the same sequences.
+  if (isPartial && stream.mirror === null) return false;
+  const isSameStream = code === 'streamsDropped' && held.created !== null && stream.created === held.created;
+  return isSameStream || hasOldMessages(old, state);
+}
+
+/** Whether it has the first of the old messages, but not the last. */
+export function isCutShort(old: StreamState, state: StreamState): boolean {
+  return hasOldMessages(old, state) && (compare(state.lastSeq, old.lastSeq) < 0 || reusesSequences(old, state));
+}
+
+/** Whether an old sequence has a message that is newer than all the old ones. */
+export function reusesSequences({ lastSeq, lastTime, messages }: StreamState, state: StreamState): boolean {
+  if (lastTime === null || messages === 0 || state.messages === 0) return false;
+  return (
+    (compare(state.firstSeq, lastSeq) <= 0 && (state.firstTime ?? 0) > lastTime) ||
+    (compare(state.lastSeq, lastSeq) <= 0 && (state.lastTime ?? 0) > lastTime)
+  );
+}
+
+/** The number of messages that were stored in the stream and are no longer in it. */
+export function removedFrom({ lastSeq, messages }: StreamState): number {
+  return approximate(subtract(lastSeq, messages));
+}
+
+/** A different time alone is not enough: see `created` in docs/server-facts.md. The shift is in whole seconds. */
+function isCreatedSince(held: HeldStream, { created, clockShift }: StreamWithState): boolean {
+  return (
+    created !== null && held.created !== null && created !== held.created && created + clockShift > held.lastSeen - 1000
+  );
+}
+
+function removedSince(old: StreamState, state: StreamState): number {
+  return removedFrom(state) - removedFrom(old);
+}
+
+function hasOldMessages({ lastTime }: StreamState, { messages, firstTime }: StreamState): boolean {
+  return messages !== 0 && firstTime !== null && lastTime !== null && firstTime <= lastTime;
+}
+
+function endsAsBefore(old: StreamState, state: StreamState): boolean {
+  return state.lastSeq === old.lastSeq && state.lastTime === old.lastTime;
+}
+
+const removingSettings = ['allow_msg_ttl', 'allow_msg_schedules'];
+
+/** Whether a limit or the retention policy may have removed messages. Unknown settings explain nothing. */
+function removesByItself(old: StreamState, { config, state, clockShift }: StreamWithState, now: LocalMs): boolean {
+  if (config === null) return false;
+  const { retention, maxAge, maxMessages, maxBytes, maxMessagesPerSubject, other } = config;
+  if (retention !== 'limits' || removingSettings.some((name) => other[name] === true)) return true;
+  if (maxAge !== 'unlimited' && (old.firstTime ?? 0) + clockShift + maxAge < now + clockMargin) return true;
+  // Everything else makes room for new messages, or leaves gaps among them.
+  if (state.lastSeq === old.lastSeq) return false;
+  return (
+    (maxMessages !== 'unlimited' && compare(state.messages, maxMessages) >= 0) ||
+    maxBytes !== 'unlimited' ||
+    maxMessagesPerSubject !== 'unlimited' ||
+    other['allow_rollup_hdrs'] === true ||
+    other['mirror'] != null
+  );
+}

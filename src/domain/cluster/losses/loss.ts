@@ -1,0 +1,53 @@
+import { streamKey, type DomainName, type ServerName, type StreamKey } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import type { StreamState } from '../../replies/jsz';
+import type { RememberedStream } from '../inventory/inventory';
+
+/** A stream with what it held when it was last seen. */
+export type HeldStream = RememberedStream & { readonly state: StreamState };
+
+/** `streamsDropped`: the stream is gone, or another has its name. `streamRewound`: it is there, without some messages. */
+export const lossCodes = ['streamsDropped', 'streamRewound'] as const;
+export type LossCode = (typeof lossCodes)[number];
+
+/** What a stream has lost in a restart. */
+export interface Loss {
+  readonly code: LossCode;
+  readonly held: HeldStream;
+  /** The servers that restarted. */
+  readonly servers: readonly ServerName[];
+  /** When it was found. */
+  readonly at: LocalMs;
+  /** The least number of messages that are gone, without those that would have expired anyway. */
+  readonly messages: number;
+  /** The stream was seen with only some of its old messages, so having old ones does not show that all are back. */
+  readonly isPartial: boolean;
+}
+
+export function isLossCode(code: string): code is LossCode {
+  return lossCodes.some((one) => one === code);
+}
+
+/** Whether a restart could take anything from this stream that it is meant to keep. */
+export function isHeld(stream: RememberedStream): stream is HeldStream {
+  return stream.state !== null && stream.isVolatile !== true;
+}
+
+export function keyOfHeld({ domain, account, name }: RememberedStream): StreamKey {
+  return streamKey(domain, account, name);
+}
+
+/** Streams that had the same name one after another each have their own loss. */
+export function lossId({ held }: Loss): string {
+  return `${keyOfHeld(held)}\n${String(held.created)}`;
+}
+
+/** The id of the finding that reports it. */
+export function lossFindingId({ code, held }: Loss): string {
+  return `${code}:${held.domain}`;
+}
+
+/** The id of the finding about a domain's lost streams. For `causedBy`. */
+export function droppedId(domain: DomainName): string {
+  return `streamsDropped:${domain}`;
+}

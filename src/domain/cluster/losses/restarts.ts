@@ -1,0 +1,43 @@
+import type { ServerId, ServerName } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import type { ClusterModel, ServerModel } from '../model/cluster-model';
+import type { HeldStream } from './loss';
+
+/** The process that reported a stream. A tenant's own user learns no start times, only that this has changed. */
+export interface ReportingProcess {
+  readonly server: ServerName;
+  readonly id: ServerId;
+}
+
+/**
+ * The servers of a stream that started within a period. If that is true of all that respond in its domain, it is these:
+ * servers without a fixed name come back under new ones.
+ */
+export function restartedHolders(
+  model: ClusterModel,
+  { domain, holders }: HeldStream,
+  [from, to]: readonly [number, number],
+  reporter: ReportingProcess | null,
+): { readonly servers: readonly ServerName[]; readonly isHalf: boolean } {
+  const hasRestarted = ({ name, id, upSince }: ServerModel) =>
+    upSince === null ? name === reporter?.server && id !== reporter.id : upSince > from && upSince <= to;
+  const responding = respondingIn(model, domain);
+  const restarted = responding.filter(hasRestarted).map(({ name }) => name);
+  const own = restarted.filter((name) => holders.includes(name));
+  const isAll = restarted.length > 0 && restarted.length === responding.length;
+  return {
+    servers: own.length === 0 && isAll ? restarted : own,
+    isHalf: isAll || (own.length > 0 && 2 * own.length >= holders.length),
+  };
+}
+
+/** Whether a restart before this time would be known. Start times are polled less often than streams. */
+export function areStartsKnown(model: ClusterModel, { domain }: HeldStream, at: LocalMs): boolean {
+  return respondingIn(model, domain).every(({ loadAt }) => loadAt === null || loadAt >= at);
+}
+
+function respondingIn({ servers }: ClusterModel, domain: HeldStream['domain']): readonly ServerModel[] {
+  return [...servers.values()].filter(
+    (server) => server.domain === domain && server.jetstream !== false && server.presence.kind === 'answering',
+  );
+}

@@ -1,0 +1,115 @@
+import { useMemo, useState } from 'react';
+import { lossFindingId, lossId, type Loss } from '../../../domain/cluster/losses/loss';
+import { useLosses } from '../../../state/use-incidents';
+import { useMay } from '../../../state/use-person';
+import { Button } from '../../../ui/button';
+import type { Column } from '../../../ui/data-table/column';
+import { DataTable } from '../../../ui/data-table/data-table';
+import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
+import { Dialog } from '../../../ui/dialog';
+import { EmptyState } from '../../../ui/empty-state';
+import { formatMoment } from '../../../ui/locale';
+import { useTranslation, type Translate } from '../../../ui/translate';
+import { exportedTime } from '../../../widgets/exported';
+import { formatBytes, formatCount } from '../../../widgets/format';
+import { Name } from '../../../widgets/name';
+
+/** Opens the streams of a finding about a loss, each with what it held. */
+export function LossList({ finding }: { readonly finding: string }) {
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  if (!useMay('watch:losses')) return null;
+  return (
+    <div>
+      <Button onClick={() => setOpen(true)}>{t('incidents:losses.open')}</Button>
+      {isOpen && (
+        <Dialog
+          title={t('incidents:losses.title')}
+          closeLabel={t('ui:close')}
+          place="wide"
+          onClose={() => setOpen(false)}
+        >
+          <LossTable finding={finding} />
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+const largestFirst = (a: Loss, b: Loss) => b.messages - a.messages;
+
+function LossTable({ finding }: { readonly finding: string }) {
+  const { t } = useTranslation();
+  const { rows: all, loaded } = useLosses();
+  const rows = useMemo(() => all.filter((loss) => lossFindingId(loss) === finding), [all, finding]);
+  const columns = useMemo(() => lossColumns(t), [t]);
+  if (!loaded) return <TableSkeleton label={t('ui:loading')} lines={3} />;
+  return (
+    <DataTable
+      name="losses"
+      label={t('incidents:losses.title')}
+      rows={rows}
+      columns={columns}
+      rowKey={lossId}
+      order={largestFirst}
+      empty={<EmptyState title={t('incidents:losses.none')} />}
+    />
+  );
+}
+
+function lossColumns(t: Translate): readonly Column<Loss>[] {
+  const figure = { width: '7.5rem', align: 'end', priority: 2 } as const;
+  return [
+    {
+      id: 'name',
+      header: t('incidents:losses.stream'),
+      width: 'minmax(9rem, 1fr)',
+      priority: 1,
+      value: {
+        domain: ({ held }) => held.domain,
+        account: ({ held }) => held.accountName,
+        stream: ({ held }) => held.name,
+      },
+      cell: ({ held }) => <Name text={`${held.accountName} / ${held.name}`} className="type-strong truncate" />,
+    },
+    {
+      ...figure,
+      id: 'lost',
+      header: t('incidents:losses.lost'),
+      value: ({ messages }) => messages,
+      cell: ({ messages }) => formatCount(messages),
+    },
+    {
+      ...figure,
+      id: 'messages',
+      header: t('incidents:losses.held'),
+      value: ({ held }) => held.state.messages,
+      cell: ({ held }) => formatCount(held.state.messages),
+    },
+    {
+      ...figure,
+      id: 'bytes',
+      header: t('incidents:losses.size'),
+      width: '6rem',
+      value: ({ held }) => held.state.bytes,
+      cell: ({ held }) => formatBytes(held.state.bytes),
+    },
+    {
+      ...figure,
+      id: 'lastSequence',
+      header: t('incidents:losses.lastSequence'),
+      width: '9rem',
+      isHidden: true,
+      value: ({ held }) => held.state.lastSeq,
+      cell: ({ held }) => formatCount(held.state.lastSeq),
+    },
+    {
+      ...figure,
+      id: 'lastSeen',
+      header: t('incidents:losses.seen'),
+      width: '10rem',
+      value: ({ held }) => exportedTime(held.lastSeen),
+      cell: ({ held }) => formatMoment(held.lastSeen),
+    },
+  ];
+}
