@@ -4,6 +4,7 @@ import { accessOptions, accessUsage } from './access/options';
 import { readPeopleCommand, type PeopleCommand } from './access/people-command';
 import type { StartFailure } from './failure';
 import { readHeadersCommand, type HeadersCommand } from './headers-command';
+import { readStateCommand, type StateCommand } from './state-command';
 
 const defaultPort = 4280;
 
@@ -14,6 +15,7 @@ export const usage = `Serves the Conclave console for NATS clusters, by default 
   conclave --context prod --context staging     several clusters, with a switch
   conclave --server nats://n1:4222 --creds sys.creds
   conclave open --context prod                  print another one-time address
+  conclave state [adopt ID] --context prod      find the state from before a rebuild; stop the service first
   conclave headers nginx|caddy --config FILE    print the security headers for static hosting
 
 Connection, as a user of the system account:
@@ -99,7 +101,7 @@ const options = {
 export type ServiceFlags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
 
 export interface CommandLine {
-  readonly command: 'serve' | 'open' | PeopleCommand | HeadersCommand;
+  readonly command: 'serve' | 'open' | PeopleCommand | HeadersCommand | StateCommand;
   readonly flags: ServiceFlags;
   readonly port: number;
 }
@@ -139,12 +141,12 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
 }
 
 function readCommand(words: readonly string[], flags: ServiceFlags): Result<CommandLine['command'], StartFailure> {
-  const named = readPeopleCommand(words) ?? readHeadersCommand(words);
+  const named = readPeopleCommand(words) ?? readHeadersCommand(words) ?? readStateCommand(words);
   if (named !== null) return named;
   if (words.length === 1 && words[0] === 'open') return ok('open');
   if (words.length > 0)
     return err({
-      problem: 'The commands are "open", "user", "token" and "headers". Name a context with --context.',
+      problem: 'The commands are "open", "user", "token", "state" and "headers". Name a context with --context.',
       next: seeHelp,
     });
   if ((flags.role ?? flags.name ?? flags.account) === undefined) return ok('serve');

@@ -10,9 +10,10 @@ import { readCommandLine, usage, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { printHeaders } from './headers-command';
 import { keepHeapSmall } from './memory';
-import { openAddress, openCommand } from './open-address';
+import { openAddress, openCommand, stateFolderOf } from './open-address';
 import { readSetup } from './read-setup';
 import { startService, type RunningService } from './start-service';
+import { runStateCommand } from './state-command';
 import { processTerminal as terminal } from './terminal';
 
 /** Injected at build time. A page and a service from different builds must not communicate. */
@@ -37,6 +38,10 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   if (command === 'serve') return serve(line);
   if (command === 'open') return openAddress(flags, process.env);
   if (command.kind === 'headers') return printHeaders(command, flags.config ?? [], terminal.warn);
+  if (command.kind === 'state') {
+    const folder = stateFolderOf(flags, process.env);
+    return folder.ok ? runStateCommand(command, folder.value, terminal.warn) : folder;
+  }
   return runPeopleCommand(command, flags, { readPassword: readNewPassword, note: terminal.warn });
 }
 

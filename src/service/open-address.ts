@@ -55,7 +55,7 @@ export function stateLocation({ state }: ServiceFlags, env: NodeJS.ProcessEnv): 
 }
 
 /** A folder that the service started with these flags has locked. */
-function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, StartFailure> {
+export function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<string, StartFailure> {
   const location = stateLocation(flags, env);
   if ('given' in location) return ok(location.given);
   const { label, context } = splitLabel(flags.context?.[0], env);

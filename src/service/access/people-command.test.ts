@@ -17,7 +17,7 @@ function setUp(content?: string | Uint8Array) {
   if (content !== undefined) writeFileSync(file, content);
   const run = async (words: string, path = file) => {
     const line = readCommandLine([...words.split(' '), '--auth-tokens', path, '--auth-passwords', path]);
-    if (!line.ok || typeof line.value.command === 'string' || line.value.command.kind === 'headers')
+    if (!line.ok || typeof line.value.command === 'string' || !('verb' in line.value.command))
       throw new Error('not a command');
     const deps = { readPassword: () => Promise.resolve(ok('caf\u00e9 au lait, please')), note: () => undefined };
     const result = await runPeopleCommand(line.value.command, line.value.flags, deps);
