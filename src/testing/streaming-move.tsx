@@ -29,8 +29,20 @@ export const choices: MoveChoices = {
 };
 
 export const planned = (channel: string, rest: Partial<ChannelPlan> = {}): ChannelPlan => ({
-  ...{ channel, stream: channel, isSkipped: false, messages: 100, bytes: 1024, firstSeq: 1, lastSeq: 100 },
-  ...{ limits, maxBytes: 0, consumers: [], progress: { kind: 'new' }, obstacle: null, ...rest },
+  channel,
+  stream: channel,
+  isSkipped: false,
+  messages: 100,
+  bytes: 1024,
+  firstSeq: 1,
+  lastSeq: 100,
+  limits,
+  maxBytes: 0,
+  consumers: [],
+  progress: { kind: 'new' },
+  lastMovedAt: null,
+  obstacle: null,
+  ...rest,
 });
 
 export const progress = (channel: string, rest: Partial<ChannelProgress> = {}): ChannelProgress => ({

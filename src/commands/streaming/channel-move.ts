@@ -2,7 +2,7 @@ import { copyingStream } from '../../domain/streaming/move/configs';
 import { isPassing } from '../../domain/streaming/move/hindrances';
 import { readStreamMark } from '../../domain/streaming/move/marks';
 import type { ChannelPlan, ChannelProgress, MoveTrouble } from '../../domain/streaming/move/move';
-import type { ChannelCopy } from '../../domain/streaming/move/plan';
+import { gapsIn, type ChannelCopy, type TargetStream } from '../../domain/streaming/move/plan';
 import type { ChannelReport } from '../../domain/streaming/system/channel';
 import { err, ok } from '../../lib/result';
 import { ChannelSource } from './channel-source';
@@ -20,6 +20,10 @@ const maxMismatches = 3;
 /** "Account requires a stream config to have max bytes set." */
 const maxBytesRequired = 10113;
 
+const channelReplaced: MoveTrouble = { kind: 'obstacle', obstacle: { kind: 'channelReplaced' } };
+
+type ChannelExtent = Pick<ChannelReport, 'firstSeq' | 'lastSeq'>;
+
 /** Keeps one channel's stream up to date, a turn at a time. It can begin at any state that a closed page has left. */
 export class ChannelMove {
   readonly ends: CopyEnds;
@@ -27,7 +31,10 @@ export class ChannelMove {
   trouble: MoveTrouble | null = null;
   readonly #counts: CopyCounts;
   #proof: RangeProof | null = null;
-  #seen: Pick<ChannelReport, 'firstSeq' | 'lastSeq'>;
+  /** The stream as it was when the proof was last extended. */
+  #provenStream: TargetStream | null = null;
+  #isDoubted = false;
+  #seen: ChannelExtent;
   #trimmedTo: number;
   #hasCaughtUp = false;
   #mismatches = 0;
@@ -81,8 +88,27 @@ export class ChannelMove {
     };
   }
 
-  see(report: Pick<ChannelReport, 'firstSeq' | 'lastSeq'>): void {
+  see(report: ChannelExtent): void {
     this.#seen = report;
+  }
+
+  /** Has the next turn check the proof against both sides, even if there is nothing new. */
+  doubt(): void {
+    this.#isDoubted = true;
+  }
+
+  /** Whether the proof covers the channel and the stream as they are now. Changes neither. */
+  async isProven(): Attempt<boolean> {
+    const both = await this.#readBoth();
+    if (!both.ok) return both;
+    const { stream, channel } = both.value;
+    const proof = this.#proof;
+    if (stream === null || proof === null || !this.#isIntact(stream, channel)) return ok(false);
+    if (stream.lastSeq !== proof.lastSeq || channel.lastSeq !== proof.lastSeq) return ok(false);
+    if (channel.messages === 0) return ok(true);
+    if (proof.ofChannel.last === null) return ok(false);
+    const found = await this.ends.source.find(proof.ofChannel.last);
+    return found.ok ? ok(found.value === 'kept') : found;
   }
 
   /** `isFinal`: everything that was seen has to be proven. */
@@ -111,7 +137,7 @@ export class ChannelMove {
 
   #isProofDue(isFinal: boolean): boolean {
     const unproven = this.#counts.through - (this.#proof?.lastSeq ?? -1);
-    return unproven > 0 && (isFinal || !this.#hasCaughtUp || unproven >= upkeepEvery);
+    return this.#isDoubted || (unproven > 0 && (isFinal || !this.#hasCaughtUp || unproven >= upkeepEvery));
   }
 
   #isTrimDue(isFinal: boolean): boolean {
@@ -136,7 +162,7 @@ export class ChannelMove {
       this.#mayHavePlaceholders = !copied.ok;
       if (!copied.ok || this.#counts.through < goal) return copied;
     }
-    return this.#isProofDue(isFinal) ? this.#prove() : ok(null);
+    return this.#isProofDue(isFinal) ? this.#prove(isFinal) : ok(null);
   }
 
   /** Creates the stream or finds where it ends, and removes what does not belong in it. */
@@ -150,7 +176,8 @@ export class ChannelMove {
       this.step = 'switched';
       return ok(null);
     }
-    if (stream.lastSeq > channel.lastSeq) return err({ kind: 'obstacle', obstacle: { kind: 'streamAhead' } });
+    const isSame = stream.lastSeq > channel.lastSeq ? err(channelReplaced) : await this.#checkOrigin();
+    if (!isSame.ok) return isSame;
     if ((this.#proof?.lastSeq ?? 0) > stream.lastSeq) this.#proof = null;
     const cleaned = this.#mayHavePlaceholders ? await purgePlaceholders(this.ends.stream) : ok(null);
     if (!cleaned.ok) return cleaned;
@@ -160,6 +187,15 @@ export class ChannelMove {
     const trimmed = await trim(this.ends.stream, this.#counts, channel.firstSeq);
     if (trimmed.ok) this.#trimmedTo = channel.firstSeq;
     return trimmed;
+  }
+
+  /** Before anything is written: the stream may be all that is left of a channel that has started over. */
+  async #checkOrigin(): Attempt {
+    const last = await this.ends.stream.lastCopied(this.channel);
+    if (!last.ok) return last;
+    const found = last.value && (await this.ends.source.find(last.value));
+    if (found?.ok === false) return found;
+    return found?.value === 'replaced' ? err(channelReplaced) : ok(null);
   }
 
   async #create(firstSeq: number, needsMaxBytes = false): Attempt<ChannelCopy | null> {
@@ -177,14 +213,41 @@ export class ChannelMove {
     return isLimitMissing && this.plan.maxBytes > 0 ? this.#create(firstSeq, true) : created;
   }
 
-  async #prove(): Attempt {
+  /** The stream first, so that it cannot have been trimmed to a later state of the channel. */
+  async #readBoth(): Attempt<{ readonly stream: TargetStream | null; readonly channel: ChannelReport }> {
+    const stream = await this.ends.stream.info();
+    if (!stream.ok) return stream;
+    const channel = await this.ends.source.look();
+    return channel.ok ? ok({ stream: stream.value, channel: channel.value }) : channel;
+  }
+
+  /** Stored messages cannot change. So what was read back is still there if it is the same stream, and has lost none. */
+  #isIntact(stream: TargetStream, channel: ChannelReport): boolean {
+    const before = this.#provenStream;
+    const hasFirst = channel.messages === 0 || stream.firstSeq <= channel.firstSeq;
+    return before?.created === stream.created && gapsIn(before) === gapsIn(stream) && hasFirst;
+  }
+
+  async #prove(isFinal: boolean): Attempt {
+    const both = await this.#readBoth();
+    if (!both.ok) return both;
+    const { stream, channel } = both.value;
+    if (stream === null) return err(targetSilent);
+    // A channel's count and sequences are read one after the other, so they agree only without publishers.
+    const hasOtherGaps = isFinal && this.#isDoubted && gapsIn(channel) !== gapsIn(stream);
+    if (hasOtherGaps || !this.#isIntact(stream, channel)) {
+      this.#proof = null;
+      this.#hasCaughtUp = false;
+    }
+    this.#provenStream = stream;
     const { through } = this.#counts;
-    const proof = this.#proof ?? emptyProof(Math.max(1, Math.min(this.#seen.firstSeq, through + 1)));
+    const proof = this.#proof ?? emptyProof(1);
     if (!this.#hasCaughtUp) this.step = 'proving';
     const from = Math.max(proof.lastSeq, this.#seen.firstSeq - 1);
     const extended = await extendProof(this.ends, proof, Math.min(through, from + maxTurn));
     if (!extended.ok) return extended;
     this.#proof = extended.value;
+    this.#isDoubted = false;
     this.#hasCaughtUp ||= extended.value.lastSeq === through;
     if (this.#hasCaughtUp) this.step = 'caughtUp';
     return ok(null);

@@ -1,9 +1,9 @@
-import type { ChannelMessage } from '../../domain/streaming/move/digest';
+import type { ChannelMessage, MessageStamp } from '../../domain/streaming/move/digest';
 import { ownClientPrefix } from '../../domain/streaming/move/plan';
 import type { ChannelReport } from '../../domain/streaming/system/channel';
 import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';
-import { sourceSilent, twoActive, type Attempt, type MoveContext } from './context';
+import { sourceSilent, twoActive, type Attempt, type SourceContext } from './context';
 import { patience, withSubscription, type ChannelReader } from './streaming-client';
 
 /** Messages and bytes on their way at once. This is all that a move holds in memory for a channel. */
@@ -21,7 +21,7 @@ export class ChannelSource {
   #failures = 0;
 
   constructor(
-    private readonly context: MoveContext,
+    private readonly context: SourceContext,
     readonly name: string,
   ) {}
 
@@ -54,13 +54,30 @@ export class ChannelSource {
     return result;
   }
 
-  /** The first sequence from `from` on that has a message. With one message in flight, none can be lost on the way. */
-  firstFrom(from: number): Attempt<number> {
-    const first = async (reader: ChannelReader): Attempt<number> => {
+  /** The first message from `from` on. With one message in flight, none can be lost on the way. */
+  firstFrom(from: number): Attempt<MessageStamp> {
+    const first = async (reader: ChannelReader): Attempt<MessageStamp> => {
       const batch = await nextBatch(reader);
-      return batch.ok ? ok(batch.value[0]?.sequence ?? from) : batch;
+      if (!batch.ok) return batch;
+      const [message] = batch.value;
+      return message === undefined ? err(sourceSilent) : ok(message);
     };
     return this.read(from, first, 1);
+  }
+
+  /**
+   * What has become of a message that was once read from this channel. A channel has no identity, but only appends: if
+   * it has `kept` one message, those before it are the same too. `replaced`: it has started over, or was set back.
+   */
+  async find({ sequence, timestamp }: MessageStamp): Attempt<'kept' | 'removed' | 'replaced'> {
+    const channel = await this.look();
+    if (!channel.ok) return channel;
+    if (channel.value.lastSeq < sequence) return ok('replaced');
+    if (channel.value.firstSeq > sequence) return ok('removed');
+    const found = await this.firstFrom(sequence);
+    if (!found.ok) return found;
+    if (found.value.sequence > sequence) return ok('removed');
+    return ok(found.value.timestamp === timestamp ? 'kept' : 'replaced');
   }
 }
 

@@ -4,15 +4,19 @@ import type { MoveChoices, MoveTrouble } from '../../domain/streaming/move/move'
 import type { Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 
-/** What every part of one move works with. */
-export interface MoveContext {
+/** What it takes to be a client of NATS Streaming. */
+export interface SourceContext {
   readonly deps: PipelineDeps;
   readonly source: StreamingSource;
   readonly clusterId: string;
+  readonly signal: AbortSignal;
+}
+
+/** What every part of one move works with. */
+export interface MoveContext extends SourceContext {
   readonly choices: MoveChoices;
   /** Plans, runs, verifies and audits an action. */
   readonly act: (command: Command) => Promise<Outcome>;
-  readonly signal: AbortSignal;
 }
 
 export type Attempt<Value = null> = Promise<Result<Value, MoveTrouble>>;

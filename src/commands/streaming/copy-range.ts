@@ -93,7 +93,7 @@ async function bridgeGap({ context, source, stream }: CopyEnds, counts: CopyCoun
   if (!next.ok) return next;
   const channel = await source.look();
   if (!channel.ok) return channel;
-  const end = Math.min(next.value - 1, to);
+  const end = Math.min(next.value.sequence - 1, to);
   if (end <= counts.through || channel.value.firstSeq > counts.through + 1) return ok(null);
   const stored = (sequence: number) => {
     counts.gaps += sequence - counts.through;

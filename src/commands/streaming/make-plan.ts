@@ -32,7 +32,9 @@ export async function makePlan(deps: PipelineDeps, source: StreamingSource, choi
     copies.some(({ mark }) => mark.proof !== null) &&
     channels.every(({ isSkipped, progress }) => isSkipped || progress.kind === 'switched');
   const skipped = channels.flatMap(({ channel, progress }) => (progress.kind === 'switched' ? [] : [channel]));
-  const report = isDone ? await readReport(deps, choices, { clusterId, skipped }, copies) : ok(null);
+  const listed = new Set(channels.map(({ channel }) => channel));
+  const gone = copies.flatMap(({ mark }) => (mark.proof !== null || listed.has(mark.channel) ? [] : [mark.channel]));
+  const report = isDone ? await readReport(deps, choices, { clusterId, skipped, gone }, copies) : ok(null);
   if (!report.ok) return report;
   const caveats = caveatsOf(channels, list.channels);
   return ok({ choices, clusterId, madeAt: deps.clock.now(), channels, caveats, report: report.value });
@@ -49,7 +51,7 @@ function targetRefusal(deps: PipelineDeps, { account, domain, prefix }: MoveChoi
 async function readReport(
   deps: PipelineDeps,
   choices: MoveChoices,
-  whole: Pick<MoveReport, 'clusterId' | 'skipped'>,
+  whole: Pick<MoveReport, 'clusterId' | 'skipped' | 'gone'>,
   copies: readonly ChannelCopy[],
 ): Planning<MoveReport> {
   const channels: MovedChannel[] = [];

@@ -1,9 +1,11 @@
+import type { StreamingSource } from '../../collect/streaming-source';
 import { accountOf } from '../../domain/actions/commands/account-of';
 import type { Command, CommandPort, Outcome } from '../../domain/actions/commands/command';
 import { unswitched } from '../../domain/streaming/move/hindrances';
 import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
-import { err, type Result } from '../../lib/result';
+import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import { LateMessages } from './late-messages';
 import { makePlan } from './make-plan';
 import { RunningMove } from './running-move';
 
@@ -12,7 +14,8 @@ export class Mover {
   #latest: RunningMove | null = null;
   /** Who asked last, so that the audit log names whoever switches. */
   #person: string | undefined;
-  #isStopped = false;
+  readonly #stopped = new AbortController();
+  readonly #late = new WeakMap<StreamingSource, LateMessages>();
 
   constructor(
     private readonly deps: PipelineDeps,
@@ -24,8 +27,15 @@ export class Mover {
   }
 
   async plan(choices: MoveChoices): Promise<Result<MovePlan, MoveRefusal>> {
-    const source = await this.deps.streaming(choices.system);
-    return source === null ? err({ kind: 'notServed' }) : makePlan(this.deps, source, choices);
+    const { deps } = this;
+    const source = await deps.streaming(choices.system);
+    if (source === null) return err({ kind: 'notServed' });
+    const plan = await makePlan(deps, source, choices);
+    if (!plan.ok) return plan;
+    const context = { deps, source, clusterId: plan.value.clusterId, signal: this.#stopped.signal };
+    const late = this.#late.get(source) ?? new LateMessages();
+    this.#late.set(source, late);
+    return ok(await late.countIn(context, plan.value));
   }
 
   /** `null`: success. */
@@ -44,7 +54,7 @@ export class Mover {
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopped.abort();
     this.#latest?.pause();
   }
 
@@ -71,7 +81,7 @@ export class Mover {
     const [source, plan] = await Promise.all([deps.streaming(choices.system), this.plan(choices)]);
     if (this.#running() !== null) return { kind: 'alreadyRunning' };
     if (!plan.ok) return plan.error;
-    if (source === null || this.#isStopped) return { kind: 'notServed' };
+    if (source === null || this.#stopped.signal.aborted) return { kind: 'notServed' };
     const channels = unswitched(plan.value);
     if (channels.length === 0) return { kind: 'nothingToMove' };
     if (channels.some(({ obstacle }) => obstacle !== null)) return { kind: 'obstacles' };

@@ -4,7 +4,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { movedConsumer } from '../../domain/streaming/move/configs';
 import { consumerStart, rangesText, type DurablePosition } from '../../domain/streaming/move/durables';
 import type { ConsumerPlan, MovedDurable } from '../../domain/streaming/move/move';
-import type { TargetStream } from '../../domain/streaming/move/plan';
+import { gapsIn, type TargetStream } from '../../domain/streaming/move/plan';
 import { err, ok } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import { openPipe } from '../../transport/pipe';
@@ -48,7 +48,7 @@ export async function placeConsumer(
   if (!info.ok) return info;
   const { handedBack, next } = replayed.value;
   const undelivered = Math.max(0, copy.lastSeq + 1 - next);
-  const gaps = copy.messages === 0 ? 0 : copy.lastSeq + 1 - copy.firstSeq - copy.messages;
+  const gaps = gapsIn(copy);
   const { pending = -1, ackPending } = info.value?.facts ?? {};
   if (ackPending !== handedBack || pending > undelivered || pending < undelivered - gaps) return err(targetSilent);
   const key = consumerKey(stream.key, consumerName(consumer));

@@ -1,7 +1,7 @@
 import { parseAckSubject } from '../../domain/account/queries/consume';
 import { second } from '../../domain/config/schema/duration';
 import { MessageDigest } from '../../domain/streaming/move/digest';
-import { timestampHeader } from '../../domain/streaming/move/names';
+import { timestampIn } from '../../domain/streaming/move/names';
 import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
@@ -21,12 +21,26 @@ export function emptyProof(firstSeq: number): RangeProof {
   return { firstSeq, lastSeq: firstSeq - 1, ofChannel: new MessageDigest(), ofStream: new MessageDigest() };
 }
 
-/** Extends a proof to `to`. It starts anew wherever the channel's limits have removed what it had not reached. */
+/**
+ * Extends a proof to `to`. What was compared earlier counts only if the channel still has the last message of it
+ * afterwards. Otherwise the result is an empty proof, from which the comparison starts again.
+ */
 export async function extendProof(ends: CopyEnds, proof: RangeProof, to: number): Attempt<RangeProof> {
   const channel = await ends.source.look();
   if (!channel.ok) return channel;
   const { firstSeq } = channel.value;
-  const begun = firstSeq > proof.lastSeq + 1 ? emptyProof(Math.min(firstSeq, to + 1)) : proof;
+  const { last } = proof.ofChannel;
+  const empty = emptyProof(Math.max(1, Math.min(firstSeq, to + 1)));
+  if (last === null || last.sequence < firstSeq) return compare(ends, empty, to);
+  const extended = await compare(ends, proof, to);
+  if (!extended.ok || extended.value.firstSeq > last.sequence) return extended;
+  const found = await ends.source.find(last);
+  if (!found.ok) return found;
+  return found.value === 'kept' ? extended : ok(empty);
+}
+
+/** Starts anew wherever the channel's limits have removed what it had not reached. */
+async function compare(ends: CopyEnds, begun: RangeProof, to: number): Attempt<RangeProof> {
   if (begun.lastSeq >= to) return ok(begun);
   const read = await digestChannel(ends, begun, to);
   if (!read.ok) return read;
@@ -91,13 +105,13 @@ async function pullInto(
   for (let [next, deliveries, pending] = [range.from, 0, range.pending]; next <= to && pending > 0;) {
     const batch = await stream.pull(consumer, Math.min(source.window, to - next + 1, pending));
     if (!batch.ok) return batch;
-    for (const { reply, headers, body } of batch.value) {
+    for (const { subject, reply, headers, body } of batch.value) {
       const facts = parseAckSubject(reply);
       deliveries += 1;
       if (facts?.delivery !== deliveries) return err(targetSilent);
       const sequence = Number(facts.sequence);
-      const stamp = headers?.find(([name]) => name === timestampHeader)?.[1] ?? '';
-      if (sequence <= to) digest.add({ sequence, body, timestamp: /^\d{1,20}$/.test(stamp) ? BigInt(stamp) : 0n });
+      if (sequence <= to && subject === source.name)
+        digest.add({ sequence, body, timestamp: timestampIn(headers ?? []) });
       [next, pending] = [sequence + 1, Number(facts.pending)];
     }
   }

@@ -15,7 +15,7 @@ import {
   subscriptionResponse,
   type SubscriptionOptions,
 } from '../../wire/ops/streaming-client';
-import { sourceSilent, type Attempt, type MoveContext } from './context';
+import { sourceSilent, type Attempt, type SourceContext } from './context';
 import { Mailbox } from './mailbox';
 
 /** Long enough for a server that syncs a busy disk, short enough to notice a failover (ms). */
@@ -32,7 +32,7 @@ export interface ChannelReader {
  * this client when the same id connects again.
  */
 export async function withSubscription<Value>(
-  context: MoveContext,
+  context: SourceContext,
   clientId: string,
   options: SubscriptionOptions,
   read: (reader: ChannelReader) => Attempt<Value>,
@@ -83,7 +83,7 @@ function publish(pipe: Pipe, to: string, body: Uint8Array): void {
   if (subject !== null) pipe.publish({ subject, body, headers: [] });
 }
 
-function asker({ deps }: MoveContext, transport: Transport) {
+function asker({ deps }: SourceContext, transport: Transport) {
   return async <Response extends { readonly error: string }>(
     to: string,
     body: Uint8Array,

@@ -11,10 +11,14 @@ import { readPosition } from './durable-position';
 import { consumerMarks } from './make-plan';
 import { placeConsumer } from './place-consumer';
 
-/** Gives each durable of a channel its consumer. What an earlier attempt has placed stays if it is still right. */
+/**
+ * Gives each durable of a channel its consumer. `placed`: the names of those that this switch has made, which stay if
+ * it has to try again. Those of an earlier switch may have been used since.
+ */
 export async function moveDurables(
   move: ChannelMove,
   plan: ChannelPlan,
+  placed: Set<string>,
 ): Attempt<readonly MovedDurable[] | SwitchHindrance> {
   const { ends } = move;
   const { context, source, stream } = ends;
@@ -33,7 +37,7 @@ export async function moveDurables(
   if (!noted.ok) return noted;
   const moved: MovedDurable[] = [];
   for (const [name, mark] of marks.value) {
-    if (mark !== 'unfinished' && consumers.some((one) => isAtPosition(one, mark))) moved.push(mark);
+    if (placed.has(name) && mark !== 'unfinished' && consumers.some((one) => isAtPosition(one, mark))) moved.push(mark);
     else {
       const deleted = await stream.act(name, {
         kind: 'consumerDelete',
@@ -47,9 +51,10 @@ export async function moveDurables(
     if (!position.ok) return position;
     if (position.value === 'online')
       return ok({ kind: 'durableOnline', channel: plan.channel, consumer: durable.consumer });
-    const placed = await placeConsumer(ends, copy.value.stream, durable, position.value);
-    if (!placed.ok) return placed;
-    moved.push(placed.value);
+    const made = await placeConsumer(ends, copy.value.stream, durable, position.value);
+    if (!made.ok) return made;
+    placed.add(durable.consumer);
+    moved.push(made.value);
   }
   return ok(moved);
 }
@@ -60,15 +65,15 @@ export async function openStream(move: ChannelMove, plan: ChannelPlan): Attempt 
   const [copy, { proof }] = [await move.copy(), move];
   if (!copy.ok) return copy;
   if (copy.value?.mark.proof) return ok(null);
-  // The proof may be hours old. Whatever was deleted from the stream since shows in its count.
-  const channel = await move.ends.source.look();
-  if (!channel.ok) return channel;
-  if (copy.value === null || proof === null) return err({ kind: 'differs' });
-  const { lastSeq, messages } = copy.value.stream;
-  if (lastSeq !== proof.lastSeq || messages < channel.value.messages) return err({ kind: 'differs' });
+  if (proof === null || copy.value?.stream.lastSeq !== proof.lastSeq) return err({ kind: 'differs' });
   const proven = {
-    ...{ switchedAt: new Date(context.deps.clock.now()).toISOString(), firstSeq: proof.firstSeq, lastSeq },
-    ...{ messages: proof.ofChannel.messages, channelDigest: proof.ofChannel.hex, streamDigest: proof.ofStream.hex },
+    switchedAt: new Date(context.deps.clock.now()).toISOString(),
+    firstSeq: proof.firstSeq,
+    lastSeq: proof.lastSeq,
+    messages: proof.ofChannel.messages,
+    channelDigest: proof.ofChannel.hex,
+    streamDigest: proof.ofStream.hex,
+    lastTimestamp: proof.ofChannel.last?.timestamp.toString(),
   };
   const update = (config: ConfigText) => stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
   const opened = await update(switchedStream(plan, copy.value, proven));

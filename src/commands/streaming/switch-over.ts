@@ -52,11 +52,14 @@ export async function switchOver(
   if (!complete.ok) return complete;
 
   const moved = new Map<string, readonly MovedDurable[]>();
+  const made = new Map<string, Set<string>>();
   const unchanged = await standsStill(null);
   if (!unchanged.ok) return unchanged;
   const placed = await forAll(unchanged.value, async (move, plan) => {
     move.step = 'movingDurables';
-    const durables = await moveDurables(move, plan);
+    const names = made.get(plan.channel) ?? new Set<string>();
+    made.set(plan.channel, names);
+    const durables = await moveDurables(move, plan, names);
     move.step = 'caughtUp';
     if (!durables.ok) return durables;
     if ('kind' in durables.value) return ok(durables.value);
@@ -67,6 +70,8 @@ export async function switchOver(
 
   const last = await standsStill(moved);
   if (!last.ok) return last;
+  const confirmed = await forAll(last.value, confirm);
+  if (!confirmed.ok) return confirmed;
   const opened = await forAll(last.value, async (move, plan) => {
     const done = await openStream(move, plan);
     if (done.ok) move.step = 'switched';
@@ -77,12 +82,22 @@ export async function switchOver(
 
 async function catchUp(move: ChannelMove, plan: ChannelPlan): Attempt<SwitchHindrance | null> {
   move.see(plan);
+  move.doubt();
   while (move.isDue(true) && !move.ends.context.signal.aborted) {
     await move.turn(true);
     if (move.trouble !== null) break;
     if (move.progress.lastSeq > plan.lastSeq) return ok({ kind: 'stillPublishing', channel: plan.channel });
   }
   return move.trouble === null ? ok(null) : err(move.trouble);
+}
+
+/** Moving the durables may have taken minutes. */
+async function confirm(move: ChannelMove): Attempt<SwitchHindrance | null> {
+  const isProven = await move.isProven();
+  if (!isProven.ok) return isProven;
+  if (isProven.value) return ok(null);
+  move.doubt();
+  return ok({ kind: 'changed', channel: move.channel });
 }
 
 async function currentPlan(context: MoveContext): Outcome<MovePlan> {

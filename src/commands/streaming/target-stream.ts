@@ -3,7 +3,9 @@ import type { Command } from '../../domain/actions/commands/command';
 import { isTransientRefusal } from '../../domain/actions/commands/refusal';
 import { streamKey, streamName, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import type { MessageStamp } from '../../domain/streaming/move/digest';
 import type { MoveTrouble } from '../../domain/streaming/move/move';
+import { timestampIn } from '../../domain/streaming/move/names';
 import type { TargetStream } from '../../domain/streaming/move/plan';
 import { err, ok, type Result } from '../../lib/result';
 import { pull, subjectOf, type PulledMessage } from '../../transport/account-client';
@@ -11,12 +13,19 @@ import type { Transport } from '../../transport/transport';
 import type { Family } from '../../wire/decoded';
 import { targetStreamReply } from '../../wire/ops/account';
 import { streamReply } from '../../wire/ops/change';
+import { storedMessageReply } from '../../wire/ops/stored-message';
 import { failureOf, refusalOf, requestApi } from '../account/api-request';
 import { ownConnection } from '../account/own-connection';
 import { targetSilent, type Attempt, type MoveContext } from './context';
 
 /** https://github.com/nats-io/nats-server/blob/v2.14.5/server/errors.json */
-const errorCodes = { unavailable: 10008, consumerNotFound: 10014, streamNotFound: 10059, wrongLastSequence: 10071 };
+const errorCodes = {
+  unavailable: 10008,
+  consumerNotFound: 10014,
+  messageNotFound: 10037,
+  streamNotFound: 10059,
+  wrongLastSequence: 10071,
+};
 const { unavailable, wrongLastSequence } = errorCodes;
 /** Also: stream offline, consumer offline, a last sequence that is still in flight, too many requests. */
 const passingCodes = new Set([unavailable, wrongLastSequence, 10118, 10119, 10164, 10167]);
@@ -53,6 +62,17 @@ export class StreamApi {
   /** `null`: there is no such stream. */
   info(): Attempt<TargetStream | null> {
     return this.#find(['STREAM', 'INFO', this.name], targetStreamReply, errorCodes.streamNotFound);
+  }
+
+  /** The last message that was copied from this channel. `null`: the stream has none. */
+  async lastCopied(channel: string): Attempt<MessageStamp | null> {
+    const tokens = ['STREAM', 'MSG', 'GET', this.name];
+    const body = JSON.stringify({ last_by_subj: channel });
+    const found = await this.#find(tokens, storedMessageReply, errorCodes.messageNotFound, body);
+    if (!found.ok) return found;
+    if (found.value === null) return ok(null);
+    const { seq, headers } = found.value;
+    return ok({ sequence: Number(seq), timestamp: timestampIn(headers.kind === 'read' ? headers.fields : []) });
   }
 
   /** `null`: there is no such consumer. */
@@ -99,8 +119,13 @@ export class StreamApi {
     return pulled.value.messages.length === 0 ? err(targetSilent) : ok(pulled.value.messages);
   }
 
-  async #find<Info>(tokens: readonly string[], family: Family<Info>, notFound: number): Attempt<Info | null> {
-    const info = await requestApi(this.context.deps, this.context.choices, tokens, '', family);
+  async #find<Info>(
+    tokens: readonly string[],
+    family: Family<Info>,
+    notFound: number,
+    body = '',
+  ): Attempt<Info | null> {
+    const info = await requestApi(this.context.deps, this.context.choices, tokens, body, family);
     if (info.ok) return info;
     return info.error.kind === 'refused' && info.error.code === notFound ? ok(null) : err(targetTrouble(info.error));
   }

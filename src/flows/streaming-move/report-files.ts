@@ -41,14 +41,22 @@ export function reportJson({ report, system, late, exportedAt }: SavedReport): s
       pending_sequences: durable.pendingRanges,
     })),
   }));
-  const { clusterId, account, skipped } = report;
-  const file = { system, cluster_id: clusterId, account, exported_at: exportedAt, channels, skipped };
+  const { clusterId, account, skipped, gone = [] } = report;
+  const file = {
+    system,
+    cluster_id: clusterId,
+    account,
+    exported_at: exportedAt,
+    channels,
+    skipped,
+    ...(gone.length > 0 && { gone }),
+  };
   return `${printable(JSON.stringify(file, null, 2))}\n`;
 }
 
 /** Has lists and no tables: in a table, renderers disagree on whether a `|` can end a code span. */
 export function reportMarkdown(t: Translate, { report, system, late, exportedAt }: SavedReport): string {
-  const { channels, skipped } = report;
+  const { channels, skipped, gone = [] } = report;
   const head = [
     withLabel(t('streaming-move:file.system'), code(system)),
     withLabel(t('streaming-move:file.clusterId'), code(report.clusterId)),
@@ -64,6 +72,7 @@ export function reportMarkdown(t: Translate, { report, system, late, exportedAt 
   const blocks = [
     heading(1, t('streaming-move:file.title')),
     bullets(head),
+    ...(gone.length === 0 ? [] : [t('streaming-move:report.gone', { channels: formatList(gone.map(code), 'comma') })]),
     t('streaming-move:report.digests'),
     ...channels.flatMap((one) => [heading(2, code(one.channel)), bullets(channelLines(t, one, late.get(one.channel)))]),
   ];

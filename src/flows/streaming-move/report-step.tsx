@@ -29,11 +29,14 @@ const nextSteps = ['subscribers', 'publishers', 'keep', 'off'] as const;
 export function ReportStep({ report, plan, system, onReplan }: ReportStepProps) {
   const { t } = useTranslation();
   const account = literal(useAccountNames()(report.account));
-  const { channels } = report;
+  const { channels, gone = [] } = report;
   const late = new Map(
-    plan?.channels.flatMap(({ channel, progress }) => (progress.kind === 'switched' ? [[channel, progress.late]] : [])),
+    plan?.channels.flatMap(({ channel, progress }) =>
+      progress.kind === 'switched' && progress.late !== null ? [[channel, progress.late]] : [],
+    ),
   );
   const lateIn = [...late].filter(([, count]) => count > 0);
+  const isCounted = plan?.channels.every(({ progress }) => progress.kind !== 'switched' || progress.late !== null);
   const added = plan?.channels.filter(({ isSkipped, progress }) => !isSkipped && progress.kind !== 'switched') ?? [];
   const differing = channels.filter((one) => !isProven(one));
   const unlimited = channels.filter(({ isByteLimitDropped }) => isByteLimitDropped === true);
@@ -95,12 +98,16 @@ export function ReportStep({ report, plan, system, onReplan }: ReportStepProps) 
                 label: t('streaming-move:durables'),
                 value: formatCount(sumOf(channels, ({ consumers }) => consumers.length)),
               },
-              { label: t('streaming-move:file.late'), value: formatCount(plan && sumOf(lateIn, ([, count]) => count)) },
+              {
+                label: t('streaming-move:file.late'),
+                value: formatCount(isCounted === true ? sumOf(lateIn, ([, count]) => count) : null),
+              },
             ]}
           />
           {report.skipped.length > 0 && (
             <p className="text-warn-ink">{t('streaming-move:report.skippedBody', list(report.skipped))}</p>
           )}
+          {gone.length > 0 && <p className="text-warn-ink">{t('streaming-move:report.gone', list(gone))}</p>}
           <div className="flex flex-wrap gap-2">
             <Button look="primary" onClick={() => save('md')}>
               {t('streaming-move:report.saveMarkdown')}

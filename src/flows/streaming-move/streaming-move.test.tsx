@@ -204,12 +204,15 @@ describe('the switch', () => {
 
 describe('the report', () => {
   const report = { clusterId: 'stan', account: choices.account, channels: [moved('orders')], skipped: [] };
-  const switched = (late: number) => planned('orders', { progress: { kind: 'switched', through: 100, late } });
+  const switched = (late: number | null) => planned('orders', { progress: { kind: 'switched', through: 100, late } });
 
   it('is shown without a run, and warns of messages that came after the switch', async () => {
     const { fake, poll } = await openMove({ report, channels: [switched(0)] });
     expect(await textOf('move-report')).toContain('1 channel has moved to account APP');
     expect(screen.queryByTestId('move-late')).toBeNull();
+    fake.channels = [switched(null)];
+    await poll();
+    await waitFor(async () => expect(await textOf('move-report')).toContain('Published after the switch—'));
     fake.channels = [switched(3)];
     await poll();
     expect(await textOf('move-late')).toMatch(/^3 messages were published.*still uses orders/);
@@ -229,6 +232,11 @@ describe('the report', () => {
       report: { ...report, channels: [moved('orders', { isByteLimitDropped: true }), moved('audit')] },
     });
     expect(await textOf('move-report')).toMatch(/1 stream has no byte limit.*no room for that of orders\./);
+  });
+
+  it('names the channels that were gone before their switch', async () => {
+    await openMove({ report: { ...report, gone: ['audit'] } });
+    expect(await textOf('move-report')).toContain('Gone from NATS Streaming, and not switched: audit.');
   });
 
   it('does not call differing digests a success', async () => {

@@ -83,7 +83,7 @@ function targetStream(info: unknown): TargetStream {
   const state = optional(fields(info), 'state', fields, {});
   const of = (name: string) => approximate(optional(state, name, counter, 0));
   const totals = { firstSeq: of('first_seq'), lastSeq: of('last_seq'), messages: of('messages'), bytes: of('bytes') };
-  return { ...existingStream(info), ...totals };
+  return { ...existingStream(info), ...totals, created: optional(fields(info), 'created', text, '') };
 }
 
 /** `CONSUMER.LIST`, 256 per page. */

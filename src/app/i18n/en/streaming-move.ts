@@ -70,8 +70,8 @@ export default {
       'Overlapping partitions each store this channel, with sequences of their own. Remove the overlap that the Partitions tab shows, or leave the channel out.',
     badSubject:
       'The channel’s name cannot be the subject of a stream. Leave the channel out, and give its applications another subject.',
-    streamAhead:
-      'The stream has later sequences than the channel, so the channel was created again or its store was replaced. Delete the stream to start over, or leave the channel out.',
+    channelReplaced:
+      'The stream has messages that are not from the channel as it is now: the channel was created again, its store was replaced, or something else published to the stream. Back up the stream if you need them. Then pause the copy, delete the stream and continue, or leave the channel out.',
   },
   caveat: {
     applications:
@@ -239,6 +239,8 @@ export default {
   },
   hindrance: {
     rejected: 'A stream or consumer could not be changed. Remove the cause, then switch again.',
+    changed:
+      'The channel or its stream changed during the switch. Wait until the copy has checked both again, then switch again.',
     stillPublishing: 'Messages arrived during the switch. Stop the publishers, then switch again.',
     durableOnline:
       'The durable’s client was online, so its position could still change. Stop the client without unsubscribing, then switch again. A client that has crashed counts as online until NATS Streaming times it out.',
@@ -251,7 +253,7 @@ export default {
     late_one: '{{count}} message was published to NATS Streaming after the switch',
     late_other: '{{count}} messages were published to NATS Streaming after the switch',
     lateBody:
-      'A publisher still uses {{channels}}, and what it sends does not reach JetStream. Stop it. Then read what follows the last sequence in this report from the channel, and publish it to JetStream.',
+      'A publisher still uses {{channels}}, and what it sends does not reach JetStream. Stop it. Then read what follows the last sequence in this report from the channel, or all of a channel that has started over, and publish it to JetStream.',
     added_one: '{{count}} channel has not been moved',
     added_other: '{{count}} channels have not been moved',
     addedBody: 'Still only in NATS Streaming: {{channels}}. Go back to the plan to move them or leave them out.',
@@ -260,6 +262,7 @@ export default {
     unlimitedBody:
       'JetStream reserves the storage for a byte limit, and had no room for that of {{channels}}. Edit each stream and set a limit that fits.',
     skipped: 'Left out',
+    gone: 'Gone from NATS Streaming, and not switched: {{channels}}. What was copied is kept, in streams that applications cannot publish to.',
     skippedBody: 'Left out, and still only in NATS Streaming: {{channels}}.',
     digests:
       'Each channel and its stream were read back separately. A digest is the SHA-256 of every message’s sequence, original time, length and body. It covers the sequences listed, even if limits have since removed the first of them.',

@@ -60,7 +60,8 @@ export default {
       '流 {{stream}} 已在监听此通道的名称，而两个流不能共用一个主题。请修改该流的主题、选择其他账户，或排除此通道。',
     servedTwice: '相互重叠的分区各自存储了此通道，序列号互不相干。请消除“分区”标签页中显示的重叠，或排除此通道。',
     badSubject: '此通道的名称不能用作流的主题。请排除此通道，并让其应用改用其他主题。',
-    streamAhead: '流的序列号比通道的更靠后，说明通道曾被重新创建或其存储已被替换。请删除该流以重新开始，或排除此通道。',
+    channelReplaced:
+      '流中有些消息并非来自当前的通道：通道曾被重新创建、其存储已被替换，或有其他程序向该流发布过消息。如果需要这些消息，请先备份该流。然后暂停复制、删除该流并继续，或排除此通道。',
   },
   caveat: {
     applications: '应用需要改用 JetStream 客户端。NATS Streaming 客户端既不能向流发布，也不能从流读取。',
@@ -188,6 +189,7 @@ export default {
   },
   hindrance: {
     rejected: '无法更改流或消费者。请消除原因，然后重新切换。',
+    changed: '通道或其流在切换期间发生了变化。请等待复制重新检查两者，然后重新切换。',
     stillPublishing: '切换期间仍有消息到达。请停止发布者，然后重新切换。',
     durableOnline:
       '持久订阅的客户端当时在线，其位置仍可能变化。请停止该客户端（不要取消订阅），然后重新切换。已崩溃的客户端在 NATS Streaming 判定其超时之前仍算作在线。',
@@ -198,13 +200,14 @@ export default {
     unproven: '{{channels}} 的摘要不一致',
     late_other: '切换后仍有 {{count}} 条消息发布到了 NATS Streaming',
     lateBody:
-      '仍有发布者在使用 {{channels}}，其发送的消息不会进入 JetStream。请将其停止，然后从通道中读取本报告最后序列号之后的消息，并发布到 JetStream。',
+      '仍有发布者在使用 {{channels}}，其发送的消息不会进入 JetStream。请将其停止，然后从通道中读取本报告最后序列号之后的消息，并发布到 JetStream。如果通道已从头开始，则需读取其全部消息。',
     added_other: '{{count}} 个通道尚未迁移',
     addedBody: '仍然只存在于 NATS Streaming 中：{{channels}}。请返回计划，迁移或排除这些通道。',
     unlimited_other: '{{count}} 个流没有字节限额',
     unlimitedBody:
       'JetStream 会为字节限额预留存储空间，而剩余空间不足以容纳 {{channels}} 的限额。请编辑各个流，设置合适的限额。',
     skipped: '已排除',
+    gone: '已从 NATS Streaming 中消失且未切换：{{channels}}。已复制的内容仍保留在流中，但应用无法向这些流发布。',
     skippedBody: '已排除，仍然只存在于 NATS Streaming 中：{{channels}}。',
     digests:
       '每个通道及其流均经过分别回读。摘要是对每条消息的序列号、原始时间、长度和消息体计算的 SHA-256。它涵盖所列的序列号，即使其中最早的消息此后已因限额被移除。',

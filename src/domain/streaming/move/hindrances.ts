@@ -26,7 +26,9 @@ export function hindrancesBetween(
   moved: ReadonlyMap<string, readonly MovedDurable[]> | null,
 ): readonly SwitchHindrance[] {
   const lastSeqs = new Map(before.channels.map(({ channel, lastSeq }) => [channel, lastSeq]));
-  return unswitched(now).flatMap(({ channel, lastSeq, consumers, obstacle }): SwitchHindrance[] => {
+  const listed = new Set(now.channels.map(({ channel }) => channel));
+  const gone = unswitched(before).filter(({ channel }) => !listed.has(channel));
+  const ofListed = unswitched(now).flatMap(({ channel, lastSeq, consumers, obstacle }): SwitchHindrance[] => {
     const placed = moved?.get(channel) ?? [];
     const busy = consumers.filter(
       (durable) => durable.isOnline || (moved !== null && !placed.some((one) => isAtPosition(durable, one))),
@@ -37,4 +39,5 @@ export function hindrancesBetween(
       ...busy.map(({ consumer }) => ({ kind: 'durableOnline', channel, consumer }) as const),
     ];
   });
+  return [...ofListed, ...gone.map(({ channel }) => ({ kind: 'changed', channel }) as const)];
 }

@@ -31,8 +31,14 @@ export interface StreamMark {
 const whole = v.pipe(v.number(), v.safeInteger());
 const inFlightList = v.array(v.tuple([v.string(), whole]));
 const proofSchema = v.object({
-  ...{ switchedAt: v.string(), firstSeq: whole, lastSeq: whole, messages: whole },
-  ...{ channelDigest: v.string(), streamDigest: v.string(), isByteLimitDropped: v.optional(v.literal(true)) },
+  switchedAt: v.string(),
+  firstSeq: whole,
+  lastSeq: whole,
+  messages: whole,
+  channelDigest: v.string(),
+  streamDigest: v.string(),
+  lastTimestamp: v.optional(v.pipe(v.string(), v.digits())),
+  isByteLimitDropped: v.optional(v.literal(true)),
 });
 const durableSchema = v.object({
   ...{ consumer: v.string(), durable: v.string(), clientId: v.nullable(v.string()), queue: v.nullable(v.string()) },

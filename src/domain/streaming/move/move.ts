@@ -52,8 +52,10 @@ export interface ChannelPlan {
   readonly progress:
     | { readonly kind: 'new' }
     | { readonly kind: 'begun'; readonly through: number }
-    /** `late`: messages that the channel has received since. They are not in the stream. */
-    | { readonly kind: 'switched'; readonly through: number; readonly late: number };
+    /** `late`: messages that the channel has received since. They are not in the stream. `null`: unknown. */
+    | { readonly kind: 'switched'; readonly through: number; readonly late: number | null };
+  /** In nanoseconds, of the last message that its switch has moved. `null`: none is on record. */
+  readonly lastMovedAt: string | null;
   /** No copy starts until it is removed or the channel is skipped. */
   readonly obstacle: ChannelObstacle | null;
 }
@@ -81,8 +83,8 @@ export type ChannelObstacle =
   | { readonly kind: 'servedTwice' }
   /** Its name is not allowed as a stream's subject. */
   | { readonly kind: 'badSubject' }
-  /** The stream has later sequences than the channel, whose store must have been replaced. */
-  | { readonly kind: 'streamAhead' };
+  /** The channel does not have the stream's last message, nor has it expired: it has started over, or was set back. */
+  | { readonly kind: 'channelReplaced' };
 
 export type MoveCaveat =
   /** Always: applications need a JetStream client. */
@@ -177,6 +179,8 @@ export type MoveTrouble =
 
 export type SwitchHindrance =
   | { readonly kind: 'stillPublishing'; readonly channel: string }
+  /** The channel or its stream is no longer as it was when the switch compared them. */
+  | { readonly kind: 'changed'; readonly channel: string }
   /** Its client is connected, so its position can still change. */
   | { readonly kind: 'durableOnline'; readonly channel: string; readonly consumer: string }
   | { readonly kind: 'trouble'; readonly channel: string; readonly trouble: MoveTrouble };
@@ -187,6 +191,8 @@ export interface MoveReport {
   readonly account: AccountId;
   readonly channels: readonly MovedChannel[];
   readonly skipped: readonly string[];
+  /** Channels that no longer exist, and whose copies were never switched. */
+  readonly gone?: readonly string[];
 }
 
 export interface MovedChannel {
@@ -201,6 +207,8 @@ export interface MovedChannel {
   /** SHA-256 in hex, of each message's sequence, time and body. Each was computed from a read of its own. */
   readonly channelDigest: string;
   readonly streamDigest: string;
+  /** Of the last message that was compared, in nanoseconds. Missing without one, and in the marks of early versions. */
+  readonly lastTimestamp?: string | undefined;
   /** JetStream had no room to reserve for the channel's byte limit, so the stream has none. */
   readonly isByteLimitDropped?: true | undefined;
   readonly consumers: readonly MovedDurable[];

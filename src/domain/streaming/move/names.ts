@@ -37,3 +37,9 @@ export const gapSubject = (stream: string): string => `conclave.gap.${stream}`;
 
 /** When NATS Streaming stored the message, in nanoseconds since 1970. */
 export const timestampHeader = 'Stan-Timestamp';
+
+/** 0 for a message that no move has copied. */
+export function timestampIn(headers: readonly (readonly [string, string])[]): bigint {
+  const text = headers.find(([name]) => name === timestampHeader)?.[1] ?? '';
+  return /^\d{1,20}$/.test(text) ? BigInt(text) : 0n;
+}

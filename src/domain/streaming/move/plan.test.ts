@@ -21,8 +21,14 @@ const subscription = (more = {}) => ({
   ...{ maxInFlight: 10, ackWait: 30_000, lastSent: 15, pending: 0, ...more },
 });
 const stream = (config: Partial<StreamConfig>, more = {}) => ({
-  ...{ name: streamName(config.name ?? ''), config: streamConfig(config) },
-  ...{ firstSeq: 11, lastSeq: 15, messages: 5, bytes: 900, ...more },
+  name: streamName(config.name ?? ''),
+  config: streamConfig(config),
+  created: 'then',
+  firstSeq: 11,
+  lastSeq: 15,
+  messages: 5,
+  bytes: 900,
+  ...more,
 });
 const plan = (channels: StreamingChannel[], streams: TargetStream[] = [], choices = {}) =>
   planChannels({ prefix: '', skipped: [], ...choices }, 'old', channels, streams);
@@ -59,7 +65,7 @@ describe('the plan of a move', () => {
     ['subjectTaken', [channel('a.b')], [stream({ name: 'S', subjects: ['a.*'] })]],
     ['subjectTaken', [channel('a')], [stream({ name: 'S', subjects: ['conclave.>'] })]],
     ['servedTwice', [channel('a'), channel('a', { monitor: 'http://b' })], []],
-    ['streamAhead', [channel('a')], [copyOf(channel('a'), { lastSeq: 21 })]],
+    ['channelReplaced', [channel('a')], [copyOf(channel('a'), { lastSeq: 21 })]],
     ['badSubject', [channel('$SYS.x')], []],
     ['badSubject', [channel('a.$1')], []],
     ['badSubject', [channel('a.{{wildcard(1)}}')], []],
@@ -147,7 +153,7 @@ describe('a durable', () => {
   });
 });
 
-it('a switch is hindered by a new message, a new channel, and a durable that is online or has moved on', () => {
+it('a switch is hindered by a new message, a channel that is new or gone, and a durable that is online or has moved on', () => {
   const whole = (...channels: StreamingChannel[]) => ({ channels: plan(channels) }) as MovePlan;
   const withDurable = (more = {}) => whole(channel('a', { subscriptions: [subscription(more)] }));
   const kinds = (now: MovePlan, moved: Map<string, MovedDurable[]> | null = null) =>
@@ -155,6 +161,7 @@ it('a switch is hindered by a new message, a new channel, and a durable that is 
   const moved = new Map([['a', [{ consumer: 'app_work', lastSent: 15, pending: 0 } as MovedDurable]]]);
   expect(kinds(withDurable(), moved)).toEqual([]);
   expect(kinds(whole(channel('a', { lastSeq: 21 }), channel('b')))).toEqual(['stillPublishing', 'stillPublishing']);
+  expect(kinds(whole())).toEqual(['changed']);
   expect(kinds(withDurable({ isOffline: false }))).toEqual(['durableOnline']);
   expect(kinds(withDurable({ lastSent: 16 }), moved)).toEqual(['durableOnline']);
 });

@@ -14,10 +14,21 @@ import { copySubject, distinctNames, gapSubject } from './names';
 
 /** A stream of the account that channels move to. */
 export interface TargetStream extends ExistingStream {
+  /** As reported. Tells it from an earlier stream of its name. */
+  readonly created: string;
   readonly firstSeq: number;
   readonly lastSeq: number;
   readonly messages: number;
   readonly bytes: number;
+}
+
+/** The sequences between the first and the last of a channel or stream that have no message. */
+export function gapsIn({
+  firstSeq,
+  lastSeq,
+  messages,
+}: Pick<TargetStream, 'firstSeq' | 'lastSeq' | 'messages'>): number {
+  return messages === 0 ? 0 : lastSeq + 1 - firstSeq - messages;
 }
 
 export interface ChannelCopy {
@@ -59,21 +70,22 @@ export function planChannels(
       maxBytes: limits.maxBytes === 0 ? 0 : limits.maxBytes + messages * (extraBytes + utf8Bytes(name)),
       consumers: planConsumers(channel.subscriptions, copy?.mark.inFlight ?? new Map()),
       progress: progressOf(channel, copy),
+      lastMovedAt: copy?.mark.proof?.lastTimestamp ?? null,
       obstacle: twice.has(name) ? { kind: 'servedTwice' } : obstacleOf(channel, stream, copy, streams),
     };
   });
 }
 
-function progressOf({ lastSeq, messages }: StreamingChannel, copy: ChannelCopy | undefined): ChannelPlan['progress'] {
+function progressOf(
+  { firstSeq, lastSeq, messages }: StreamingChannel,
+  copy: ChannelCopy | undefined,
+): ChannelPlan['progress'] {
   if (copy === undefined) return { kind: 'new' };
   const { proof } = copy.mark;
   if (proof === null) return { kind: 'begun', through: copy.stream.lastSeq };
   // A channel that was deleted and published to again has started over, so nothing in it was copied.
-  return {
-    kind: 'switched',
-    through: proof.lastSeq,
-    late: lastSeq < proof.lastSeq ? messages : lastSeq - proof.lastSeq,
-  };
+  const hasStartedOver = lastSeq < proof.lastSeq || firstSeq < proof.firstSeq;
+  return { kind: 'switched', through: proof.lastSeq, late: hasStartedOver ? messages : lastSeq - proof.lastSeq };
 }
 
 function obstacleOf(
@@ -83,7 +95,7 @@ function obstacleOf(
   streams: readonly TargetStream[],
 ): ChannelObstacle | null {
   if (copy?.mark.proof) return null;
-  if (copy !== undefined && copy.stream.lastSeq > lastSeq) return { kind: 'streamAhead' };
+  if (copy !== undefined && copy.stream.lastSeq > lastSeq) return { kind: 'channelReplaced' };
   if (!isStreamSubject(name)) return { kind: 'badSubject' };
   if (copy === undefined && streams.some((other) => other.name === stream)) return { kind: 'streamExists' };
   const needed = [name, copySubject(stream), gapSubject(stream)];
