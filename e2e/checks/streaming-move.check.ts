@@ -63,6 +63,7 @@ for (const mode of ['page', 'service'] as const) {
     await review(page, `${mode}-switch`);
     await subscriber.close();
     await expect(check(page, 'durables')).toHaveAttribute('data-state', 'ok', patient);
+    await expect(check(page, 'obstacles')).toHaveAttribute('data-state', 'ok', patient);
     const switching = Date.now();
     await switchOver(page);
     await expect(page.getByTestId('move-report')).toContainText('10 channels have moved to account APP', patient);

@@ -19,9 +19,10 @@ const seedOf = (/** @type {KeyPair} */ key) => new TextDecoder().decode(key.getS
 
 /**
  * `ORDERS` imports its own JSZ, so that its users can be tenants.
+ * @param {object} [appLimits] the JetStream limits of `APP`, as in its JWT; none by default
  * @returns {Promise<OperatorAccounts>}
  */
-export async function operatorAccounts() {
+export async function operatorAccounts(appLimits = limits) {
   const signer = createOperator();
   const [system, orders, app, signingKey] = [createAccount(), createAccount(), createAccount(), createAccount()];
   const [systemKey, account] = [system.getPublicKey(), orders.getPublicKey()];
@@ -43,7 +44,7 @@ resolver: MEMORY
 resolver_preload {
   ${systemKey}: ${await encodeAccount('SYS', system, { limits: core, exports }, { signer })}
   ${account}: ${await ordersJwt({})}
-  ${app.getPublicKey()}: ${await encodeAccount('APP', app, { limits }, { signer })}
+  ${app.getPublicKey()}: ${await encodeAccount('APP', app, { limits: { ...core, ...appLimits } }, { signer })}
 }
 `;
   const logins = {

@@ -15,6 +15,7 @@
  * @property {string} binary path of nats-streaming-server
  * @property {boolean} [isEarly] for releases such as 0.16, without server names, accounts or a WebSocket listener
  * @property {string} [clusterId] defaults to `test-cluster`
+ * @property {string} [discoverPrefix] defaults to `_STAN.discover`
  * @property {StoreLimits} [storeLimits] defaults to the server's own
  * @property {string} [streamingConfig] lines added to the `streaming` block, such as `file { slice_max_msgs: 100 }`
  * @property {string} [extraConfig] lines added at the top level
@@ -59,6 +60,7 @@ streaming {
   dir: ${quote(store)}
   ${natsUrl === undefined ? signIn : `nats_server: ${quote(natsUrl)}`}
   ${group === undefined ? '' : `ft_group_name: ${quote(group)}`}
+  ${options.discoverPrefix === undefined ? '' : `discover_prefix: ${quote(options.discoverPrefix)}`}
   partitioning: ${patterns !== undefined}
   store_limits: ${JSON.stringify({ ...storeLimits, ...(channels && { channels }) }, null, 2)}
   ${lines}

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import stan from 'node-nats-streaming';
 import { waitFor, within } from '../cluster/wait.mjs';
 
-/** @typedef {Pick<import('./system.mjs').StreamingServers, 'clusterId' | 'servers' | 'user' | 'password' | 'natsUrl'>} Reachable */
+/** @typedef {Pick<import('./system.mjs').StreamingServers, 'clusterId' | 'servers' | 'user' | 'password' | 'natsUrl'> & { discoverPrefix?: string }} Reachable */
 /** @typedef {import('node-nats-streaming').Stan} Stan */
 
 /**
@@ -15,7 +15,7 @@ import { waitFor, within } from '../cluster/wait.mjs';
  * @returns {Promise<Stan>}
  */
 export function connectClient(system, clientId = `client-${randomUUID()}`, options = {}) {
-  const { clusterId, natsUrl, user, password } = system;
+  const { clusterId, natsUrl, user, password, discoverPrefix = '_STAN.discover' } = system;
   const connect = async () => {
     // Running servers first: a frozen one would accept the connection and never respond.
     const servers = system.servers
@@ -25,7 +25,7 @@ export function connectClient(system, clientId = `client-${randomUUID()}`, optio
     const address =
       natsUrl === undefined ? { url, servers, noRandomize: true, user, pass: password } : { url: natsUrl };
     const patient = { connectTimeout: 10_000, reconnectTimeWait: 100, stanMaxPingOut: 1_000 };
-    const client = stan.connect(clusterId, clientId, { ...address, ...patient, ...options });
+    const client = stan.connect(clusterId, clientId, { ...address, ...patient, discoverPrefix, ...options });
     // Requests report their own failures; an `error` event without a listener would end the process.
     client.on('error', () => {});
     await once(client, 'connect');

@@ -31,6 +31,7 @@ export class StreamingServers {
   constructor(options) {
     this.#options = options;
     this.clusterId = options.clusterId ?? 'test-cluster';
+    this.discoverPrefix = options.discoverPrefix ?? '_STAN.discover';
     this.natsUrl = options.natsUrl;
     this.dir = options.dir === undefined ? makeTemporaryFolder() : resolve(options.dir);
   }

@@ -1,4 +1,4 @@
-import type { ChannelReport } from '../domain/streaming/system/channel';
+import type { ChannelReport, ConnectedClient } from '../domain/streaming/system/channel';
 import type { MonitorFailure, StreamingSystem } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
@@ -14,4 +14,8 @@ export interface StreamingSource {
    * that there is no such channel. Finds the new active server after a failover.
    */
   readChannel(name: string): Promise<Result<readonly ChannelReport[], MonitorFailure>>;
+  /** Asks the active servers for their clients, now. */
+  readClients(): Promise<Result<readonly ConnectedClient[], MonitorFailure>>;
+  /** The subject under which clients connect, without the cluster id that ends it. */
+  discoverPrefix(clusterId: string): string;
 }

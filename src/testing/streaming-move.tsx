@@ -40,6 +40,8 @@ export const planned = (channel: string, rest: Partial<ChannelPlan> = {}): Chann
   maxBytes: 0,
   consumers: [],
   progress: { kind: 'new' },
+  allowance: { maxConsumers: 0, maxAckPending: 0, maxBytes: 0, needsMaxBytes: false, minReplicas: 1 },
+  stored: null,
   lastMovedAt: null,
   obstacle: null,
   ...rest,
@@ -52,7 +54,7 @@ export const progress = (channel: string, rest: Partial<ChannelProgress> = {}): 
 
 export const running = (rest: Partial<MoveRun> = {}): MoveRun => ({
   ...{ choices, startedAt: localMs(0), at: localMs(0), phase: 'following', channels: [progress('orders')] },
-  ...{ rate: null, timeLeft: null, hindrances: [], report: null, ...rest },
+  ...{ rate: null, timeLeft: null, obstacles: [], hindrances: [], report: null, ...rest },
 });
 
 export const moved = (channel: string, rest: Partial<MovedChannel> = {}): MovedChannel => ({

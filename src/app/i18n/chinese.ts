@@ -48,6 +48,7 @@ import shell from './zh-CN/shell';
 import streamFields from './zh-CN/stream-fields';
 import streaming from './zh-CN/streaming';
 import streamingMove from './zh-CN/streaming-move';
+import streamingPlan from './zh-CN/streaming-plan';
 import streamRules from './zh-CN/stream-rules';
 import streams from './zh-CN/streams';
 import topology from './zh-CN/topology';
@@ -113,6 +114,7 @@ export const chinese = {
   'stream-rules': streamRules,
   streaming,
   'streaming-move': streamingMove,
+  'streaming-plan': streamingPlan,
   streams,
   topology,
   trends,

@@ -1,5 +1,5 @@
 import { localMs, type DurationMs } from '../../domain/base/time';
-import type { ChannelReport } from '../../domain/streaming/system/channel';
+import type { ChannelReport, ConnectedClient } from '../../domain/streaming/system/channel';
 import type { ChannelListing, MonitoredServer, MonitorFacts } from '../../domain/streaming/system/facts';
 import { limitsOfChannel } from '../../domain/streaming/system/limits';
 import type { MonitorFailure } from '../../domain/streaming/system/system';
@@ -9,6 +9,7 @@ import {
   monitorPaths,
   readChannelPage,
   readChannelz,
+  readClientsz,
   readEmbeddedServer,
   readServerz,
   readStorez,
@@ -76,6 +77,12 @@ export class MonitorPoll {
     if (!server.ok) return server;
     const isSame = server.value?.role === 'active' && server.value.serverId === this.#server?.serverId;
     return isSame ? channel : err('unreachable');
+  }
+
+  async readClients(): Promise<Result<readonly ConnectedClient[], MonitorFailure>> {
+    const clients = await this.#get(monitorPaths.clientsz, readClientsz, 2 * this.#deadline);
+    if (!clients.ok) return clients;
+    return clients.value === null ? err('notStreaming') : ok(clients.value);
   }
 
   get #deadline(): DurationMs {

@@ -1,7 +1,7 @@
 import type { Cancel } from '../../domain/base/clock';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { HeartbeatFacts, PingFacts } from '../../domain/streaming/system/facts';
-import { anyToken, isToken, subject } from '../../transport/subject';
+import { anyToken, isToken, subject, tokens } from '../../transport/subject';
 import type { Reply, Transport } from '../../transport/transport';
 import { pingBody, readHeartbeat } from '../../wire/streaming/presence';
 import type { SourceDeps } from './repeated-poll';
@@ -27,6 +27,7 @@ export class Pulse {
     private readonly deps: SourceDeps,
     private readonly transport: Transport,
     private readonly clusterId: () => string | null,
+    private readonly discoverPrefix: (clusterId: string) => string,
   ) {}
 
   get ping(): PingFacts | null {
@@ -74,7 +75,8 @@ export class Pulse {
       this.#conclude('noResponders', 0);
       return;
     }
-    const gathered = await transport.gather(subject('_STAN', 'discover', clusterId, 'pings'), pingBody, {
+    const pings = subject(...tokens(this.discoverPrefix(clusterId)), clusterId, 'pings');
+    const gathered = await transport.gather(pings, pingBody, {
       deadlineMs: period * (maxQuietPeriods + 1),
       quietMs: 200,
       expect: () => {

@@ -2,7 +2,8 @@ import type { Cancel, Clock } from '../../domain/base/clock';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
 import { assembleSystem, clusterIdOf } from '../../domain/streaming/system/assemble-system';
-import type { ChannelReport } from '../../domain/streaming/system/channel';
+import type { ChannelReport, ConnectedClient } from '../../domain/streaming/system/channel';
+import { discoverPrefixOf } from '../../domain/streaming/system/discover-prefix';
 import type { StreamingFacts } from '../../domain/streaming/system/facts';
 import type { MonitorFailure, StreamingSystem } from '../../domain/streaming/system/system';
 import { err, ok, type Result } from '../../lib/result';
@@ -48,7 +49,12 @@ export class SystemWatch implements StreamingSource {
       ...sources,
       hasOtherUrls: deps.address.urls.length > 1,
       onOpen: (transport) => {
-        this.#pulse = new Pulse(sources, transport, () => clusterIdOf(this.#facts(), this.#picture));
+        this.#pulse = new Pulse(
+          sources,
+          transport,
+          () => clusterIdOf(this.#facts(), this.#picture),
+          (clusterId) => this.discoverPrefix(clusterId),
+        );
         this.#processes = new ProcessPoll(sources, transport);
         if (this.#cancelEnd === null) return;
         this.#pulse.start();
@@ -59,6 +65,10 @@ export class SystemWatch implements StreamingSource {
 
   get transport(): Transport | null {
     return this.#link.transport;
+  }
+
+  discoverPrefix(clusterId: string): string {
+    return discoverPrefixOf(this.#processes?.processes ?? [], clusterId);
   }
 
   /** Tries now unless it has been connected before, and goes on trying. `null`: connected. */
@@ -101,6 +111,12 @@ export class SystemWatch implements StreamingSource {
     return err(system.monitors.find(({ failure }) => failure !== null)?.failure ?? 'unreachable');
   }
 
+  async readClients(): Promise<Result<readonly ConnectedClient[], MonitorFailure>> {
+    const lists = await Promise.all(this.#activeIn(this.#assemble()).map((monitor) => monitor.readClients()));
+    if (lists.length === 0) return err('unreachable');
+    return lists.find((list) => !list.ok) ?? ok(lists.flatMap((list) => (list.ok ? list.value : [])));
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#stopPolling();
@@ -108,10 +124,14 @@ export class SystemWatch implements StreamingSource {
     for (const monitor of this.#monitors) monitor.close();
   }
 
-  async #askActive(name: string, { members }: StreamingSystem): ReturnType<StreamingSource['readChannel']> {
-    const active = this.#monitors.filter(({ facts }) =>
+  #activeIn({ members }: StreamingSystem): readonly MonitorPoll[] {
+    return this.#monitors.filter(({ facts }) =>
       members.some(({ role, monitor }) => role === 'active' && monitor === facts.url),
     );
+  }
+
+  async #askActive(name: string, system: StreamingSystem): ReturnType<StreamingSource['readChannel']> {
+    const active = this.#activeIn(system);
     const reports: ChannelReport[] = [];
     let failure: MonitorFailure | null = null;
     for (const read of await Promise.all(active.map((monitor) => monitor.readChannel(name)))) {

@@ -1,6 +1,7 @@
 import '../../testing/engine/websocket';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { connect } from 'nats.ws';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
@@ -12,6 +13,7 @@ import { startStreamingGroup, type StreamingServers } from '../../../scripts/str
 import { moving, range, sequencesOf } from '../../testing/engine/move';
 import { signInTo } from '../../testing/engine/streaming-sign-in';
 import { retryingPublishOptions } from '../../testing/new-stream';
+import { connectRequest } from '../../wire/ops/streaming-client';
 import { createCommands } from '../create-commands';
 
 const { path: binary } = await ensureStreamingServer();
@@ -171,6 +173,38 @@ describeLines('2.10')('what changes during a move to nats-server %s', (line) => 
     await expectCalledOff(move, differs);
   });
 
+  describe('while the durables are moved', () => {
+    /** `happen` runs after the last comparison, before the first of two consumers is created. */
+    async function switchWhile(happen: (old: StreamingServers) => Promise<unknown>) {
+      const old = await start();
+      await publish(old, 'old', 3);
+      for (const clientId of ['a', 'b'])
+        await leaveDurable(old, { channel: 'events', clientId, durable: 'd', lastSent: 3, unacknowledged: [3] });
+      let happened: Promise<unknown> | undefined;
+      const move = await open(signInTo(old), { skipped: ['idle'] }, async () => {
+        const { channels } = await move.until('its state is read', () => true);
+        if (channels[0]?.step === 'movingDurables') await (happened ??= happen(old));
+      });
+      await move.copy();
+      return { old, run: await move.switchOver() };
+    }
+
+    it('a message that is deleted from the stream calls the switch off', async () => {
+      const { run } = await switchWhile(() => api('STREAM.MSG.DELETE.events', { seq: 2 }));
+      expect(run).toMatchObject({ report: null, hindrances: [{ kind: 'changed', channel: 'events' }] });
+    });
+
+    it('a client that connects and responds to no heartbeat keeps its id', async () => {
+      const { old, run } = await switchWhile(async ({ servers, user, password }) => {
+        const client = await connect({ servers: servers.map(({ wsUrl }) => wsUrl), user, pass: password });
+        onTestFinished(() => client.close());
+        await client.request('_STAN.discover.test-cluster', connectRequest('b', 'slow'), patient);
+      });
+      expect(run.hindrances).toEqual([{ kind: 'durableOnline', channel: 'events', consumer: 'b_d' }]);
+      expect(await old.monitor('stan-1', '/streaming/clientsz?client=b')).toMatchObject({ hb_inbox: 'slow' });
+    });
+  });
+
   describe('a stream', () => {
     async function copied() {
       const old = await start();
@@ -207,7 +241,7 @@ describeLines('2.10')('what changes during a move to nats-server %s', (line) => 
       expect(await bodies()).toBe('old old old');
     });
 
-    it('that has stored messages under another subject is not switched', async () => {
+    it('that has stored a message under another subject is not switched', async () => {
       const { old, move } = await copied();
       const { config } = await streamInfo('events');
       await api('STREAM.UPDATE.events', { ...config, subject_transform: undefined });

@@ -1,8 +1,8 @@
 import { copyingStream } from '../../domain/streaming/move/configs';
-import { isPassing } from '../../domain/streaming/move/hindrances';
+import { isPassing, stopsCopy } from '../../domain/streaming/move/hindrances';
 import { readStreamMark } from '../../domain/streaming/move/marks';
 import type { ChannelPlan, ChannelProgress, MoveTrouble } from '../../domain/streaming/move/move';
-import { gapsIn, type ChannelCopy, type TargetStream } from '../../domain/streaming/move/plan';
+import { gapsIn, type ChannelCopy, type TargetStream } from '../../domain/streaming/move/target';
 import type { ChannelReport } from '../../domain/streaming/system/channel';
 import { err, ok } from '../../lib/result';
 import { ChannelSource } from './channel-source';
@@ -17,8 +17,6 @@ const maxTurn = 25_000;
 const upkeepEvery = 10_000;
 /** A message that was lost on the way to a proof looks like a difference too. */
 const maxMismatches = 3;
-/** "Account requires a stream config to have max bytes set." */
-const maxBytesRequired = 10113;
 
 const channelReplaced: MoveTrouble = { kind: 'obstacle', obstacle: { kind: 'channelReplaced' } };
 
@@ -42,13 +40,14 @@ export class ChannelMove {
 
   constructor(
     context: MoveContext,
-    private readonly plan: ChannelPlan,
+    private plan: ChannelPlan,
   ) {
     const { progress, firstSeq } = plan;
     this.ends = {
       context,
       source: new ChannelSource(context, plan.channel),
       stream: new StreamApi(context, plan.stream),
+      minReplicas: plan.allowance.minReplicas,
     };
     this.step = progress.kind === 'switched' ? 'switched' : 'queued';
     const through = progress.kind === 'new' ? Math.max(0, firstSeq - 1) : progress.through;
@@ -56,7 +55,8 @@ export class ChannelMove {
     this.#seen = plan;
     this.#trimmedTo = firstSeq;
     this.#mayHavePlaceholders = progress.kind === 'begun';
-    if (plan.obstacle !== null) this.trouble = { kind: 'obstacle', obstacle: plan.obstacle };
+    if (plan.obstacle !== null && stopsCopy(plan.obstacle))
+      this.trouble = { kind: 'obstacle', obstacle: plan.obstacle };
   }
 
   get channel(): string {
@@ -90,6 +90,18 @@ export class ChannelMove {
 
   see(report: ChannelExtent): void {
     this.#seen = report;
+  }
+
+  /** Takes a newer plan. An idle channel has no turns, so a change that no new message explains shows only here. */
+  update(plan: ChannelPlan): void {
+    const before = this.plan;
+    const isIdle = plan.firstSeq === before.firstSeq && plan.lastSeq === before.lastSeq;
+    const isShort = (plan.stored ?? -1) < plan.messages;
+    if (isIdle && (isShort || plan.bytes !== before.bytes)) this.doubt();
+    if (this.trouble?.kind === 'obstacle' && stopsCopy(before.obstacle) && !stopsCopy(plan.obstacle))
+      this.trouble = null;
+    // A new channel with a similar name changes the name that is planned for a stream.
+    this.plan = { ...plan, stream: before.stream };
   }
 
   /** Has the next turn check the proof against both sides, even if there is nothing new. */
@@ -198,19 +210,15 @@ export class ChannelMove {
     return found?.value === 'replaced' ? err(channelReplaced) : ok(null);
   }
 
-  async #create(firstSeq: number, needsMaxBytes = false): Attempt<ChannelCopy | null> {
+  async #create(firstSeq: number): Attempt<ChannelCopy | null> {
     const { context, stream } = this.ends;
     const { account, domain, replicas } = context.choices;
-    const config = copyingStream({ ...this.plan, firstSeq }, { clusterId: context.clusterId, replicas, needsMaxBytes });
+    const config = copyingStream({ ...this.plan, firstSeq }, { clusterId: context.clusterId, replicas });
     const created = await stream.act(stream.name, { kind: 'streamCreate', account, domain, config });
-    if (created.ok) {
-      this.#counts.expired += Math.max(0, firstSeq - 1 - this.#counts.through);
-      this.#proof = null;
-      return this.copy();
-    }
-    const outcome = created.error.kind === 'actionFailed' ? created.error.outcome : null;
-    const isLimitMissing = outcome?.kind === 'failed' && outcome.code === maxBytesRequired && !needsMaxBytes;
-    return isLimitMissing && this.plan.maxBytes > 0 ? this.#create(firstSeq, true) : created;
+    if (!created.ok) return created;
+    this.#counts.expired += Math.max(0, firstSeq - 1 - this.#counts.through);
+    this.#proof = null;
+    return this.copy();
   }
 
   /** The stream first, so that it cannot have been trimmed to a later state of the channel. */

@@ -1,5 +1,5 @@
 import type { ChannelMessage, MessageStamp } from '../../domain/streaming/move/digest';
-import { ownClientPrefix } from '../../domain/streaming/move/plan';
+import { ownClientPrefix } from '../../domain/streaming/move/names';
 import type { ChannelReport } from '../../domain/streaming/system/channel';
 import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';

@@ -1,6 +1,6 @@
 import type { StreamingSource } from '../../collect/streaming-source';
 import type { Command, Outcome } from '../../domain/actions/commands/command';
-import type { MoveChoices, MoveTrouble } from '../../domain/streaming/move/move';
+import type { MoveChoices, MovePlan, MoveRefusal, MoveTrouble } from '../../domain/streaming/move/move';
 import type { Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 
@@ -17,6 +17,10 @@ export interface MoveContext extends SourceContext {
   readonly choices: MoveChoices;
   /** Plans, runs, verifies and audits an action. */
   readonly act: (command: Command) => Promise<Outcome>;
+  /** Tells an interrupted connection of ours under an application's client id from that application's. */
+  readonly ownInboxes: Set<string>;
+  /** Reads both sides again. */
+  readonly replan: () => Promise<Result<MovePlan, MoveRefusal>>;
 }
 
 export type Attempt<Value = null> = Promise<Result<Value, MoveTrouble>>;

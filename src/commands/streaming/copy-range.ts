@@ -12,6 +12,8 @@ export interface CopyEnds {
   readonly context: MoveContext;
   readonly source: ChannelSource;
   readonly stream: StreamApi;
+  /** The fewest that a consumer of the stream may have. */
+  readonly minReplicas: number;
 }
 
 /** Updated as the copy goes. */

@@ -1,6 +1,6 @@
 import { durableIdentity, planConsumers, type DurablePosition } from '../../domain/streaming/move/durables';
 import type { ConsumerPlan } from '../../domain/streaming/move/move';
-import { ownClientPrefix } from '../../domain/streaming/move/plan';
+import { ownClientPrefix } from '../../domain/streaming/move/names';
 import { err, ok } from '../../lib/result';
 import { rest, sourceSilent, type Attempt, type MoveContext } from './context';
 import type { CopyEnds } from './copy-range';
@@ -36,7 +36,20 @@ async function takeUp(ends: CopyEnds, plan: ConsumerPlan): Attempt<DurablePositi
   };
   // A queue group belongs to no client. The id stays the same, so that the next attempt replaces an interrupted one.
   const id = clientId ?? `${ownClientPrefix}queue-${ends.stream.name}`;
-  const read = await withSubscription(ends.context, id, options, (reader) => collect(ends, plan, reader));
+  const { source, ownInboxes } = ends.context;
+  if (clientId !== null) {
+    // The server would give us the id of a client that is slow to respond, and disconnect that one.
+    const clients = await source.readClients();
+    if (!clients.ok) return err({ kind: 'monitorSilent' });
+    if (clients.value.some((one) => one.id === id && !ownInboxes.has(one.heartbeatInbox))) return ok('online');
+  }
+  const read = await withSubscription(
+    ends.context,
+    id,
+    options,
+    (reader) => collect(ends, plan, reader),
+    (inbox) => ownInboxes.add(inbox),
+  );
   if (!read.ok) return read.error.kind === 'sourceSilent' && inUse.test(read.error.detail ?? '') ? ok('online') : read;
   for (let waited = 0; waited < patience && !ends.context.signal.aborted; waited += lookEvery) {
     const closed = await lookAt(ends, plan);

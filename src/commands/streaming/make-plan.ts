@@ -1,33 +1,39 @@
 import type { StreamingSource } from '../../collect/streaming-source';
-import { streamKey, streamName } from '../../domain/base/ids';
-import { readConsumerMark, type ConsumerMark } from '../../domain/streaming/move/marks';
+import { caveatsOf } from '../../domain/streaming/move/caveats';
 import type { MoveChoices, MovedChannel, MovePlan, MoveRefusal, MoveReport } from '../../domain/streaming/move/move';
 import { isPrefix } from '../../domain/streaming/move/names';
-import { caveatsOf, copiesAmong, planChannels, type ChannelCopy } from '../../domain/streaming/move/plan';
+import { neededClientIds } from '../../domain/streaming/move/obstacles';
+import { planChannels } from '../../domain/streaming/move/plan';
+import { copiesAmong, type ChannelCopy } from '../../domain/streaming/move/target';
 import { versionRefusal } from '../../domain/streaming/move/target-version';
 import { err, ok, type Result } from '../../lib/result';
-import { targetStreamPage } from '../../wire/ops/account';
-import { pages, streamConsumers } from '../account/account';
 import { ownConnection } from '../account/own-connection';
 import type { PipelineDeps } from '../deps';
+import { consumerMarks, readTarget } from './read-target';
 
 type Planning<Value> = Promise<Result<Value, MoveRefusal>>;
 
-const partialList: MoveRefusal = { kind: 'target', failure: { kind: 'silent' } };
-
-/** Reads both sides now, and changes nothing. */
-export async function makePlan(deps: PipelineDeps, source: StreamingSource, choices: MoveChoices): Planning<MovePlan> {
+/** Reads both sides now, and changes nothing. `probedAckPending`: see {@link readTarget}. */
+export async function makePlan(
+  deps: PipelineDeps,
+  source: StreamingSource,
+  choices: MoveChoices,
+  probedAckPending = 0,
+): Planning<MovePlan> {
   const refusal = targetRefusal(deps, choices);
   if (refusal !== null) return err(refusal);
   const { service, clusterId, channels: list } = await source.refresh();
   if (service.kind === 'twoActive') return err({ kind: 'twoActive' });
   if (service.kind !== 'served' || clusterId === null) return err({ kind: 'notServed' });
   if (list?.isComplete !== true) return err({ kind: 'noChannelList' });
-  const streams = await pages(deps, choices, ['STREAM', 'LIST'], targetStreamPage, new AbortController().signal);
-  if (!streams.ok) return err({ kind: 'target', failure: streams.error });
-  if (!streams.value.complete) return err(partialList);
-  const channels = planChannels(choices, clusterId, list.channels, streams.value.items);
-  const copies = [...copiesAmong(streams.value.items, clusterId).values()];
+  const needsClients = list.channels.some(({ subscriptions }) => neededClientIds(subscriptions).length > 0);
+  const clients = needsClients ? await source.readClients() : ok([]);
+  if (!clients.ok) return err({ kind: 'noChannelList' });
+  const target = await readTarget(deps, choices, clusterId, probedAckPending);
+  if (!target.ok) return err({ kind: 'target', failure: target.error });
+  const connected = new Set(clients.value.map(({ id }) => id));
+  const channels = planChannels(choices, { clusterId, channels: list.channels, connected }, target.value);
+  const copies = [...copiesAmong(target.value.streams, clusterId).values()];
   const isDone =
     copies.some(({ mark }) => mark.proof !== null) &&
     channels.every(({ isSkipped, progress }) => isSkipped || progress.kind === 'switched');
@@ -58,26 +64,9 @@ async function readReport(
   for (const { stream, mark } of copies.toSorted((a, b) => (a.mark.channel < b.mark.channel ? -1 : 1))) {
     if (mark.proof === null) continue;
     const marks = await consumerMarks(deps, choices, stream.name);
-    if (!marks.ok) return marks;
-    const consumers = [...marks.value.values()].filter((one) => one !== 'unfinished');
+    if (!marks.ok) return err({ kind: 'target', failure: marks.error });
+    const consumers = [...marks.value.values()].filter((one) => one !== null && one !== 'unfinished');
     channels.push({ channel: mark.channel, stream: stream.name, ...mark.proof, consumers });
   }
   return ok({ ...whole, account: choices.account, channels });
-}
-
-/** Of the stream's consumers that a move has made, by name. */
-export async function consumerMarks(
-  deps: PipelineDeps,
-  { account, domain }: MoveChoices,
-  stream: string,
-): Planning<ReadonlyMap<string, ConsumerMark>> {
-  const key = streamKey(domain, account, streamName(stream));
-  const listed = await streamConsumers(deps, { stream: key }, new AbortController().signal);
-  if (!listed.ok) return err({ kind: 'target', failure: listed.error });
-  if (!listed.value.complete) return err(partialList);
-  const marks = listed.value.consumers.flatMap(({ name, config }) => {
-    const mark = readConsumerMark(config.metadata);
-    return mark === null ? [] : [[name, mark] as const];
-  });
-  return ok(new Map(marks.sort(([a], [b]) => (a < b ? -1 : 1))));
 }

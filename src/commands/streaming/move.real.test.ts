@@ -42,18 +42,21 @@ describeLines('2.10')('a move from a simulated NATS Streaming server to nats-ser
     expect(await move.until('its state is read again', () => true), 'as old as the pause').toEqual(paused);
     channels['b.outrun'].sequences = range(501, 510);
     expect(await move.copy()).toBeNull();
+    await move.following();
+    // All that was compared expires, so none of it may be in the report.
+    channels['b.outrun'].sequences = range(511, 520);
     const { report, hindrances, channels: progress } = await move.switchOver();
 
     expect(hindrances).toEqual([]);
-    expect(progress[1]).toMatchObject({ expired: 490, through: 510 });
+    expect(progress[1]).toMatchObject({ expired: 490, through: 520 });
     expect(report?.channels).toMatchObject([
       { firstSeq: 11, lastSeq: 90, messages: holed.length, consumers: [{ pendingRanges: '12, 47, 63-64' }] },
-      { firstSeq: 501, lastSeq: 510, messages: 10 },
+      { firstSeq: 511, lastSeq: 520, messages: 10 },
     ]);
     expect(await delivered('a_holed')).toEqual(
       holed.map((sequence) => ({ sequence, subject: 'a.holed', data: `a.holed ${sequence}` })),
     );
-    expect(sequencesOf(await delivered('b_outrun'))).toEqual(range(501, 510));
+    expect(sequencesOf(await delivered('b_outrun'))).toEqual(range(511, 520));
     const next = sequencesOf(await delivered('a_holed', 'app_work'));
     // An election in between would change the order of the redeliveries.
     expect(next.sort((a, b) => a - b)).toEqual([12, 47, ...range(63, 90)]);

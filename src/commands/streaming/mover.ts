@@ -1,13 +1,15 @@
 import type { StreamingSource } from '../../collect/streaming-source';
 import { accountOf } from '../../domain/actions/commands/account-of';
 import type { Command, CommandPort, Outcome } from '../../domain/actions/commands/command';
-import { unswitched } from '../../domain/streaming/move/hindrances';
+import { stopsCopy, unswitched } from '../../domain/streaming/move/hindrances';
 import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import type { SourceContext } from './context';
 import { LateMessages } from './late-messages';
 import { makePlan } from './make-plan';
 import { RunningMove } from './running-move';
+import { discoverSubject, tryConnecting } from './streaming-client';
 
 /** A session's moves from NATS Streaming, one at a time. A move does not depend on the page that started it. */
 export class Mover {
@@ -15,6 +17,8 @@ export class Mover {
   /** Who asked last, so that the audit log names whoever switches. */
   #person: string | undefined;
   readonly #stopped = new AbortController();
+  /** Each attempt leaves a record in NATS Streaming's store, so one success is enough. */
+  readonly #connectable = new WeakSet<StreamingSource>();
   readonly #late = new WeakMap<StreamingSource, LateMessages>();
 
   constructor(
@@ -33,6 +37,8 @@ export class Mover {
     const plan = await makePlan(deps, source, choices);
     if (!plan.ok) return plan;
     const context = { deps, source, clusterId: plan.value.clusterId, signal: this.#stopped.signal };
+    const refusal = plan.value.report === null ? await this.#connectionRefusal(context) : null;
+    if (refusal !== null) return err(refusal);
     const late = this.#late.get(source) ?? new LateMessages();
     this.#late.set(source, late);
     return ok(await late.countIn(context, plan.value));
@@ -56,6 +62,17 @@ export class Mover {
   stop(): void {
     this.#stopped.abort();
     this.#latest?.pause();
+  }
+
+  async #connectionRefusal(context: SourceContext): Promise<MoveRefusal | null> {
+    if (this.#connectable.has(context.source)) return null;
+    const tried = await tryConnecting(context);
+    if (tried.ok) {
+      this.#connectable.add(context.source);
+      return null;
+    }
+    const detail = tried.error.kind === 'sourceSilent' ? tried.error.detail : null;
+    return { kind: 'cannotConnect', subject: discoverSubject(context), detail };
   }
 
   #running(): RunningMove | null {
@@ -84,7 +101,7 @@ export class Mover {
     if (source === null || this.#stopped.signal.aborted) return { kind: 'notServed' };
     const channels = unswitched(plan.value);
     if (channels.length === 0) return { kind: 'nothingToMove' };
-    if (channels.some(({ obstacle }) => obstacle !== null)) return { kind: 'obstacles' };
+    if (channels.some(({ obstacle }) => stopsCopy(obstacle))) return { kind: 'obstacles' };
     this.#person = person;
     const act = (command: Command) => this.#act(command);
     this.#latest = new RunningMove({ deps, source, choices, act, clusterId: plan.value.clusterId }, plan.value);

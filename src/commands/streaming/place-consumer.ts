@@ -4,7 +4,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { movedConsumer } from '../../domain/streaming/move/configs';
 import { consumerStart, rangesText, type DurablePosition } from '../../domain/streaming/move/durables';
 import type { ConsumerPlan, MovedDurable } from '../../domain/streaming/move/move';
-import { gapsIn, type TargetStream } from '../../domain/streaming/move/plan';
+import { gapsIn, lowestLimit, type TargetStream } from '../../domain/streaming/move/target';
 import { err, ok } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import { openPipe } from '../../transport/pipe';
@@ -21,13 +21,15 @@ const maxBatch = 1024;
 
 /**
  * Creates a consumer that delivers the durable's unacknowledged messages and then those that it was never sent. If
- * its acks have gaps, it gets the mark that says so only when they have been made and checked.
+ * its acks have gaps, it gets the mark that says so only when they have been made and checked. `allowed`: the highest
+ * `max_ack_pending`, or 0.
  */
 export async function placeConsumer(
   ends: CopyEnds,
   copy: TargetStream,
   plan: ConsumerPlan,
   position: DurablePosition,
+  allowed: number,
 ): Attempt<MovedDurable> {
   const { stream } = ends;
   const { consumer, durable, clientId, queue } = plan;
@@ -37,7 +39,11 @@ export async function placeConsumer(
   const moved = { consumer, durable, clientId, queue, ...counts };
   const finished = movedConsumer(plan, start, moved);
   const hasGaps = lastAcknowledged >= start;
-  const roomy = { consumer, ackWait: placingAckWait, maxAckPending: unacknowledged.length + maxBatch };
+  const roomy = {
+    consumer,
+    ackWait: placingAckWait,
+    maxAckPending: lowestLimit(unacknowledged.length + maxBatch, allowed),
+  };
   const config = hasGaps ? movedConsumer(roomy, start, 'unfinished') : finished;
   const created = await stream.act(consumer, { kind: 'consumerCreate', stream: stream.key, config });
   if (!created.ok) return created;
@@ -67,11 +73,16 @@ async function replay(
   from: number,
   to: number,
 ): Attempt<{ readonly handedBack: number; readonly next: number }> {
+  const info = await ends.stream.consumerInfo(consumer, consumerInfoReply);
+  if (!info.ok || info.value === null) return err(targetSilent);
+  const { maxAckPending, maxRequestBatch } = info.value.config;
   const open = new Set(unacknowledged);
   const held: string[] = [];
   let [next, deliveries] = [from, 0];
   while (next <= to) {
-    const batch = await ends.stream.pull(consumer, Math.min(maxBatch, ends.source.window, to - next + 1));
+    const room = Number(maxAckPending) - held.length;
+    const size = lowestLimit(maxBatch, maxRequestBatch, room, ends.source.window, to - next + 1);
+    const batch = await ends.stream.pull(consumer, size);
     if (!batch.ok) return batch;
     const done: string[] = [];
     for (const { reply } of batch.value) {

@@ -1,13 +1,13 @@
 import { parseAckSubject } from '../../domain/account/queries/consume';
-import { second } from '../../domain/config/schema/duration';
 import { MessageDigest } from '../../domain/streaming/move/digest';
 import { timestampIn } from '../../domain/streaming/move/names';
-import { randomId } from '../../lib/random-id';
+import { lowestLimit } from '../../domain/streaming/move/target';
 import { err, ok } from '../../lib/result';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
 import { nextBatch } from './channel-source';
 import { targetSilent, type Attempt } from './context';
 import type { CopyEnds } from './copy-range';
+import { withTemporaryConsumer } from './temporary-consumer';
 
 /** The sequences from `firstSeq` to `lastSeq` were read from the channel and from the stream, and are the same. */
 export interface RangeProof {
@@ -78,32 +78,26 @@ function digestChannel(
   });
 }
 
-/** Through a temporary consumer, which also goes by itself if this page is closed. */
-async function digestStream(ends: CopyEnds, digest: MessageDigest, from: number, to: number): Attempt {
-  const { stream } = ends;
-  const name = `conclave-proof-${randomId()}`;
-  const config = {
-    ...{ name, deliver_policy: 'by_start_sequence', opt_start_seq: from, ack_policy: 'none' },
-    ...{ mem_storage: true, num_replicas: 1, inactive_threshold: 15 * second },
-  };
-  const created = await stream.change(['CONSUMER', 'CREATE', stream.name, name], { stream_name: stream.name, config });
-  if (!created.ok) return created;
-  const info = await stream.consumerInfo(name, consumerInfoReply);
-  const pending = info.ok && info.value !== null ? Number(info.value.facts.pending) : null;
-  const read = pending === null ? err(targetSilent) : await pullInto(ends, name, digest, { from, to, pending });
-  await stream.change(['CONSUMER', 'DELETE', stream.name, name], null);
-  return read;
+function digestStream(ends: CopyEnds, digest: MessageDigest, from: number, to: number): Attempt {
+  const settings = { deliver_policy: 'by_start_sequence', opt_start_seq: from, ack_policy: 'none' };
+  return withTemporaryConsumer(ends, settings, async (name) => {
+    const info = await ends.stream.consumerInfo(name, consumerInfoReply);
+    if (!info.ok || info.value === null) return err(targetSilent);
+    const { facts, config } = info.value;
+    const maxBatch = lowestLimit(ends.source.window, config.maxRequestBatch);
+    return pullInto(ends, name, digest, { from, to, maxBatch, pending: Number(facts.pending) });
+  });
 }
 
 async function pullInto(
   { source, stream }: CopyEnds,
   consumer: string,
   digest: MessageDigest,
-  range: { readonly from: number; readonly to: number; readonly pending: number },
+  range: { readonly from: number; readonly to: number; readonly maxBatch: number; readonly pending: number },
 ): Attempt {
-  const { to } = range;
+  const { to, maxBatch } = range;
   for (let [next, deliveries, pending] = [range.from, 0, range.pending]; next <= to && pending > 0;) {
-    const batch = await stream.pull(consumer, Math.min(source.window, to - next + 1, pending));
+    const batch = await stream.pull(consumer, Math.min(maxBatch, to - next + 1, pending));
     if (!batch.ok) return batch;
     for (const { subject, reply, headers, body } of batch.value) {
       const facts = parseAckSubject(reply);

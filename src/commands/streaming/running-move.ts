@@ -1,15 +1,20 @@
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { unswitched } from '../../domain/streaming/move/hindrances';
+import { serverLimits } from '../../domain/config/stream/context';
+import { blockedIn, unswitched } from '../../domain/streaming/move/hindrances';
 import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '../../domain/streaming/move/move';
 import { paceOf, withSample, type PaceSample } from '../../domain/streaming/move/pace';
 import { ChannelMove } from './channel-move';
 import { inParallel, rest, sourceSilent, twoActive, type MoveContext } from './context';
 import { makePlan } from './make-plan';
+import { roomOf } from './read-target';
 import { switchOver } from './switch-over';
+import { probeAckPending } from './temporary-consumer';
 
 /** Between rounds once the copy has caught up, or while nothing can be copied (ms). */
 const roundPause: DurationMs = 1000;
 const maxRoundPause: DurationMs = 5000;
+/** Between plans, which show what has come in the way of the switch (ms). Longer if they take long. */
+const planPause: DurationMs = 10_000;
 const sampleEvery: DurationMs = 500;
 
 /** One run of a move: rounds of copying, until it is paused or switched. */
@@ -25,13 +30,19 @@ export class RunningMove {
   #endedAt: LocalMs | null = null;
   #isSwitching = false;
   #hindrances: readonly SwitchHindrance[] = [];
+  #obstacles: MoveRun['obstacles'];
+  #nextPlanAt: number;
+  /** Of servers that do not report it. `null`: not probed yet. */
+  #probedAckPending: number | null = null;
   #report: MoveReport | null = null;
   #samples: readonly PaceSample[] = [];
   #stopSampling: () => void = () => undefined;
 
-  constructor(context: Omit<MoveContext, 'signal'>, plan: MovePlan) {
-    this.#context = { ...context, signal: this.#paused.signal };
+  constructor(context: Omit<MoveContext, 'signal' | 'ownInboxes' | 'replan'>, plan: MovePlan) {
+    this.#context = { ...context, signal: this.#paused.signal, ownInboxes: new Set(), replan: () => this.#replan() };
     this.#startedAt = context.deps.clock.now();
+    this.#obstacles = this.#needsProbe ? null : blockedIn(plan);
+    this.#nextPlanAt = this.#startedAt + planPause;
     this.#movesFor(plan);
     this.#sample();
     this.ended = this.#run().finally(() => {
@@ -54,7 +65,9 @@ export class RunningMove {
       phase: this.#end ?? (this.#isSwitching ? 'switching' : isFollowing ? 'following' : 'copying'),
       channels: moves.map(({ progress }) => progress),
       ...(this.isRunning ? paceOf(this.#samples) : { rate: null, timeLeft: null }),
-      ...{ hindrances: this.#hindrances, report: this.#report },
+      obstacles: this.#obstacles,
+      hindrances: this.#hindrances,
+      report: this.#report,
     };
   }
 
@@ -86,6 +99,10 @@ export class RunningMove {
     const mayRead = await this.#lookAtChannels();
     // A copy may follow for days, so it lists the channels less often if that takes long.
     const pause = Math.min(Math.max(roundPause, 10 * (clock.now() - startedAt)), maxRoundPause);
+    if (clock.now() >= this.#nextPlanAt) {
+      const plan = await this.#replan();
+      if (plan.ok) this.#movesFor(plan.value);
+    }
     const all = [...this.#moves.values()];
     const due = all.filter((move) => mayRead && move.isDue(false));
     await inParallel(due, async (move) => {
@@ -101,7 +118,7 @@ export class RunningMove {
 
   /** One list for all channels, so that an idle one costs no request of its own. `false`: none may be read now. */
   async #lookAtChannels(): Promise<boolean> {
-    const { deps, source, choices } = this.#context;
+    const { source, choices } = this.#context;
     const { channels: list, service } = await source.refresh();
     if (service.kind === 'twoActive') {
       for (const move of this.#moves.values()) if (!move.isOver) move.trouble = twoActive;
@@ -113,10 +130,26 @@ export class RunningMove {
       if (channel !== undefined) move.see(channel);
       else if (!move.isOver) move.trouble ??= service.kind === 'served' ? { kind: 'monitorSilent' } : sourceSilent;
     }
-    if ([...listed.keys()].every((name) => this.#moves.has(name) || choices.skipped.includes(name))) return true;
-    const plan = await makePlan(deps, source, choices);
-    if (plan.ok) this.#movesFor(plan.value);
+    if ([...listed.keys()].some((name) => !this.#moves.has(name) && !choices.skipped.includes(name)))
+      this.#nextPlanAt = 0;
     return true;
+  }
+
+  get #needsProbe(): boolean {
+    const { deps, choices } = this.#context;
+    return this.#probedAckPending === null && serverLimits(roomOf(deps, choices)) === null;
+  }
+
+  async #replan(): ReturnType<MoveContext['replan']> {
+    const { deps, source, choices } = this.#context;
+    const startedAt = deps.clock.now();
+    const copied = [...this.#moves.values()].find((move) => move.proof !== null && move.trouble === null);
+    const probed = copied !== undefined && this.#needsProbe ? await probeAckPending(copied.ends) : null;
+    if (probed?.ok === true) this.#probedAckPending = probed.value;
+    const plan = await makePlan(deps, source, choices, this.#probedAckPending ?? 0);
+    this.#obstacles = plan.ok && !this.#needsProbe ? blockedIn(plan.value) : null;
+    this.#nextPlanAt = deps.clock.now() + Math.max(planPause, 5 * (deps.clock.now() - startedAt));
+    return plan;
   }
 
   async #switch(): Promise<void> {
@@ -131,9 +164,11 @@ export class RunningMove {
   }
 
   #movesFor({ channels }: MovePlan): ReadonlyMap<string, ChannelMove> {
-    for (const plan of channels)
-      if (!plan.isSkipped && !this.#moves.has(plan.channel))
-        this.#moves.set(plan.channel, new ChannelMove(this.#context, plan));
+    for (const plan of channels) {
+      const move = this.#moves.get(plan.channel);
+      if (move !== undefined) move.update(plan);
+      else if (!plan.isSkipped) this.#moves.set(plan.channel, new ChannelMove(this.#context, plan));
+    }
     return this.#moves;
   }
 

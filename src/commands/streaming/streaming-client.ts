@@ -1,6 +1,8 @@
 import type { DurationMs } from '../../domain/base/time';
 import type { ChannelMessage } from '../../domain/streaming/move/digest';
 import type { MoveTrouble } from '../../domain/streaming/move/move';
+import { ownClientPrefix } from '../../domain/streaming/move/names';
+import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import { openPipe, type Pipe } from '../../transport/pipe';
@@ -36,6 +38,7 @@ export async function withSubscription<Value>(
   clientId: string,
   options: SubscriptionOptions,
   read: (reader: ChannelReader) => Attempt<Value>,
+  onConnecting?: (heartbeatInbox: string) => void,
 ): Attempt<Value> {
   const { transport } = context.source;
   if (transport === null) return err(sourceSilent);
@@ -57,8 +60,9 @@ export async function withSubscription<Value>(
   try {
     if (!deliveries.ok) return err(troubleOf(deliveries.error));
     const ask = asker(context, transport);
+    onConnecting?.(heartbeats.value.inbox);
     const hello = connectRequest(clientId, heartbeats.value.inbox);
-    const client = await ask(`_STAN.discover.${context.clusterId}`, hello, connectResponse);
+    const client = await ask(discoverSubject(context), hello, connectResponse);
     if (!client.ok) return client;
     const wish = subscriptionRequest(clientId, deliveries.value.inbox, options);
     const subscribed = await ask(client.value.subscribeTo, wish, subscriptionResponse);
@@ -76,6 +80,21 @@ export async function withSubscription<Value>(
     heartbeats.value.close();
     if (deliveries.ok) deliveries.value.close();
   }
+}
+
+/** Connects as a client and closes again. A user who may not close would leave durables online. */
+export async function tryConnecting(context: SourceContext): Attempt {
+  const { transport } = context.source;
+  if (transport === null) return err(sourceSilent);
+  const ask = asker(context, transport);
+  const clientId = ownClientPrefix + randomId();
+  const client = await ask(discoverSubject(context), connectRequest(clientId, transport.inbox()), connectResponse);
+  const closed = client.ok ? await ask(client.value.closeTo, closeRequest(clientId), () => ({ error: '' })) : client;
+  return closed.ok ? ok(null) : closed;
+}
+
+export function discoverSubject({ source, clusterId }: SourceContext): string {
+  return `${source.discoverPrefix(clusterId)}.${clusterId}`;
 }
 
 function publish(pipe: Pipe, to: string, body: Uint8Array): void {

@@ -1,5 +1,5 @@
 import { consumerKey, consumerName } from '../../domain/base/ids';
-import type { ConfigText } from '../../domain/config/schema/compare-config';
+import { isLimit } from '../../domain/config/stream/context';
 import { streamWithInFlight, switchedStream } from '../../domain/streaming/move/configs';
 import { isAtPosition, planConsumers } from '../../domain/streaming/move/durables';
 import { isPassing } from '../../domain/streaming/move/hindrances';
@@ -8,8 +8,8 @@ import { err, ok } from '../../lib/result';
 import type { ChannelMove } from './channel-move';
 import { targetSilent, type Attempt } from './context';
 import { readPosition } from './durable-position';
-import { consumerMarks } from './make-plan';
 import { placeConsumer } from './place-consumer';
+import { consumerMarks } from './read-target';
 
 /**
  * Gives each durable of a channel its consumer. `placed`: the names of those that this switch has made, which stay if
@@ -30,13 +30,15 @@ export async function moveDurables(
   if (!channel.ok) return channel;
   if (!copy.ok) return copy;
   if (!marks.ok || copy.value === null) return err(targetSilent);
-  const consumers = planConsumers(channel.value.subscriptions, copy.value.mark.inFlight);
+  const { maxAckPending } = plan.allowance;
+  const consumers = planConsumers(channel.value.subscriptions, copy.value.mark.inFlight, maxAckPending);
   const config = streamWithInFlight({ ...plan, consumers }, copy.value);
   const noted =
     config === null ? ok(null) : await stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
   if (!noted.ok) return noted;
   const moved: MovedDurable[] = [];
   for (const [name, mark] of marks.value) {
+    if (mark === null) continue;
     if (placed.has(name) && mark !== 'unfinished' && consumers.some((one) => isAtPosition(one, mark))) moved.push(mark);
     else {
       const deleted = await stream.act(name, {
@@ -51,7 +53,7 @@ export async function moveDurables(
     if (!position.ok) return position;
     if (position.value === 'online')
       return ok({ kind: 'durableOnline', channel: plan.channel, consumer: durable.consumer });
-    const made = await placeConsumer(ends, copy.value.stream, durable, position.value);
+    const made = await placeConsumer(ends, copy.value.stream, durable, position.value, maxAckPending);
     if (!made.ok) return made;
     placed.add(durable.consumer);
     moved.push(made.value);
@@ -75,9 +77,17 @@ export async function openStream(move: ChannelMove, plan: ChannelPlan): Attempt 
     streamDigest: proof.ofStream.hex,
     lastTimestamp: proof.ofChannel.last?.timestamp.toString(),
   };
-  const update = (config: ConfigText) => stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
-  const opened = await update(switchedStream(plan, copy.value, proven));
+  const { value: current } = copy;
+  const open = (maxBytes: number) => {
+    const isDropped = plan.limits.maxBytes > 0 && maxBytes === 0 && !isLimit(current.stream.config.maxBytes);
+    const config = switchedStream({ ...plan, maxBytes }, current, {
+      ...proven,
+      isByteLimitDropped: isDropped || undefined,
+    });
+    return stream.act(stream.name, { kind: 'streamUpdate', stream: stream.key, config });
+  };
+  const opened = await open(plan.maxBytes);
   if (opened.ok || isPassing(opened.error) || plan.maxBytes === 0) return opened;
-  // Unlike NATS Streaming, JetStream reserves a byte limit. Lack of room must not leave a system half switched.
-  return update(switchedStream(plan, copy.value, { ...proven, isByteLimitDropped: true }));
+  // The servers reserve a byte limit too. Their lack of room must not leave a system half switched.
+  return open(0);
 }

@@ -4,7 +4,6 @@ import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '../..
 import { err, ok, type Result } from '../../lib/result';
 import type { ChannelMove } from './channel-move';
 import { inParallel, rest, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
-import { makePlan } from './make-plan';
 import { moveDurables, openStream } from './switch-channel';
 
 /** No channel may receive a message for this long before the durables are touched (ms). */
@@ -102,7 +101,7 @@ async function confirm(move: ChannelMove): Attempt<SwitchHindrance | null> {
 
 async function currentPlan(context: MoveContext): Outcome<MovePlan> {
   const plan = await persist(context, async (): Attempt<MovePlan> => {
-    const made = await makePlan(context.deps, context.source, context.choices);
+    const made = await context.replan();
     if (made.ok) return made;
     const { kind } = made.error;
     if (kind === 'twoActive') return err({ kind });

@@ -6,7 +6,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { MessageStamp } from '../../domain/streaming/move/digest';
 import type { MoveTrouble } from '../../domain/streaming/move/move';
 import { timestampIn } from '../../domain/streaming/move/names';
-import type { TargetStream } from '../../domain/streaming/move/plan';
+import type { TargetStream } from '../../domain/streaming/move/target';
 import { err, ok, type Result } from '../../lib/result';
 import { pull, subjectOf, type PulledMessage } from '../../transport/account-client';
 import type { Transport } from '../../transport/transport';

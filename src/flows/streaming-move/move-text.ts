@@ -13,25 +13,39 @@ import { describeOutcome } from '../../widgets/command-text';
 import { formatBytes, formatDuration } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { describeQueryFailure } from '../client/failure-text';
+import { nameList } from '../name-list';
+
+const maxClientsShown = 50;
 
 export function describeMoveFailure(t: Translate, failure: MoveFailure): string {
   if (!('kind' in failure)) return describeQueryFailure(t, failure);
   if (failure.kind === 'target')
     return joinSentences([describeQueryFailure(t, failure.failure), t('streaming-move:refused.target')]);
+  if (failure.kind === 'cannotConnect')
+    return joinSentences([
+      t('streaming-move:refused.cannotConnect', { subject: literal(failure.subject) }),
+      failure.detail === null ? '' : t('streaming-move:trouble.detail', { text: literal(failure.detail) }),
+    ]);
   if (failure.kind !== 'targetTooOld') return t(`streaming-move:refused.${failure.kind}`);
   const { server, version } = failure;
   return t('streaming-move:refused.targetTooOld', { server: literal(server), version: literal(version) });
 }
 
 export function describeObstacle(t: Translate, obstacle: ChannelObstacle): string {
-  if (obstacle.kind !== 'subjectTaken') return t(`streaming-move:obstacle.${obstacle.kind}`);
-  return t('streaming-move:obstacle.subjectTaken', { stream: literal(obstacle.stream) });
+  if (obstacle.kind === 'byteLimit')
+    return t('streaming-plan:obstacle.byteLimit', { limit: formatBytes(obstacle.limit) });
+  const values = Object.entries<string | number>(obstacle).map(
+    ([name, value]) => [name, typeof value === 'string' ? literal(value) : value] as const,
+  );
+  return t(`streaming-plan:obstacle.${obstacle.kind}`, Object.fromEntries(values));
 }
 
 export function describeCaveat(t: Translate, caveat: MoveCaveat): string {
+  if (caveat.kind === 'sharedClients')
+    return t('streaming-plan:caveat.sharedClients', { names: nameList(t, caveat.clients, maxClientsShown) });
   if (caveat.kind === 'byteLimits')
-    return t('streaming-move:caveat.byteLimits', { count: caveat.count, bytes: formatBytes(caveat.bytes) });
-  return t(`streaming-move:caveat.${caveat.kind}`, 'count' in caveat ? { count: caveat.count } : {});
+    return t('streaming-plan:caveat.byteLimits', { count: caveat.count, bytes: formatBytes(caveat.bytes) });
+  return t(`streaming-plan:caveat.${caveat.kind}`, 'count' in caveat ? { count: caveat.count } : {});
 }
 
 export function describeTrouble(t: Translate, trouble: MoveTrouble): string {

@@ -1,3 +1,4 @@
+import { stopsCopy } from '../../domain/streaming/move/hindrances';
 import type { ChannelPlan, MovePlan } from '../../domain/streaming/move/move';
 import { useAccountNames } from '../../state/use-account-names';
 import { Button } from '../../ui/button';
@@ -80,5 +81,5 @@ export function StartPanel({ plan, isCurrent, busyWith, onStart, onReport }: Sta
 function refusalOf(t: Translate, moved: readonly ChannelPlan[], busyWith: string | null): string | undefined {
   if (busyWith !== null) return t('streaming-move:start.busy', { system: literal(busyWith) });
   if (moved.length === 0) return t('streaming-move:refused.nothingToMove');
-  return moved.some(({ obstacle }) => obstacle !== null) ? t('streaming-move:refused.obstacles') : undefined;
+  return moved.some(({ obstacle }) => stopsCopy(obstacle)) ? t('streaming-move:refused.obstacles') : undefined;
 }

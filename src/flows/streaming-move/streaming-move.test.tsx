@@ -167,16 +167,31 @@ describe('the switch', () => {
 
   it('calls publishers stopped only after watching, and ignores channels that are left out', async () => {
     const { showChannels } = await openMove({ run: running() });
-    expect(statesOf('move-check')).toEqual(['ok', 'unknown', 'unknown']);
+    expect(statesOf('move-check')).toEqual(['ok', 'ok', 'unknown', 'unknown']);
     showChannels(0, [listed('orders', { subscriptions: [online] })]);
-    expect(statesOf('move-check')).toEqual(['ok', 'unknown', 'warn']);
+    expect(statesOf('move-check')).toEqual(['ok', 'ok', 'unknown', 'warn']);
     showChannels(1000, [listed('orders', { lastSeq: 101 })]);
     showChannels(5999, [listed('orders', { lastSeq: 101 })]);
-    expect(statesOf('move-check')).toEqual(['ok', 'warn', 'ok']);
+    expect(statesOf('move-check')).toEqual(['ok', 'ok', 'warn', 'ok']);
     showChannels(6000, [listed('orders', { lastSeq: 101 }), listed('audit', { subscriptions: [online] })]);
-    expect(statesOf('move-check')).toEqual(['ok', 'ok', 'ok']);
+    expect(statesOf('move-check')).toEqual(['ok', 'ok', 'ok', 'ok']);
     showChannels(7000, [listed('orders', { lastSeq: 101 })], false);
-    expect(statesOf('move-check')).toEqual(['ok', 'unknown', 'unknown']);
+    expect(statesOf('move-check')).toEqual(['ok', 'ok', 'unknown', 'unknown']);
+  });
+
+  it('shows what blocks it in the plan, which may still start, and again before publishers are stopped', async () => {
+    const obstacle = { kind: 'pendingLimit', consumer: 'app_d', limit: 1000 } as const;
+    const { fake, poll } = await openMove({ channels: [planned('orders', { obstacle })] });
+    expect(await textOf('move-obstacle')).toMatch(/app_d .* of 1,000/);
+    await press('Copy 1 channel');
+    await screen.findByTestId('move-copy');
+    fake.run = running({ obstacles: [{ channel: 'orders', obstacle }] });
+    await poll();
+    await screen.findByText('1 channel is blocked: orders.');
+    expect(await textOf('move-switch')).toMatch(/app_d .*Stop the publishers/);
+    fake.run = running({ obstacles: null });
+    await poll();
+    await waitFor(() => expect(statesOf('move-check')[1]).toBe('unknown'));
   });
 
   it('is sent only after a confirmation, and shows why it was called off', async () => {

@@ -5,12 +5,13 @@ import type { Translate } from '../../ui/translate';
 import { useTranslation } from '../../ui/translate';
 import { formatAge } from '../../widgets/format';
 import { nameList } from '../name-list';
-import { maxNamesShown } from './move-notices';
+import { ChannelNotices, maxNamesShown } from './move-notices';
+import { describeObstacle } from './move-text';
 import { quietAfter, useReceiving } from './use-receiving';
 
 /** Something that must be true at the switch. `open`: what is not so yet; `null` if that is unknown. */
 export interface SwitchCheck {
-  readonly id: 'caughtUp' | 'publishers' | 'durables';
+  readonly id: 'caughtUp' | 'obstacles' | 'publishers' | 'durables';
   readonly open: readonly string[] | null;
 }
 
@@ -24,6 +25,7 @@ export function useSwitchChecks(run: MoveRun, list: ChannelList | null): readonl
   );
   return [
     { id: 'caughtUp', open: behind.map(({ channel }) => channel) },
+    { id: 'obstacles', open: run.obstacles?.map(({ channel }) => channel) ?? null },
     { id: 'publishers', open: useReceiving(list, names) },
     { id: 'durables', open: list?.isComplete === true ? onlineDurables(list, new Set(names)) : null },
   ];
@@ -41,13 +43,24 @@ function onlineDurables({ channels }: ChannelList, moved: ReadonlySet<string>): 
 export const isMet = ({ open }: SwitchCheck): boolean => open?.length === 0;
 
 export function describeCheck(t: Translate, { id, open }: SwitchCheck): string {
-  if (open === null) return t('streaming-move:check.unknown');
+  if (open === null) return t(id === 'obstacles' ? 'streaming-move:check.unplanned' : 'streaming-move:check.unknown');
   if (open.length === 0) return t(`streaming-move:check.${id}.met`, { duration: formatAge(quietAfter) });
   return t(`streaming-move:check.${id}.open`, { count: open.length, names: nameList(t, open, maxNamesShown) });
 }
 
-export function SwitchChecklist({ checks }: { readonly checks: readonly SwitchCheck[] }) {
+interface SwitchChecklistProps {
+  readonly checks: readonly SwitchCheck[];
+  readonly obstacles: MoveRun['obstacles'];
+}
+
+export function SwitchChecklist({ checks, obstacles }: SwitchChecklistProps) {
   const { t } = useTranslation();
+  const notes = (obstacles ?? []).map(({ channel, obstacle }) => ({
+    name: channel,
+    state: obstacle.kind,
+    tone: 'warn' as const,
+    text: describeObstacle(t, obstacle),
+  }));
   return (
     <ol className="flex flex-col gap-3">
       {checks.map((check) => {
@@ -59,6 +72,11 @@ export function SwitchChecklist({ checks }: { readonly checks: readonly SwitchCh
               <p className="type-strong">{t(`streaming-move:check.${check.id}.title`)}</p>
               {check.id === 'durables' && <p className="text-text-2">{t('streaming-move:check.durables.how')}</p>}
               <p className={state === 'warn' ? 'text-warn-ink' : 'text-text-2'}>{describeCheck(t, check)}</p>
+              {check.id === 'obstacles' && notes.length > 0 && (
+                <div className="mt-2 flex flex-col gap-2">
+                  <ChannelNotices testId="move-obstacle" notes={notes} />
+                </div>
+              )}
             </div>
           </li>
         );

@@ -35,7 +35,11 @@ export function SwitchStep({ run, list }: { readonly run: MoveRun; readonly list
     >
       <div className="flex flex-col gap-3" data-testid="move-switch">
         {/* The switch itself takes up each durable for a moment, which the list would show as online. */}
-        {isSwitching ? <p role="status">{t('streaming-move:switch.running')}</p> : <SwitchChecklist checks={checks} />}
+        {isSwitching ? (
+          <p role="status">{t('streaming-move:switch.running')}</p>
+        ) : (
+          <SwitchChecklist checks={checks} obstacles={run.obstacles} />
+        )}
         {!isSwitching && hindrances.length > 0 && (
           <div role="alert" className="flex flex-col gap-2">
             <p className="type-strong text-warn-ink">{t('streaming-move:switch.calledOff')}</p>

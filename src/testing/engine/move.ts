@@ -11,6 +11,7 @@ import type { EngineDeps } from '../../engine/deps';
 import type { Result } from '../../lib/result';
 import { clientPage } from './client-page';
 import { operate } from './operate';
+import type { TestPage } from './test-page';
 
 function valueOf<Value>(answer: Result<Value, unknown>): Value {
   if (!answer.ok) throw new Error(JSON.stringify(answer.error));
@@ -21,11 +22,17 @@ function valueOf<Value>(answer: Result<Value, unknown>): Value {
 export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps['commands']>) {
   const { api, connected, closePages } = operate(newestLine, cluster, commands);
 
-  async function open(signIn: StreamingSignIn, chosen: Partial<MoveChoices> = {}) {
-    const { page } = await connected(() => true);
+  /** `beforeChange` runs before each request that changes something in JetStream. */
+  async function open(signIn: StreamingSignIn, chosen: Partial<MoveChoices> = {}, beforeChange?: () => Promise<void>) {
+    const { page } = await connected(() => true, beforeChange);
     // 2.9 does not tell a connection its account.
     const hasAccount = isAtLeast(cluster().version, 2, 10);
     await clientPage(page, 'APP', hasAccount ? cluster().logins.app : null);
+    return openIn(page, signIn, chosen);
+  }
+
+  /** `page` has the account's connection. */
+  async function openIn(page: TestPage, signIn: StreamingSignIn, chosen: Partial<MoveChoices>) {
     valueOf(await page.call('connectStreaming', signIn));
     const choices: MoveChoices = {
       ...{ system: signIn.name, account: accountId('APP'), domain: domainName('') },
@@ -46,7 +53,9 @@ export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps[
     const copy = async (more: Partial<MoveChoices> = {}) => {
       const ask = async () => {
         const refusal = await control({ kind: 'copy', choices: { ...choices, ...more } });
-        return ['notServed', 'noChannelList', 'target'].includes(refusal?.kind ?? '') ? null : { refusal };
+        return ['notServed', 'noChannelList', 'cannotConnect', 'target'].includes(refusal?.kind ?? '')
+          ? null
+          : { refusal };
       };
       return (await waitFor(ask, { what: 'the copy starts or is refused' })).refusal;
     };
@@ -69,7 +78,7 @@ export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps[
   }
 
   /** All that a consumer delivers; without a name, the whole stream. */
-  const delivered = (stream: string, name?: string) =>
+  const delivered = (stream: string, name?: string, batch = 100) =>
     asApplication(async (client) => {
       const consumer = await client.jetstream({ timeout: 30_000 }).consumers.get(stream, name);
       const outstanding = name === undefined ? await streamInfo(stream) : await consumer.info();
@@ -77,7 +86,7 @@ export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps[
         'state' in outstanding ? outstanding.state.messages : outstanding.num_pending + outstanding.num_ack_pending;
       const messages: { sequence: number; subject: string; data: string }[] = [];
       if (count === 0) return messages;
-      for await (const message of await consumer.consume()) {
+      for await (const message of await consumer.consume({ max_messages: batch })) {
         if (name !== undefined) message.ack();
         if (messages.push({ sequence: message.seq, subject: message.subject, data: message.string() }) === count) break;
       }
@@ -87,7 +96,7 @@ export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps[
   const streamInfo = (stream: string) =>
     asApplication(async (client) => (await client.jetstreamManager({ timeout: 30_000 })).streams.info(stream));
 
-  return { api, open, closePages, asApplication, delivered, streamInfo };
+  return { api, open, openIn, closePages, asApplication, delivered, streamInfo };
 }
 
 export const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);

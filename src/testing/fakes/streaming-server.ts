@@ -81,6 +81,7 @@ function monitorResponse({ pathname, searchParams }: URL, channels: Record<strin
   }));
   if (pathname === '/streaming/serverz') return { ...server, version: '0.25.6', state: 'STANDALONE', clients: 0 };
   if (pathname === '/streaming/storez') return { ...server, type: 'SQL', limits: { max_channels: 0, max_msgs: 5000 } };
+  if (pathname === '/streaming/clientsz') return { ...server, clients: [] };
   if (pathname !== '/streaming/channelsz') return undefined;
   const one = searchParams.get('channel');
   return one === null

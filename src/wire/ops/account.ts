@@ -4,7 +4,7 @@ import { consumerName, streamName } from '../../domain/base/ids';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
 import type { AccountLimits, ExistingStream, Limits } from '../../domain/config/stream/context';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import type { TargetStream } from '../../domain/streaming/move/plan';
+import type { TargetStream } from '../../domain/streaming/move/target';
 import {
   counter,
   entries,
@@ -83,7 +83,12 @@ function targetStream(info: unknown): TargetStream {
   const state = optional(fields(info), 'state', fields, {});
   const of = (name: string) => approximate(optional(state, name, counter, 0));
   const totals = { firstSeq: of('first_seq'), lastSeq: of('last_seq'), messages: of('messages'), bytes: of('bytes') };
-  return { ...existingStream(info), ...totals, created: optional(fields(info), 'created', text, '') };
+  return {
+    ...existingStream(info),
+    ...totals,
+    consumers: of('consumer_count'),
+    created: optional(fields(info), 'created', text, ''),
+  };
 }
 
 /** `CONSUMER.LIST`, 256 per page. */

@@ -1,5 +1,10 @@
 import * as v from 'valibot';
-import type { ChannelLimits, ChannelReport, ChannelSubscription } from '../../domain/streaming/system/channel';
+import type {
+  ChannelLimits,
+  ChannelReport,
+  ChannelSubscription,
+  ConnectedClient,
+} from '../../domain/streaming/system/channel';
 import type { EmbeddedServer, StreamingServerReport } from '../../domain/streaming/system/facts';
 import { withInheritedLimits } from '../../domain/streaming/system/limits';
 import type { StreamingStore } from '../../domain/streaming/system/system';
@@ -13,6 +18,7 @@ const channelsPerPage = 1024;
 export const monitorPaths = {
   serverz: '/streaming/serverz',
   storez: '/streaming/storez',
+  clientsz: '/streaming/clientsz?limit=1000000',
   varz: '/varz',
   channels: (offset: number) => `/streaming/channelsz?subs=1&offset=${String(offset)}&limit=${String(channelsPerPage)}`,
   channel: (name: string) => `/streaming/channelsz?${new URLSearchParams({ subs: '1', channel: name }).toString()}`,
@@ -123,6 +129,13 @@ const channel = v.pipe(
 );
 
 export const readChannelz = jsonReader<ChannelReport>(channel);
+
+export const readClientsz = jsonReader<readonly ConnectedClient[]>(
+  v.pipe(
+    v.object({ server_id: shortText, clients: listOf(v.object({ id: v.string(), hb_inbox: v.string() })) }),
+    v.transform(({ clients }) => clients.map(({ id, hb_inbox: heartbeatInbox }) => ({ id, heartbeatInbox }))),
+  ),
+);
 
 export interface ChannelPage {
   readonly serverId: string;

@@ -61,61 +61,19 @@ export default {
       blocked: 'Blocked',
     },
   },
-  obstacle: {
-    streamExists:
-      'A stream with the planned name already exists, and was not created for this channel. Choose a prefix, delete that stream, or leave the channel out.',
-    subjectTaken:
-      'Stream {{stream}} already listens on the channel’s name, and two streams cannot share a subject. Change that stream’s subjects, choose another account, or leave the channel out.',
-    servedTwice:
-      'Overlapping partitions each store this channel, with sequences of their own. Remove the overlap that the Partitions tab shows, or leave the channel out.',
-    badSubject:
-      'The channel’s name cannot be the subject of a stream. Leave the channel out, and give its applications another subject.',
-    channelReplaced:
-      'The stream has messages that are not from the channel as it is now: the channel was created again, its store was replaced, or something else published to the stream. Back up the stream if you need them. Then pause the copy, delete the stream and continue, or leave the channel out.',
-  },
-  caveat: {
-    applications:
-      'Applications need a JetStream client. A NATS Streaming client can neither publish to a stream nor read from it.',
-    timestamps:
-      'JetStream stamps each message with the time at which it was copied. The original time is in the header Stan-Timestamp, in nanoseconds.',
-    clientIds:
-      'JetStream has no client IDs. Two instances that use the same consumer share its messages, where NATS Streaming would reject the second.',
-    byteLimits_one:
-      '{{count}} channel has a byte limit. From the switch on, JetStream reserves those {{bytes}} for each replica, used or not. If it has no room, the stream gets no byte limit.',
-    byteLimits_other:
-      '{{count}} channels have byte limits. From the switch on, JetStream reserves their {{bytes}} for each replica, used or not. A stream for which it has no room gets no byte limit.',
-    maxAge_one:
-      '{{count}} channel has a maximum age. It starts again for each copied message, so these are kept for longer.',
-    maxAge_other:
-      '{{count}} channels have a maximum age. It starts again for each copied message, so these are kept for longer.',
-    maxInactivity_one: '{{count}} channel is deleted when it is inactive. Its stream stays until you delete it.',
-    maxInactivity_other:
-      '{{count}} channels are deleted when they are inactive. Their streams stay until you delete them.',
-    notDurable_one:
-      '{{count}} subscription is not durable, so it has no position to move. Its application creates a consumer of its own.',
-    notDurable_other:
-      '{{count}} subscriptions are not durable, so they have no position to move. Their applications create consumers of their own.',
-    redeliveries_one:
-      '{{count}} durable has unacknowledged messages. Its consumer delivers them first, but their redelivery counts are not kept.',
-    redeliveries_other:
-      '{{count}} durables have unacknowledged messages. Their consumers deliver them first, but the redelivery counts are not kept.',
-    queueLimit_one:
-      '{{count}} durable queue group limits the messages in flight for each subscriber. Its consumer has one limit for all of them, which you may need to raise.',
-    queueLimit_other:
-      '{{count}} durable queue groups limit the messages in flight for each subscriber. A consumer has one limit for all of them, which you may need to raise.',
-    newChannels:
-      'Publishing to a new name no longer creates a channel. Create a stream before an application uses a new subject.',
-  },
   refused: {
     twoActive:
       'Two servers of one group are active, and their messages may differ. The Group tab shows which. The move can continue once only one is active.',
     notServed:
       'No NATS Streaming server is serving this system. The Group tab shows why. The move can continue once one is active.',
+    cannotConnect:
+      'Conclave cannot connect to NATS Streaming as a client at {{subject}}. Its user must be in the servers’ account, and be allowed to publish to that subject and to _STAN.>. To find another discover_prefix, it must also be able to request $SYS.REQ.SERVER.PING.CONNZ.',
     noChannelList:
       'The channels cannot be listed in full. Make sure that Conclave reaches the monitoring port of every active server.',
     targetTooOld:
       'Server {{server}} runs {{version}}, and a stream can keep a channel’s sequences only from 2.10. Upgrade every JetStream server first.',
-    target: 'Check that the account has JetStream and a connection whose user may list its streams.',
+    target:
+      'Check that the account has JetStream and a connection whose user may read its limits and list its streams.',
     badPrefix: 'Use at most 32 characters: A to Z, a to z, digits, hyphens and underscores.',
     obstacles: 'Some channels are blocked. Remove what blocks them, or leave them out in the plan.',
     nothingToMove: 'There is no channel left to move. Select at least one that has not been switched.',
@@ -203,6 +161,13 @@ export default {
       open_one: '{{count}} channel has not caught up: {{names}}.',
       open_other: '{{count}} channels have not caught up: {{names}}.',
     },
+    unplanned: 'Unknown until the channels and the account’s streams and limits have been read again.',
+    obstacles: {
+      title: 'Remove what blocks the switch',
+      met: 'No limit, permission or name is known to be in the way.',
+      open_one: '{{count}} channel is blocked: {{names}}.',
+      open_other: '{{count}} channels are blocked: {{names}}.',
+    },
     publishers: {
       title: 'Stop the publishers',
       met: 'No channel has received a message in the last {{duration}}.',
@@ -211,7 +176,7 @@ export default {
     },
     durables: {
       title: 'Stop the durable subscribers',
-      how: 'They must close their subscription or connection. Unsubscribing deletes the durable and its position.',
+      how: 'They must close their connection. Unsubscribing deletes the durable and its position.',
       met: 'Every durable is offline.',
       open_one: '{{count}} durable is still online: {{names}}.',
       open_other: '{{count}} durables are still online: {{names}}.',

@@ -54,38 +54,17 @@ export default {
     leaveOut_other: '排除这 {{count}} 个通道',
     state: { new: '就绪', begun: '已复制到 {{through}}', switched: '已切换', skipped: '已排除', blocked: '受阻' },
   },
-  obstacle: {
-    streamExists: '已存在与计划同名的流，且它不是为此通道创建的。请设置前缀、删除该流，或排除此通道。',
-    subjectTaken:
-      '流 {{stream}} 已在监听此通道的名称，而两个流不能共用一个主题。请修改该流的主题、选择其他账户，或排除此通道。',
-    servedTwice: '相互重叠的分区各自存储了此通道，序列号互不相干。请消除“分区”标签页中显示的重叠，或排除此通道。',
-    badSubject: '此通道的名称不能用作流的主题。请排除此通道，并让其应用改用其他主题。',
-    channelReplaced:
-      '流中有些消息并非来自当前的通道：通道曾被重新创建、其存储已被替换，或有其他程序向该流发布过消息。如果需要这些消息，请先备份该流。然后暂停复制、删除该流并继续，或排除此通道。',
-  },
-  caveat: {
-    applications: '应用需要改用 JetStream 客户端。NATS Streaming 客户端既不能向流发布，也不能从流读取。',
-    timestamps: 'JetStream 以复制的时间作为每条消息的时间戳。原始时间保存在消息头 Stan-Timestamp 中，单位为纳秒。',
-    clientIds: 'JetStream 没有客户端 ID。使用同一消费者的两个实例会分摊其消息，而 NATS Streaming 会拒绝第二个实例。',
-    byteLimits_other:
-      '{{count}} 个通道设有字节限额。切换之后，无论是否用到，JetStream 都会为每个副本预留这 {{bytes}}。空间不足的流将不设字节限额。',
-    maxAge_other: '{{count}} 个通道设有最长保留时间。每条复制的消息会重新计时，因此会保留得更久。',
-    maxInactivity_other: '{{count}} 个通道会在不活动时被删除。对应的流则会一直保留，直到手动删除。',
-    notDurable_other: '{{count}} 个订阅不是持久订阅，没有可迁移的位置。其应用需自行创建消费者。',
-    redeliveries_other: '{{count}} 个持久订阅有未确认的消息。对应的消费者会先投递这些消息，但不保留重新投递次数。',
-    queueLimit_other:
-      '{{count}} 个持久队列组按订阅者分别限制在途消息数。消费者对所有订阅者只有一个总限额，可能需要调高。',
-    newChannels: '向新名称发布不再会自动创建通道。应用使用新主题之前，请先创建流。',
-  },
   refused: {
     twoActive:
       '同一容错组中有两台服务器处于活动状态，它们的消息可能不同，详见“容错组”标签页。只剩一台活动服务器后即可继续迁移。',
     notServed:
       '没有 NATS Streaming 服务器在为此系统提供服务，原因见“容错组”标签页。有服务器处于活动状态后即可继续迁移。',
+    cannotConnect:
+      'Conclave 无法通过 {{subject}} 以客户端身份连接 NATS Streaming。其用户必须与服务器属于同一账户，并有权向该主题和 _STAN.> 发布。如需发现其他 discover_prefix，还必须能够请求 $SYS.REQ.SERVER.PING.CONNZ。',
     noChannelList: '无法完整列出通道。请确保 Conclave 能访问每台活动服务器的监控端口。',
     targetTooOld:
       '服务器 {{server}} 的版本为 {{version}}，而流从 2.10 起才能保留通道的序列号。请先升级所有 JetStream 服务器。',
-    target: '请确认该账户已启用 JetStream，且其连接的用户有权列出流。',
+    target: '请确认该账户已启用 JetStream，且其连接的用户有权读取限额和列出流。',
     badPrefix: '最多 32 个字符，只能使用英文字母、数字、连字符和下划线。',
     obstacles: '部分通道受阻。请消除阻碍，或在计划中排除这些通道。',
     nothingToMove: '没有需要迁移的通道。请至少选择一个尚未切换的通道。',
@@ -160,6 +139,12 @@ export default {
       met: '所有通道均已追平。切换时会验证最后的消息。',
       open_other: '{{count}} 个通道尚未追平：{{names}}。',
     },
+    unplanned: '需要重新读取通道以及账户的流和限额后才能确定。',
+    obstacles: {
+      title: '消除切换的阻碍',
+      met: '未发现限额、权限或名称方面的阻碍。',
+      open_other: '{{count}} 个通道受阻：{{names}}。',
+    },
     publishers: {
       title: '停止发布者',
       met: '最近 {{duration}}内没有通道收到消息。',
@@ -167,7 +152,7 @@ export default {
     },
     durables: {
       title: '停止持久订阅者',
-      how: '订阅者必须关闭订阅或连接。取消订阅会删除持久订阅及其位置。',
+      how: '订阅者必须关闭连接。取消订阅会删除持久订阅及其位置。',
       met: '所有持久订阅均已离线。',
       open_other: '{{count}} 个持久订阅仍然在线：{{names}}。',
     },

@@ -162,7 +162,7 @@ function checkStreamBytes(config: StreamConfig, own: AccountLimits, problems: St
 }
 
 /** How often a stream's size counts against its account when `sent` is created or updated. */
-function replicaCounter(sent: StreamConfig, limits: Limits, { version }: StreamContext) {
+export function replicaCounter(sent: StreamConfig, limits: Limits, { version }: Pick<StreamContext, 'version'>) {
   const countsEveryReplica = !hasFix(version, [10, 8]) || hasFix(version, [12, 9], [14, 1]);
   return (stream: StreamConfig): number => {
     if (limits.kind === 'tiered' || (stream === sent && !countsEveryReplica)) return 1;

@@ -9,12 +9,21 @@ import { streamRequest } from '../../config/stream/wire';
 import { consumerMetadata, withStreamMark, type ChannelProof, type ConsumerMark } from './marks';
 import type { ChannelPlan, ConsumerPlan } from './move';
 import { copySubject, gapSubject } from './names';
-import type { ChannelCopy } from './plan';
+import { lowestLimit, type ChannelCopy } from './target';
+
+/** Servers refuse a shorter `max_age` (ms). */
+const minAge: DurationMs = 100;
 
 const limit = (value: number): Limit => (value === 0 ? 'unlimited' : value);
 const nanoseconds = (ms: DurationMs): DurationNs => count(BigInt(Math.round(ms)) * 1_000_000n);
 const text = (config: StreamConfig): ConfigText => jsonText(streamRequest(config));
 const inFlightOf = ({ consumers }: ChannelPlan) => new Map(consumers.map((one) => [one.consumer, one.maxAckPending]));
+
+/** Of a new stream; most versions cannot change it later. Reading the copy back takes consumers too. 0: none. */
+export function maxConsumersOf({ limits, consumers, allowance }: ChannelPlan): number {
+  if (limits.maxSubscriptions === 0) return 0;
+  return lowestLimit(Math.max(limits.maxSubscriptions, consumers.length + 4), allowance.maxConsumers);
+}
 
 /**
  * Until the switch, the stream discards nothing by itself: it counts bytes and ages differently from the channel. Where
@@ -22,9 +31,9 @@ const inFlightOf = ({ consumers }: ChannelPlan) => new Map(consumers.map((one) =
  */
 export function copyingStream(
   plan: ChannelPlan,
-  target: { readonly clusterId: string; readonly replicas: number; readonly needsMaxBytes: boolean },
+  target: { readonly clusterId: string; readonly replicas: number },
 ): ConfigText {
-  const { channel, stream, firstSeq, limits, consumers } = plan;
+  const { channel, stream, firstSeq, allowance } = plan;
   return text(
     streamConfig({
       name: stream,
@@ -32,10 +41,8 @@ export function copyingStream(
       subjectTransform: { source: copySubject(stream), destination: channel },
       replicas: target.replicas,
       firstSeq: firstSeq > 1 ? firstSeq : 0,
-      // Most versions cannot change it later. Reading the copy back takes consumers too.
-      maxConsumers:
-        limits.maxSubscriptions === 0 ? 'unlimited' : Math.max(limits.maxSubscriptions, consumers.length + 4),
-      ...(target.needsMaxBytes ? { maxBytes: limit(plan.maxBytes), discard: 'new' } : {}),
+      maxConsumers: limit(maxConsumersOf(plan)),
+      ...(allowance.needsMaxBytes ? { maxBytes: limit(plan.maxBytes), discard: 'new' } : {}),
       metadata: withStreamMark({}, { clusterId: target.clusterId, channel, inFlight: inFlightOf(plan), proof: null }),
     }),
   );
@@ -51,7 +58,7 @@ export function streamWithInFlight(plan: ChannelPlan, { stream: { config }, mark
 /** Open to applications, with the channel's limits. None of them removes a message now. */
 export function switchedStream(plan: ChannelPlan, { stream, mark }: ChannelCopy, proof: ChannelProof): ConfigText {
   const { config } = stream;
-  const maxAge = nanoseconds(plan.limits.maxAge);
+  const maxAge = nanoseconds(plan.limits.maxAge === 0 ? 0 : Math.max(plan.limits.maxAge, minAge));
   const atLeast = (wanted: number, stored: number) => limit(wanted === 0 ? 0 : Math.max(wanted, stored));
   return text({
     ...config,
@@ -59,7 +66,7 @@ export function switchedStream(plan: ChannelPlan, { stream, mark }: ChannelCopy,
     subjectTransform: null,
     discard: 'old',
     maxMsgs: atLeast(plan.limits.maxMessages, stream.messages),
-    maxBytes: proof.isByteLimitDropped ? config.maxBytes : atLeast(plan.maxBytes, stream.bytes),
+    maxBytes: plan.maxBytes === 0 ? config.maxBytes : atLeast(plan.maxBytes, stream.bytes),
     maxAge,
     duplicateWindow: maxAge > 0 && maxAge < config.duplicateWindow ? maxAge : config.duplicateWindow,
     metadata: withStreamMark(config.metadata, { ...mark, inFlight: new Map(), proof }),

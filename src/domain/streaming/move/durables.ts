@@ -1,11 +1,16 @@
 import type { ChannelSubscription } from '../system/channel';
 import type { ConsumerPlan, MovedDurable } from './move';
 import { distinctNames } from './names';
+import { lowestLimit } from './target';
 
-/** One consumer for each durable subscription, and one for all members of a durable queue group. */
+/**
+ * One consumer for each durable subscription, and one for all members of a durable queue group. `allowed`: the highest
+ * `max_ack_pending`, or 0.
+ */
 export function planConsumers(
   subscriptions: readonly ChannelSubscription[],
   inFlight: ReadonlyMap<string, number>,
+  allowed = 0,
 ): readonly ConsumerPlan[] {
   const durables = new Map<string, Omit<ConsumerPlan, 'consumer'>>();
   for (const { durable, queue, clientId, isOffline, lastSent, pending, maxInFlight, ackWait } of subscriptions) {
@@ -30,7 +35,8 @@ export function planConsumers(
   );
   return sorted.map(([, plan], at) => {
     const consumer = names[at] ?? '';
-    return { ...plan, consumer, maxAckPending: Math.max(plan.maxAckPending, inFlight.get(consumer) ?? 1) };
+    const wanted = Math.max(plan.maxAckPending, inFlight.get(consumer) ?? 1);
+    return { ...plan, consumer, maxAckPending: lowestLimit(wanted, allowed) };
   });
 }
 

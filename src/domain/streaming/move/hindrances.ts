@@ -1,5 +1,13 @@
 import { isAtPosition } from './durables';
-import type { ChannelPlan, MovedDurable, MovePlan, MoveTrouble, SwitchHindrance } from './move';
+import type {
+  BlockedChannel,
+  ChannelObstacle,
+  ChannelPlan,
+  MovedDurable,
+  MovePlan,
+  MoveTrouble,
+  SwitchHindrance,
+} from './move';
 
 /** Whether the channel cannot be read, so that it may have grown unseen. */
 export function hidesChannel({ kind }: MoveTrouble): boolean {
@@ -9,6 +17,22 @@ export function hidesChannel({ kind }: MoveTrouble): boolean {
 /** Whether trying again can help. A standby that is taking over may not list a channel yet. */
 export function isPassing(trouble: MoveTrouble): boolean {
   return hidesChannel(trouble) || trouble.kind === 'targetSilent' || trouble.kind === 'channelGone';
+}
+
+const ofSwitchOnly: ReadonlySet<ChannelObstacle['kind']> = new Set([
+  'subscriptionLimit',
+  'pendingLimit',
+  'consumerExists',
+  'clientConnected',
+]);
+
+/** The others come and go with the applications, so a copy may start in spite of them. */
+export function stopsCopy(obstacle: ChannelObstacle | null): boolean {
+  return obstacle !== null && !ofSwitchOnly.has(obstacle.kind);
+}
+
+export function blockedIn(plan: MovePlan): readonly BlockedChannel[] {
+  return unswitched(plan).flatMap(({ channel, obstacle }) => (obstacle === null ? [] : [{ channel, obstacle }]));
 }
 
 /** The channels that a switch has yet to handle. */
@@ -33,8 +57,10 @@ export function hindrancesBetween(
     const busy = consumers.filter(
       (durable) => durable.isOnline || (moved !== null && !placed.some((one) => isAtPosition(durable, one))),
     );
+    // A client may come back for its other channels once its durables have their consumers.
+    const isClear = obstacle === null || (moved !== null && obstacle.kind === 'clientConnected');
     return [
-      ...(obstacle === null ? [] : [{ kind: 'trouble', channel, trouble: { kind: 'obstacle', obstacle } } as const]),
+      ...(isClear ? [] : [{ kind: 'trouble', channel, trouble: { kind: 'obstacle', obstacle } } as const]),
       ...(lastSeqs.get(channel) === lastSeq ? [] : [{ kind: 'stillPublishing', channel } as const]),
       ...busy.map(({ consumer }) => ({ kind: 'durableOnline', channel, consumer }) as const),
     ];

@@ -48,6 +48,9 @@ export interface ChannelPlan {
   readonly limits: ChannelLimits;
   /** The stream's byte limit, which allows for the headers that JetStream also counts. 0: none. */
   readonly maxBytes: number;
+  readonly allowance: StreamAllowance;
+  /** The messages in its stream. `null`: there is no stream. */
+  readonly stored: number | null;
   readonly consumers: readonly ConsumerPlan[];
   readonly progress:
     | { readonly kind: 'new' }
@@ -56,8 +59,18 @@ export interface ChannelPlan {
     | { readonly kind: 'switched'; readonly through: number; readonly late: number | null };
   /** In nanoseconds, of the last message that its switch has moved. `null`: none is on record. */
   readonly lastMovedAt: string | null;
-  /** No copy starts until it is removed or the channel is skipped. */
+  /** No switch begins until it is removed or the channel is skipped, and no copy if `stopsCopy` says so. */
   readonly obstacle: ChannelObstacle | null;
+}
+
+/** What the account and the servers allow a channel's stream. 0: no limit. */
+export interface StreamAllowance {
+  readonly maxConsumers: number;
+  readonly maxAckPending: number;
+  readonly maxBytes: number;
+  readonly needsMaxBytes: boolean;
+  /** For temporary consumers: 1, unless the account has no tier for that. */
+  readonly minReplicas: number;
 }
 
 /** A durable subscription or durable queue group, and the pull consumer that it becomes. */
@@ -84,7 +97,26 @@ export type ChannelObstacle =
   /** Its name is not allowed as a stream's subject. */
   | { readonly kind: 'badSubject' }
   /** The channel does not have the stream's last message, nor has it expired: it has started over, or was set back. */
-  | { readonly kind: 'channelReplaced' };
+  | { readonly kind: 'channelReplaced' }
+  /** Somebody has edited this field of the copy, so that it could lose or refuse messages. */
+  | { readonly kind: 'streamEdited'; readonly field: string }
+  /** The account's user may not publish to this subject. */
+  | { readonly kind: 'notPermitted'; readonly subject: string }
+  /** The account has no limits for that many replicas, or too few servers can take one. */
+  | { readonly kind: 'noTier' | 'tooFewServers' }
+  /** The account requires a byte limit, and neither the channel nor the account gives one. */
+  | { readonly kind: 'needsMaxBytes' }
+  /** Too little storage, beside that of the channels before it. */
+  | { readonly kind: 'accountStorage' | 'serverStorage' }
+  /** The account's `max_streams` and its bytes for one stream, the servers' `max_ha_assets`, the channel's `max_subs`. */
+  | { readonly kind: 'streamLimit' | 'byteLimit' | 'assetLimit' | 'subscriptionLimit'; readonly limit: number }
+  | { readonly kind: 'consumerLimit'; readonly limit: number; readonly needed: number }
+  /** Its durable has more unacknowledged messages than a consumer can hold while it is placed. */
+  | { readonly kind: 'pendingLimit'; readonly consumer: string; readonly limit: number }
+  /** No move has made the consumer that has a durable's name. */
+  | { readonly kind: 'consumerExists'; readonly consumer: string }
+  /** Its durable is offline, but cannot be taken up while the client is connected. */
+  | { readonly kind: 'clientConnected'; readonly client: string };
 
 export type MoveCaveat =
   /** Always: applications need a JetStream client. */
@@ -105,6 +137,12 @@ export type MoveCaveat =
   | { readonly kind: 'redeliveries'; readonly count: number }
   /** `count`: of the durable queue groups, whose limit per member becomes one for the whole consumer. */
   | { readonly kind: 'queueLimit'; readonly count: number }
+  /** `count`: of the consumers whose `max_ack_pending` is the most that is allowed, and of such streams' `max_bytes`. */
+  | { readonly kind: 'ackPendingCapped' | 'bytesCapped'; readonly count: number }
+  /** `count`: of the channels whose byte limit the account has no room to reserve. */
+  | { readonly kind: 'bytesDropped'; readonly count: number }
+  /** They have a durable that moves and read a channel that does not, and must disconnect for the switch. */
+  | { readonly kind: 'sharedClients'; readonly clients: readonly string[] }
   /** Always: publishing no longer creates a channel, so `max_channels` has no equivalent. */
   | { readonly kind: 'newChannels' };
 
@@ -112,6 +150,8 @@ export type MoveRefusal =
   /** No system of that name is connected, or nobody serves it. */
   | { readonly kind: 'notServed' }
   | { readonly kind: 'twoActive' }
+  /** The monitoring port responds, but no client can connect at `subject` and close again. */
+  | { readonly kind: 'cannotConnect'; readonly subject: string; readonly detail: string | null }
   /** The channels cannot be listed in full without the monitoring port of every active server. */
   | { readonly kind: 'noChannelList' }
   /** A stream can begin at any sequence only from 2.10. */
@@ -136,9 +176,16 @@ export interface MoveRun {
   readonly rate: number | null;
   /** Until the copy has caught up. `null`: unknown, or it is not gaining on the publishers. */
   readonly timeLeft: DurationMs | null;
+  /** What would call a switch off, by a plan of the last seconds. `null`: none could be made. */
+  readonly obstacles: readonly BlockedChannel[] | null;
   /** Why the latest switch was called off. The copy goes on. */
   readonly hindrances: readonly SwitchHindrance[];
   readonly report: MoveReport | null;
+}
+
+export interface BlockedChannel {
+  readonly channel: string;
+  readonly obstacle: ChannelObstacle;
 }
 
 export interface ChannelProgress {

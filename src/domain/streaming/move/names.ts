@@ -35,6 +35,14 @@ export const copySubject = (stream: string): string => `conclave.copy.${stream}`
 /** For placeholders that use up the sequences of a gap, and are purged at once. */
 export const gapSubject = (stream: string): string => `conclave.gap.${stream}`;
 
+/** Begins the names of the temporary consumers of a move. */
+export const ownConsumerPrefix = 'conclave-proof-';
+
+/** Begins the ids of the clients that read channels for a move. */
+export const ownClientPrefix = 'conclave-move-';
+
+export const isOwnClient = (clientId: string): boolean => clientId.startsWith(ownClientPrefix);
+
 /** When NATS Streaming stored the message, in nanoseconds since 1970. */
 export const timestampHeader = 'Stan-Timestamp';
 

@@ -1,15 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { streamName } from '../../base/ids';
+import { domainName, streamName } from '../../base/ids';
+import { placementContext } from '../../cluster/placement/constraints';
+import type { AccountLimits } from '../../config/stream/context';
 import { streamConfig, type StreamConfig } from '../../config/stream/fields';
 import { readStreamConfig } from '../../config/stream/wire';
 import type { StreamingChannel } from '../system/channel';
+import { caveatsOf } from './caveats';
 import { copyingStream, streamWithInFlight, switchedStream } from './configs';
 import { consumerStart, planConsumers, rangesText } from './durables';
 import { hindrancesBetween } from './hindrances';
 import { readStreamMark } from './marks';
 import type { MovedDurable, MovePlan } from './move';
 import { paceOf, withSample, type PaceSample } from './pace';
-import { caveatsOf, copiesAmong, planChannels, type TargetStream } from './plan';
+import { planChannels } from './plan';
+import { copiesAmong, type TargetAccount, type TargetStream } from './target';
 
 const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
 const channel = (name: string, more = {}) => ({
@@ -28,13 +32,45 @@ const stream = (config: Partial<StreamConfig>, more = {}) => ({
   lastSeq: 15,
   messages: 5,
   bytes: 900,
+  consumers: 0,
   ...more,
 });
+const accountLimits = (more: Partial<AccountLimits> = {}): AccountLimits => ({
+  maxMemory: 'unlimited',
+  maxStorage: 'unlimited',
+  maxStreams: 'unlimited',
+  maxConsumers: 'unlimited',
+  maxAckPending: 'unlimited',
+  memoryMaxStreamBytes: 'unlimited',
+  storageMaxStreamBytes: 'unlimited',
+  maxBytesRequired: false,
+  ...more,
+});
+const flat = (more: Partial<AccountLimits>) => ({ limits: { kind: 'flat', limits: accountLimits(more) } as const });
+const tier = (replicas: number, more: Partial<AccountLimits> = {}) => ({
+  limits: { kind: 'tiered', tiers: new Map([[replicas, accountLimits(more)]]) } as const,
+});
+const unlimited: TargetAccount = {
+  ...flat({}),
+  streams: [],
+  consumers: new Map(),
+  holders: new Map(),
+  serverLimits: { maxAckPending: 0, maxConsumers: 0 },
+  room: { fit: placementContext([]), domain: domainName(''), cluster: null },
+  apiPrefix: '$JS.API',
+  mayPublish: () => true,
+};
+const planIn = (target: Partial<TargetAccount>, channels: StreamingChannel[], choices = {}, clusterId = 'old') =>
+  planChannels(
+    { prefix: '', skipped: [], replicas: 3, ...choices },
+    { clusterId, channels, connected: new Set(['busy']) },
+    { ...unlimited, ...target },
+  );
 const plan = (channels: StreamingChannel[], streams: TargetStream[] = [], choices = {}) =>
-  planChannels({ prefix: '', skipped: [], ...choices }, 'old', channels, streams);
+  planIn({ streams }, channels, choices);
 const created = (text: string, more = {}) => stream(readStreamConfig(JSON.parse(text)).config, more);
 const copyOf = (one: StreamingChannel, more = {}) =>
-  created(copyingStream(plan([one])[0]!, { clusterId: 'old', replicas: 3, needsMaxBytes: false }), more);
+  created(copyingStream(plan([one])[0]!, { clusterId: 'old', replicas: 3 }), more);
 const marked = (copy: TargetStream) => [...copiesAmong([copy], 'old').values()][0]!;
 const proof = { switchedAt: 'then', firstSeq: 11, lastSeq: 20, messages: 10, channelDigest: 'd', streamDigest: 'd' };
 
@@ -56,7 +92,7 @@ describe('the plan of a move', () => {
     expect(plan([channel('a')], [copy], { prefix: 'P' })).toMatchObject([
       { stream: 'a', progress: { kind: 'begun', through: 15 }, obstacle: null },
     ]);
-    expect(planChannels({ prefix: '', skipped: [] }, 'other', [channel('a')], [copy])).toMatchObject([
+    expect(planIn({ streams: [copy] }, [channel('a')], {}, 'other')).toMatchObject([
       { obstacle: { kind: 'streamExists' } },
     ]);
   });
@@ -68,6 +104,14 @@ describe('the plan of a move', () => {
     ['channelReplaced', [channel('a')], [copyOf(channel('a'), { lastSeq: 21 })]],
     ['badSubject', [channel('$SYS.x')], []],
     ['badSubject', [channel('a.$1')], []],
+    ['badSubject', [channel('conclave.copy.a')], []],
+    ['streamEdited', [channel('a')], [stream({ ...copyOf(channel('a')).config, retention: 'interest' })]],
+    ['clientConnected', [channel('a', { subscriptions: [subscription({ clientId: 'busy', pending: 1 })] })], []],
+    [
+      'subscriptionLimit',
+      [channel('a', { subscriptions: [subscription()], limits: { ...limits, maxSubscriptions: 1 } })],
+      [],
+    ],
     ['badSubject', [channel('a.{{wildcard(1)}}')], []],
   ])('names the obstacle %s', (kind, channels, streams) => {
     expect(plan(channels, streams)).toMatchObject([{ obstacle: { kind } }]);
@@ -90,6 +134,57 @@ describe('the plan of a move', () => {
     const empty = { messages: 0, limits: { ...limits, maxBytes: 1000 } };
     const channels = [channel('a', empty), channel('b', empty), channel('c')];
     expect(caveatsOf(plan(channels), channels)).toContainEqual({ kind: 'byteLimits', count: 2, bytes: 2000 });
+  });
+});
+
+describe('the limits of the target', () => {
+  const busy = channel('b', { subscriptions: [subscription({ pending: 5 })] });
+  const required = { maxBytesRequired: true, storageMaxStreamBytes: 1000 };
+
+  it.each<[string, Partial<TargetAccount>, Partial<TargetAccount>]>([
+    ['noTier', tier(1), tier(3)],
+    ['streamLimit', flat({ maxStreams: 1 }), flat({ maxStreams: 2 })],
+    ['accountStorage', flat({ maxStorage: 599 }), flat({ maxStorage: 600 })],
+    ['accountStorage', tier(3, { maxStorage: 199 }), tier(3, { maxStorage: 200 })],
+    ['accountStorage', flat({ ...required, maxStorage: 5999 }), flat({ ...required, maxStorage: 6000 })],
+    ['needsMaxBytes', flat({ maxBytesRequired: true }), flat(required)],
+    ['byteLimit', flat({ storageMaxStreamBytes: 99 }), flat({ storageMaxStreamBytes: 100 })],
+    ['consumerLimit', flat({ maxConsumers: 1 }), flat({ maxConsumers: 2 })],
+    ['consumerLimit', { serverLimits: { maxAckPending: 0, maxConsumers: 1 } }, {}],
+    ['pendingLimit', flat({ maxAckPending: 5 }), flat({ maxAckPending: 6 })],
+    ['consumerExists', { consumers: new Map([['b', new Map([['app_work', null]])]]) }, {}],
+    ['notPermitted', { mayPublish: (subject) => !subject.startsWith('$JS.ACK.b.') }, {}],
+  ])('are the obstacle %s for the second of two channels, until they suffice', (kind, tight, enough) => {
+    expect(planIn(tight, [channel('a'), busy])[1]?.obstacle).toMatchObject({ kind });
+    expect(planIn(enough, [channel('a'), busy])[1]?.obstacle).toBeNull();
+  });
+
+  it('leave a stream without the byte limit that the account cannot reserve for all replicas', () => {
+    const channels = ['a', 'b'].map((name) => channel(name, { messages: 0, limits: { ...limits, maxBytes: 1000 } }));
+    const plans = planIn(flat({ maxStorage: 5999 }), channels);
+    expect(plans).toMatchObject([1000, 0].map((maxBytes) => ({ maxBytes, obstacle: null })));
+    expect(caveatsOf(plans, channels)).toContainEqual({ kind: 'bytesDropped', count: 1 });
+  });
+
+  it('block a copy in an account that has reserved more than it has', () => {
+    const streams = [copyOf(channel('a')), stream({ name: 'S', maxBytes: 1000 })];
+    expect(planIn({ ...flat({ maxStorage: 999 }), streams }, [channel('a')])[0]?.obstacle).toEqual({
+      kind: 'accountStorage',
+    });
+  });
+
+  it('are not used up by a channel that is left out', () => {
+    expect(planIn(flat({ maxStreams: 1 }), [channel('a'), busy], { skipped: ['a'] })[1]?.obstacle).toBeNull();
+  });
+
+  it('lower those of the stream and its consumers, and the plan says so', () => {
+    const large = { ...busy, limits: { ...limits, maxBytes: 5000, maxSubscriptions: 1000 } };
+    const plans = planIn(flat({ maxConsumers: 100, maxAckPending: 8, ...required }), [large]);
+    const { config } = created(copyingStream(plans[0]!, { clusterId: 'old', replicas: 3 }));
+    expect(config).toMatchObject({ maxConsumers: 100, maxBytes: 1000, discard: 'new' });
+    expect(plans[0]?.consumers).toMatchObject([{ maxAckPending: 8 }]);
+    for (const kind of ['ackPendingCapped', 'bytesCapped'])
+      expect(caveatsOf(plans, [large])).toContainEqual({ kind, count: 1 });
   });
 });
 

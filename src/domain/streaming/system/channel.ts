@@ -27,6 +27,12 @@ export interface StreamingChannel extends ChannelReport {
   readonly limits: ChannelLimits;
 }
 
+/** One entry of `clientsz`. An id can be connected only once, whatever channels it uses. */
+export interface ConnectedClient {
+  readonly id: string;
+  readonly heartbeatInbox: string;
+}
+
 /** A queue group has one for each member. A durable group without members has one that is offline. */
 export interface ChannelSubscription {
   /** May be empty for a queue group that is offline. */

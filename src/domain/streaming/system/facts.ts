@@ -64,6 +64,8 @@ export interface StreamingProcess {
   readonly group: string | null;
   /** Sorted. Empty for a standby, and unless the channels are partitioned. */
   readonly patterns: readonly string[];
+  /** Its `discover_prefix`. Missing for a standby. */
+  readonly discoverPrefix?: string | undefined;
 }
 
 export interface ProcessFacts extends StreamingProcess {

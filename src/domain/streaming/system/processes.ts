@@ -1,5 +1,6 @@
 import type { LocalMs } from '../../base/time';
 import { clusterIdIn } from './connection-name';
+import { discoverPrefixIn } from './discover-prefix';
 import type { ProcessFacts, StreamingProcess } from './facts';
 
 /** One NATS server's connections that listen to the subjects of streaming servers. */
@@ -50,6 +51,7 @@ export function processesOf({ server, connections }: ListenerReport): readonly S
       isActive: serving !== null,
       group: subjectTails(own, '_STAN.ft.')[0] ?? null,
       patterns: patterns.includes('>') ? [] : patterns,
+      discoverPrefix: discoverPrefixIn(serving?.subjects ?? [], clusterId),
     };
   });
 }

@@ -1,0 +1,92 @@
+import { requestOwnUser } from '../../collect/own-user';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { streamKey, streamName } from '../../domain/base/ids';
+import { placementContext } from '../../domain/cluster/placement/constraints';
+import { serverLimits } from '../../domain/config/stream/context';
+import { mayPublish } from '../../domain/session/access/rights';
+import { readConsumerMark, type ConsumerMark } from '../../domain/streaming/move/marks';
+import type { MoveChoices } from '../../domain/streaming/move/move';
+import { copiesAmong, type TargetAccount } from '../../domain/streaming/move/target';
+import { err, ok, type Result } from '../../lib/result';
+import { targetStreamPage } from '../../wire/ops/account';
+import { accountLimits, pages, streamConsumers } from '../account/account';
+import { ownConnection } from '../account/own-connection';
+import type { PipelineDeps } from '../deps';
+
+type TargetReading<Value> = Promise<Result<Value, AccountQueryFailure>>;
+type MarksByName = ReadonlyMap<string, ConsumerMark | null>;
+
+const partialList: AccountQueryFailure = { kind: 'silent' };
+
+/** `probedAckPending`: the servers' `max_ack_pending`, in case they do not report it. */
+export async function readTarget(
+  deps: PipelineDeps,
+  choices: MoveChoices,
+  clusterId: string,
+  probedAckPending: number,
+): TargetReading<TargetAccount> {
+  const { account, domain } = choices;
+  const { signal } = new AbortController();
+  const transport = ownConnection(deps, account);
+  if (!transport.ok) return transport;
+  const [streams, limits, own] = await Promise.all([
+    pages(deps, choices, ['STREAM', 'LIST'], targetStreamPage, signal),
+    accountLimits(deps, choices),
+    requestOwnUser(transport.value, signal),
+  ]);
+  if (!streams.ok) return streams;
+  if (!streams.value.complete) return err(partialList);
+  if (!limits.ok) return limits;
+  // Actions go by the permissions at the sign-in, and servers by those of now.
+  const permissions = own.ok ? own.value.user.permissions : null;
+  const isPermitted = (text: string) => {
+    const subject = text.split('.');
+    return (
+      mayPublish(permissions, subject) && deps.senders.refusal({ over: account, subject, body: '' }) !== 'notPermitted'
+    );
+  };
+  const model = deps.model();
+  const consumers = new Map<string, MarksByName>();
+  const holders = new Map<string, readonly string[]>();
+  for (const { stream, mark } of copiesAmong(streams.value.items, clusterId).values()) {
+    const replicas = model?.streams.get(streamKey(domain, account, stream.name))?.replicas;
+    if (replicas !== undefined)
+      holders.set(
+        stream.name,
+        replicas.flatMap(({ server }) => server ?? []),
+      );
+    if (mark.proof !== null || stream.consumers === 0) continue;
+    const marks = await consumerMarks(deps, choices, stream.name);
+    if (!marks.ok) return marks;
+    consumers.set(stream.name, marks.value);
+  }
+  const room = roomOf(deps, choices);
+  return ok({
+    streams: streams.value.items,
+    consumers,
+    holders,
+    limits: limits.value,
+    serverLimits: serverLimits(room) ?? { maxAckPending: probedAckPending, maxConsumers: 0 },
+    room,
+    apiPrefix: deps.apiPrefix(account, domain)?.join('.') ?? '',
+    mayPublish: isPermitted,
+  });
+}
+
+export function roomOf(deps: PipelineDeps, { domain }: MoveChoices): TargetAccount['room'] {
+  return { fit: placementContext([...(deps.model()?.servers.values() ?? [])]), domain, cluster: null };
+}
+
+/** Of the stream's consumers, by name. `null`: no move has made it for a durable. */
+export async function consumerMarks(
+  deps: PipelineDeps,
+  { account, domain }: MoveChoices,
+  stream: string,
+): TargetReading<MarksByName> {
+  const key = streamKey(domain, account, streamName(stream));
+  const listed = await streamConsumers(deps, { stream: key }, new AbortController().signal);
+  if (!listed.ok) return listed;
+  if (!listed.value.complete) return err(partialList);
+  const marks = listed.value.consumers.map(({ name, config }) => [name, readConsumerMark(config.metadata)] as const);
+  return ok(new Map(marks.sort(([a], [b]) => (a < b ? -1 : 1))));
+}

@@ -1,0 +1,35 @@
+import { second } from '../../domain/config/schema/duration';
+import { ownConsumerPrefix } from '../../domain/streaming/move/names';
+import { randomId } from '../../lib/random-id';
+import { ok } from '../../lib/result';
+import type { Attempt } from './context';
+import type { CopyEnds } from './copy-range';
+
+/** "Consumer max ack pending exceeds system limit of {limit}." */
+const ackPendingExceeded = 10121;
+
+/** The consumer also goes by itself if this page is closed. */
+export async function withTemporaryConsumer<Value>(
+  { stream, minReplicas }: CopyEnds,
+  settings: object,
+  use: (name: string) => Attempt<Value>,
+): Attempt<Value> {
+  const name = ownConsumerPrefix + randomId();
+  const config = { ...settings, name, mem_storage: true, num_replicas: minReplicas, inactive_threshold: 15 * second };
+  const created = await stream.change(['CONSUMER', 'CREATE', stream.name, name], { stream_name: stream.name, config });
+  if (!created.ok) return created;
+  const result = await use(name);
+  await stream.change(['CONSUMER', 'DELETE', stream.name, name], null);
+  return result;
+}
+
+/** A 2.10 server tells its `max_ack_pending` only by refusing a higher one. 0: no limit. */
+export async function probeAckPending(ends: CopyEnds): Attempt<number> {
+  const settings = { ack_policy: 'explicit', deliver_policy: 'new', max_ack_pending: 2 ** 31 - 1 };
+  const tried = await withTemporaryConsumer(ends, settings, () => Promise.resolve(ok(0)));
+  if (tried.ok || tried.error.kind !== 'targetRefused') return tried;
+  const { failure } = tried.error;
+  const limit =
+    failure.kind === 'refused' && failure.code === ackPendingExceeded ? /\d+$/.exec(failure.description) : null;
+  return limit === null ? tried : ok(Number(limit[0]));
+}
