@@ -27,8 +27,8 @@ type Flag = keyof ServiceFlags;
 const needs: readonly (readonly [Flag, Flag, string])[] = [
   ['auth-header', 'proxy-from', 'the address from which the proxy connects. Anyone else could send the header too'],
   ['auth-header', 'auth-roles', 'a file with lines such as alice:operator, @sre:administrator or *:viewer'],
-  ['auth-roles', 'auth-header', 'the header in which the proxy names the person, such as X-Forwarded-User'],
-  ['auth-groups-header', 'auth-header', 'the header in which the proxy names the person, such as X-Forwarded-User'],
+  ['auth-roles', 'auth-header', 'the header in which the proxy names the person, such as X-Forwarded-Email'],
+  ['auth-groups-header', 'auth-header', 'the header in which the proxy names the person, such as X-Forwarded-Email'],
   ['https-cert', 'https-key', "the file with the certificate's key. It may be the same file"],
   ['https-key', 'https-cert', 'the file with the certificate and its chain'],
 ];
@@ -71,7 +71,7 @@ function readIdentity(
   if (![userHeader, groupsHeader ?? userHeader].every((header) => /^[\w-]+$/.test(header)))
     return err({
       problem: "--auth-header and --auth-groups-header take only a header's name.",
-      next: 'Give one such as X-Forwarded-User, without a colon or a value.',
+      next: 'Give one such as X-Forwarded-Email, without a colon or a value.',
     });
   const roles = watchEntries(rolesPath, rolesFile, terminal);
   return roles.ok ? ok({ userHeader, groupsHeader, roles: roles.value }) : roles;

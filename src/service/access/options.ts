@@ -34,7 +34,7 @@ export const accessUsage = `People, each a viewer, operator or administrator (do
   --account ACCOUNT           with these commands: the person sees only this account (docs/tenants.md)
   --auth-passwords FILE       let in the people of this file, by name and password
   --auth-tokens FILE          let in the holders of these tokens, also as "Authorization: Bearer"
-  --auth-header NAME          let in whom a proxy names in this header, such as X-Forwarded-User
+  --auth-header NAME          let in whom a proxy names in this header, such as X-Forwarded-Email
   --auth-groups-header NAME   the header with their groups, separated by commas
   --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE; ROLE@ACCOUNT for a tenant
   --proxy-from ADDRESS        the proxy's IP address or CIDR range; repeatable
