@@ -119,8 +119,10 @@ async function expectAgreement(page: Page, world: World) {
       if (!current && age > 13_000) expect(shown.contact).toBe('lost');
       expect(Math.abs(Number(shown.heard) - age)).toBeLessThan(4_000);
       if (!offline) expect(shown.behind ?? '0').toBe(String(lag));
-      // For an offline replica, the lag is an earlier report by the leader, and it grows between two reads.
-      else expect(Math.abs(Number(shown.lastEntries ?? '0') - lag)).toBeLessThanOrEqual(6);
+      // The lag of a replica that this leader has never seen is its whole log.
+      else if (active === 0) expect(shown.lastEntries).toBeNull();
+      // It is shown only if the replica reported under this leader, and it grows between two reads.
+      else if (shown.lastEntries !== null) expect(Math.abs(Number(shown.lastEntries) - lag)).toBeLessThanOrEqual(6);
     }
   }).toPass({ timeout: 20_000 });
 }

@@ -9,14 +9,14 @@ const three = aCluster().withServers('n1', 'n2', 'n3');
 const peers = ['n1', 'n2', 'n3'];
 
 /** One poll with the consumer as each running server sees it. */
-function poll(ms: number, up: readonly string[], leader: string): readonly Observation[] {
+function poll(ms: number, up: readonly string[], leader: string, lag = 0): readonly Observation[] {
   const seenBy = (name: string): ReportedConsumer =>
     aConsumer('C', {
       pending: name === leader ? 10 : 0,
       group: {
         cluster: null,
         leader: serverName(leader),
-        replicas: peers.filter((m) => m !== name).map((m) => (name === leader ? peerRow(m) : noiseRow(m))),
+        replicas: peers.filter((m) => m !== name).map((m) => (name === leader ? peerRow(m, { lag }) : noiseRow(m))),
         raftGroup: 'C-R3F-x',
         leaderSince: null,
         desired: null,
@@ -43,6 +43,14 @@ describe('a consumer', () => {
         { server: 'n3', role: 'follower' },
       ],
     });
+  });
+
+  it.each([
+    ['n1', null],
+    ['n2', 52],
+  ])('has a lag for the dead n1 only if that followed the present leader: %s led', (earlier, lastEntries) => {
+    const consumer = only([...poll(0, peers, earlier), ...poll(14_000, ['n2', 'n3'], 'n2', 52)], 14_100);
+    expect(consumer?.replicas[0]).toMatchObject({ server: 'n1', log: { kind: 'unknown', lastEntries } });
   });
 
   it.each([

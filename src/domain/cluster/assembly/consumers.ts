@@ -189,8 +189,10 @@ function consumerRow(
     previous: previous?.group.leadership,
   });
   const replicas = [
-    ...peers.names.map((server) => consumerReplica(context, server, rowOf(peers, server), peers, leader, previous)),
-    ...peers.nameless.map((row) => consumerReplica(context, null, row, peers, leader, previous)),
+    ...peers.names.map((server) =>
+      consumerReplica(context, server, rowOf(peers, server), peers, records, leader, previous),
+    ),
+    ...peers.nameless.map((row) => consumerReplica(context, null, row, peers, records, leader, previous)),
   ];
   const quorum = withoutLameDucks(votes, replicas);
   const delivery = leader === null ? 'open' : deliveryOf(leader.detail, config, leader.time);
@@ -246,6 +248,7 @@ function consumerReplica(
   server: ServerName | null,
   row: PeerFacts | null,
   peers: GroupPeers,
+  records: readonly ConsumerRecord[],
   leader: ConsumerRecord | null,
   previous: ConsumerModel | undefined,
 ): ReplicaModel {
@@ -253,10 +256,12 @@ function consumerReplica(
   const isLeader = leader !== null && leader.snapshot.name === server;
   const at = leader?.at ?? null;
   const contact = isLeader ? ({ kind: 'self' } as const) : contactOf(presence, row, at);
+  const own = records.find(({ snapshot }) => snapshot.name === server);
+  const namedLeader = own?.detail.group?.leader === leader?.snapshot.name;
   const log: LogStatus = isLeader
     ? { kind: 'leader' }
     : lastingLogStatus(
-        { log: logStatus(row, presence.kind === 'answering'), asOf: at },
+        { log: logStatus(row, presence.kind === 'answering', namedLeader), asOf: at },
         previous?.replicas.find((known) => known.server === server),
       );
   const role = row?.pending

@@ -163,8 +163,9 @@ function followerPeer(
   const at = leader?.at ?? null;
   const contact = contactOf(presence, row, at);
   const known = previous?.peers.find((one) => one.server === server);
+  const namedLeader = server !== null && context.snapshots.get(server)?.facts?.meta?.value?.leader === leader?.server;
   const log = lastingLogStatus(
-    { log: logStatus(context.live ? row : null, presence.kind === 'answering'), asOf: at },
+    { log: logStatus(context.live ? row : null, presence.kind === 'answering', namedLeader), asOf: at },
     known && previous && { log: known.log, asOf: previous.asOf },
   );
   const ghost = presence.kind === 'neverHeard';

@@ -49,7 +49,10 @@ function replicaModel(
   const leads = leader !== null && groupPeer.server === leader.snapshot.name;
   const at = leader?.stamp.at ?? null;
   const contact: ContactStatus = leads ? { kind: 'self' } : contactOf(presence, groupPeer.row, at);
-  const log: LogStatus = leads ? { kind: 'leader' } : logStatus(groupPeer.row, presence.kind === 'answering');
+  const namedLeader = record?.detail.group?.leader === leader?.snapshot.name;
+  const log: LogStatus = leads
+    ? { kind: 'leader' }
+    : logStatus(groupPeer.row, presence.kind === 'answering', namedLeader);
   const store: StoreStatus = leads ? { kind: 'leader' } : storeOf(groupPeer, presence, record, leader, log);
   return {
     server: groupPeer.server,

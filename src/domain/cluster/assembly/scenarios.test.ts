@@ -62,6 +62,32 @@ describe('a server that is frozen and resumed', () => {
   });
 });
 
+describe('the Raft log lag of a dead server', () => {
+  function lagsOf(dead: string, leader: string, active: number | null) {
+    const row = { lag: 52, current: false, active };
+    const later = three
+      .kill(dead)
+      .changeStream('ORDERS', { leader, rows: { [dead]: row } })
+      .withMetaLeader(leader)
+      .withMetaRow(dead, row);
+    const model = modelOf([...three.poll(0), ...later.poll(14_000)], 14_100);
+    const peers = [...streamIn(model, 'ORDERS')!.replicas, ...model.metas.get(hub)!.peers];
+    return peers.filter(({ server }) => server === dead).map(({ log }) => log);
+  }
+
+  it.each([
+    ['the former leader', 'n1', null],
+    ['the former leader, whose last contact 2.10 keeps', 'n1', 14_000],
+    ['a follower of the former leader', 'n3', 14_000],
+  ])('is unknown for %s', (_, dead, active) => {
+    expect(lagsOf(dead, 'n2', active)).toMatchObject([{ lastEntries: null }, { lastEntries: null }]);
+  });
+
+  it('is known to the leader that it followed', () => {
+    expect(lagsOf('n3', 'n1', 14_000)).toMatchObject([{ lastEntries: 52 }, { lastEntries: 52 }]);
+  });
+});
+
 describe('a new connection', () => {
   const redialled = () => {
     const replay = new Replay();

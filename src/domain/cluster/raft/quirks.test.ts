@@ -51,11 +51,11 @@ describe('the Raft log indicator for real server rows', () => {
       { kind: 'unknown', lastEntries: null },
     ],
     ['unknown once its server is not responding', { lag: 10 }, false, { kind: 'unknown', lastEntries: 10 }],
-    ['unknown while the leader never saw it', { lag: 7, active: 0 }, true, { kind: 'unknown', lastEntries: 7 }],
+    ['unknown while the leader never saw it', { lag: 7, active: 0 }, true, { kind: 'unknown', lastEntries: null }],
     ['unchanged by a late contact', { lag: 7, active: 5 * second }, true, { kind: 'behind', entries: 7 }],
     ['exact beyond 2^53', { lag: 2n ** 60n }, true, { kind: 'behind', entries: 2n ** 60n }],
   ])('is %s', (_, fields, responding, status) => {
-    expect(logStatus(row(fields), responding)).toMatchObject(status);
+    expect(logStatus(row(fields), responding, true)).toMatchObject(status);
   });
 });
 

@@ -28,7 +28,7 @@ describe('the contact indicator', () => {
 });
 
 describe('the Raft log indicator', () => {
-  const status = (change: Partial<PeerFacts>, responding = true) => logStatus(peerRow('n2', change), responding);
+  const status = (change: Partial<PeerFacts>, responding = true) => logStatus(peerRow('n2', change), responding, true);
 
   it("counts entries from the leader's row", () => {
     expect(status({ lag: 43 })).toMatchObject({ kind: 'behind', entries: 43 });
@@ -55,6 +55,6 @@ describe('the Raft log indicator', () => {
   });
 
   it('is unknown without a row', () => {
-    expect(logStatus(null, true)).toEqual({ kind: 'unknown', lastEntries: null });
+    expect(logStatus(null, true, true)).toEqual({ kind: 'unknown', lastEntries: null });
   });
 });

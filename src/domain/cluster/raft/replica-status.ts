@@ -41,13 +41,17 @@ export function contactStatus(row: PeerFacts | null): ContactStatus {
 /**
  * A follower's Raft log status, from the leader's row. An idle stream shows `lag: 0` for a dead peer, so a replica that
  * is not responding, or not seen by the leader, never counts as in sync.
+ *
+ * A new leader counts its whole log as the lag of a peer that has acknowledged nothing to it. So the figure is kept only
+ * if the leader has seen the peer, and for a peer that is gone only if its last report `namedThisLeader`.
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/raft.go#L2692
  */
-export function logStatus(row: PeerFacts | null, responding: boolean): LogStatus {
-  if (row?.lag == null) return { kind: 'unknown', lastEntries: null };
-  const behind = compare(row.lag, 0) > 0;
+export function logStatus(row: PeerFacts | null, responding: boolean, namedThisLeader: boolean): LogStatus {
   const contact = contactStatus(row).kind;
-  if (!responding || contact === 'lost' || contact === 'unknown')
-    return { kind: 'unknown', lastEntries: behind ? row.lag : null };
+  const isMeasured = contact !== 'unknown' && (responding || namedThisLeader);
+  if (row?.lag == null || !isMeasured) return { kind: 'unknown', lastEntries: null };
+  const behind = compare(row.lag, 0) > 0;
+  if (!responding || contact === 'lost') return { kind: 'unknown', lastEntries: behind ? row.lag : null };
   return behind ? { kind: 'behind', entries: row.lag, lasting: false } : { kind: 'even' };
 }
 
