@@ -10,6 +10,7 @@ import { runSteps } from '../domain/actions/balance/run-steps';
 import type { ChecklistStep, ChecklistStepState } from '../domain/actions/checklists/checklist';
 import { decommissionChecklist } from '../domain/actions/checklists/decommission';
 import { newestStart, rollingRestart } from '../domain/actions/checklists/rolling-restart';
+import { leadersStep } from '../domain/actions/checklists/steps';
 import type { EvacuationCluster } from '../domain/actions/evacuation/evacuation';
 import { domainName, type ServerName } from '../domain/base/ids';
 import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
@@ -18,6 +19,8 @@ import { createCommands } from './create-commands';
 
 const hub = domainName('');
 const isReached = () => true;
+const leaders: Parameters<typeof decommissionChecklist>[3] = (cluster, server) =>
+  leadersStep(cluster, server, isReached);
 
 interface Jsz {
   readonly streams: number;
@@ -73,7 +76,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       const { link, metas, accounts } = only(whole.rows());
       return { link, metas, accounts, servers: servers.rows(), streams: streams.rows() };
     };
-    const listOf = (server: ServerName) => decommissionChecklist(picture(), server, runs.rows()[0] ?? null, isReached);
+    const listOf = (server: ServerName) => decommissionChecklist(picture(), server, runs.rows()[0] ?? null, leaders);
     const stateOf = (server: ServerName, id: ChecklistStep['id']) =>
       listOf(server).steps.find((one) => one.id === id)?.state;
     const becomes = (server: ServerName, id: ChecklistStep['id'], state: ChecklistStepState) =>
@@ -164,7 +167,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       { link, metas, accounts, servers: [], streams: later.streams.rows() },
       server,
       null,
-      isReached,
+      leaders,
     );
     expect(found.steps.find(({ id }) => id === 'remove')?.state).toBe('done');
   }, 180_000);

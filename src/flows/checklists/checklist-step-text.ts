@@ -19,6 +19,7 @@ const maxNamesShown = 4;
 
 export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
   done: 'ok',
+  skipped: 'unknown',
   open: 'busy',
   busy: 'busy',
   blocked: 'warn',

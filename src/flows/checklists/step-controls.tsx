@@ -1,6 +1,7 @@
 import { literal } from '../../widgets/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
+import { AccessLink } from '../access-link';
 import { CommandButton } from '../command-button';
 import { ServerEvacuation } from '../evacuation/evacuation-button';
 import { GuardedButton } from '../guard/guarded-button';
@@ -14,10 +15,12 @@ import { useStepsInProgress } from './use-steps-in-progress';
 /** The current step's buttons. Those with a dialog stay mounted, so that it can show its outcome. */
 export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const { t } = useTranslation();
-  const { current, server, impact, balance } = state;
+  const { current, server, impact, balance, inaccessible } = state;
   const away = useLeaderPlan(server?.name ?? null);
   const { agreed, start, stop } = useLeaderRun();
-  const { isInProgress, carryOut } = useStepsInProgress(current?.id ?? null);
+  const isBlocked = current?.state === 'blocked';
+  const [firstInaccessible] = inaccessible;
+  const { isInProgress, carryOut } = useStepsInProgress(isBlocked ? null : (current?.id ?? null));
   const id = isInProgress || current?.state === 'unknown' ? null : current?.id;
   const states = agreed?.states ?? [];
   const failed = states.findIndex(({ kind }) => kind === 'stopped');
@@ -65,7 +68,14 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
         {id === 'impact' &&
           button(t(stops > 0 ? 'checks:impact.accept' : 'checks:impact.start', { count }), away, prepare)}
         {id === 'leaders' &&
+          !isBlocked &&
           button(t(failure ? 'checks:leaders.retry' : 'leaders:start', { count }), away, moveLeaders)}
+        {(id === 'impact' || id === 'leaders') && firstInaccessible !== undefined && (
+          <AccessLink account={firstInaccessible} />
+        )}
+        {id === 'leaders' && isBlocked && (
+          <Button onClick={() => state.passOver(inaccessible)}>{t('checks:leaders.passOver')}</Button>
+        )}
         {id === 'balance' &&
           button(t('checks:balance.start', { count: balance.steps.length }), balance, balanceLeaders)}
         {id === 'balance' && <Button onClick={() => state.onBalanced('skipped')}>{t('checks:balance.skip')}</Button>}

@@ -1,4 +1,4 @@
-import type { ChecklistStep } from '../../domain/actions/checklists/checklist';
+import { isPassed, type ChecklistStep } from '../../domain/actions/checklists/checklist';
 import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
 import { isInService } from '../../domain/cluster/model/presence';
 import type { Translate } from '../../ui/translate';
@@ -12,25 +12,27 @@ export function describeStepCount(t: Translate, step: ChecklistStep, state: Main
     all === 0 ? t('checks:count.none') : t('checks:count.moved', { done: all - left, of: all });
   switch (step.id) {
     case 'ready': {
-      // While the server is away, this step counts as done whatever the streams' health.
-      if (state.server === null || !isInService(state.server.presence)) return null;
+      // While the server is away, the streams' health says nothing about this step.
+      if (step.state === 'skipped' || state.server === null || !isInService(state.server.presence)) return null;
       const healthy = streams.filter(({ health }) => health === 'healthy').length;
       return t('checks:count.healthy', { healthy, count: streams.length });
     }
     case 'impact':
       return step.state === 'done' ? describeAccepted(t, state) : null;
-    case 'leaders':
-      return movedOf(state.leaders.all, state.leaders.left);
+    case 'leaders': {
+      const { all, left } = state.leaders;
+      if (step.state === 'done' || left > 0) return movedOf(all, left);
+      return step.staying > 0 && state.impact !== null ? t('checks:count.stay', { count: step.staying }) : null;
+    }
     case 'copies': {
       const left = state.figures.now.replicas ?? 0;
       const all = Math.max(state.figures.before.replicas ?? 0, left);
-      if (step.state === 'done' && left > 0) return t('checks:count.staying', { moved: all - left, count: left });
-      return movedOf(all, left);
+      if (isPassed(step) && left > 0) return t('checks:count.staying', { moved: all - left, count: left });
+      return step.state === 'skipped' ? null : movedOf(all, left);
     }
     case 'whole':
       return step.state === 'done' ? t('checks:count.streams', { count: streams.length }) : null;
     case 'balance':
-      if (state.balanced === 'skipped') return t('checks:count.skipped');
       return /^\d{1,9}$/.test(state.balanced) ? movedOf(Number(state.balanced), 0) : null;
     case 'meta':
     case 'stop':

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { Bell, BellOff, Check } from 'lucide-react';
+import { Bell, BellOff, Check, Minus } from 'lucide-react';
 import type { ServerName } from '../../domain/base/ids';
 import { isSetAside } from '../../domain/cluster/diagnosis/incident';
 import { incidentOfServer } from '../../domain/cluster/diagnosis/planned-stop';
@@ -45,12 +45,14 @@ export function StepList({ state: maintenance, name }: StepListProps) {
                   state !== 'done' && id !== current?.id && 'border-line-strong text-text-2',
                 )}
               >
-                {state === 'done' ? <Check size={14} /> : index + 1}
+                {state === 'done' ? <Check size={14} /> : state === 'skipped' ? <Minus size={14} /> : index + 1}
               </span>
               <span className="my-1 flex-1 border-l border-line-strong group-last:hidden" />
             </span>
             <div className="min-w-0 pb-3 wrap-anywhere group-last:pb-0 @3xl:pb-7">
-              <p className={state === 'locked' ? 'text-text-2' : 'type-strong'}>{t(`checks:step.${id}`, { server })}</p>
+              <p className={state === 'locked' || state === 'skipped' ? 'text-text-2' : 'type-strong'}>
+                {t(`checks:step.${id}`, { server })}
+              </p>
               <p className={state === 'locked' || (state === 'done' && count !== null) ? 'sr-only' : 'text-text-2'}>
                 {t(`checks:state.${state}`)}
               </p>

@@ -1,15 +1,18 @@
 import * as v from 'valibot';
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
+import { isPassed } from '../../domain/actions/checklists/checklist';
 import { figuresOf, readFigures, writeFigures } from '../../domain/actions/checklists/comparison';
 import {
   areStreamsCurrent,
   maintenanceModes,
   maintenanceOf,
+  type Maintenance,
+  type MaintenanceChoices,
   type MaintenanceMode,
 } from '../../domain/actions/checklists/maintenance';
 import { newestStart } from '../../domain/actions/checklists/rolling-restart';
 import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
-import { domainName, serverName, type ServerName, type StreamKey } from '../../domain/base/ids';
+import { domainName, serverName, type AccountId, type ServerName, type StreamKey } from '../../domain/base/ids';
 import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
 import { useEngine } from '../../state/engine-context';
@@ -20,7 +23,7 @@ import { searchChoice, searchText, usePageSearch } from '../../state/use-page-se
 import { useAllConsumers, useCluster, useEvacuationRun } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { useLeaderPlan } from '../use-leader-plan';
+import { useLeaderPlan, type LeaderSteps } from '../use-leader-plan';
 
 const hour: DurationMs = 3_600_000;
 /** A maintenance that is abandoned mutes no longer than this. */
@@ -32,8 +35,17 @@ const mutePeriods: Readonly<Record<MaintenanceMode, DurationMs>> = {
 
 const anyText = v.fallback(v.string(), '');
 const notBegun = {
-  ...{ since: '', before: '', led: '', moved: '' },
-  ...{ prepared: '', accepted: '', until: '', muted: '', balanced: '' },
+  since: '',
+  before: '',
+  led: '',
+  moved: '',
+  prepared: '',
+  accepted: '',
+  without: '',
+  verified: '',
+  until: '',
+  muted: '',
+  balanced: '',
 };
 const tagsIn = (text: string) => new Set(text.split('.').filter(Boolean));
 
@@ -49,6 +61,10 @@ const search = v.object({
   moved: anyText,
   prepared: anyText,
   accepted: anyText,
+  /** The tags of the accounts whose leaders may stay. */
+  without: anyText,
+  /** The tag of a server, and its steps that were done before the stop. */
+  verified: anyText,
   until: searchText(''),
   muted: searchText(''),
   /** How many leaders were moved, or `skipped`. */
@@ -70,7 +86,8 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const run = useEvacuationRun();
   const isReached = useIsAccountReachable();
   const balance = useLeaderPlan(null);
-  const isBalanced = url.balanced !== '' || !balance.steers || balance.steps.length === 0;
+  const lacksAccess = seen?.streams.some((stream) => stream.replicas.length > 1 && !isReached(stream)) ?? false;
+  const balanceState = balanceStateOf(url.balanced, balance, lacksAccess);
   const until = Number(url.until);
   const isAgreed = now < until;
   const mode = name === null ? 'restart' : url.mode || defaultMode;
@@ -78,21 +95,31 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     if (seen === null) return null;
     const cluster = isStale ? { ...seen, link: 'stale' as const } : seen;
     const since = Date.parse(url.since);
-    const choices = {
-      ...{ server: name, mode, isBalanced, domain: domainName(url.domain), skipped: selectionOf(url.skip) },
+    const [verifiedServer, ...verifiedSteps] = tagsIn(url.verified);
+    const choices: MaintenanceChoices = {
+      server: name,
+      mode,
+      balance: balanceState,
+      domain: domainName(url.domain),
+      skipped: selectionOf(url.skip),
+      passedOver: tagsIn(url.without),
+      verified: verifiedServer === undefined ? null : { server: verifiedServer, steps: verifiedSteps },
       since: Number.isNaN(since) ? null : serverMs(since),
       prepared: isAgreed ? { server: serverName(url.prepared), accepted: tagsIn(url.accepted) } : null,
     };
     return { cluster, choices, ...maintenanceOf({ cluster, consumers, run, isReached }, choices) };
-  }, [seen, isStale, url, name, mode, isBalanced, isAgreed, consumers, run, isReached]);
+  }, [seen, isStale, url, name, mode, balanceState, isAgreed, consumers, run, isReached]);
+  const verified = derived && verifiedText(derived, derived.choices);
+  useEffect(() => {
+    if (verified !== null && verified !== url.verified) set({ verified });
+  }, [verified, url.verified, set]);
   if (derived === null) return null;
   const { cluster, choices, server, impact, steps } = derived;
   const domain = server?.domain ?? choices.domain;
   const [ledBy, ledCount] = url.led.split('.');
   const led = ledBy === tagOf(name ?? server?.name ?? '') ? Number(ledCount) || 0 : null;
   const leaders = steps.find((step) => step.id === 'leaders');
-  const leadersLeft =
-    leaders === undefined || leaders.state === 'done' ? 0 : leaders.streams + Number(leaders.leadsMeta);
+  const leadersLeft = leaders === undefined || isPassed(leaders) ? 0 : leaders.streams + Number(leaders.leadsMeta);
   const moved = tagsIn(url.moved);
 
   /** Records the state before anything is changed. */
@@ -122,6 +149,11 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     set({ prepared: server.name, accepted: assets.map(tagOf).join('.'), until: String(end), muted: ok ? 'yes' : '' });
   }
 
+  function passOver(accounts: readonly AccountId[]): void {
+    begin();
+    set({ without: [...new Set([...choices.passedOver, ...accounts.map(tagOf)])].join('.') });
+  }
+
   async function cancel(): Promise<void> {
     // A mute that seemed to fail may have been stored after all.
     if (url.prepared !== '') await engine.request('triage', { server: serverName(url.prepared), mute: null });
@@ -137,10 +169,33 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     /** The streams that were asked to leave the current server from this page. */
     moved: led === null || moved.size === 0 ? [] : cluster.streams.filter(({ key }) => moved.has(tagOf(key))),
     balanced: url.balanced,
+    /** Whether some replicated stream is in an account without access. */
+    lacksAccess,
+    /** The accounts whose leaders cannot leave the current server. */
+    inaccessible: leaders?.inaccessible ?? [],
+    passOver,
     /** `null` unless the current server is prepared. */
     mute: choices.prepared?.server === server?.name && impact !== null ? { until, isStored: url.muted !== '' } : null,
     chooseMode: (chosen: MaintenanceMode) => set({ mode: chosen }),
     skip: (servers: readonly ServerName[]) => set({ skip: selectionText(servers) }),
     onBalanced: (count: number | 'skipped') => set({ balanced: String(count) }),
   };
+}
+
+function balanceStateOf(
+  balanced: string,
+  { steers, steps }: LeaderSteps,
+  lacksAccess: boolean,
+): MaintenanceChoices['balance'] {
+  if (balanced === 'skipped' || !steers) return 'skipped';
+  if (balanced === '' && steps.length > 0) return 'open';
+  return lacksAccess ? 'skipped' : 'done';
+}
+
+/** `null` unless the server is safe to stop. A skipped step stays so, even if the stop itself then moves the leaders. */
+function verifiedText({ server, steps, current }: Maintenance, { verified }: MaintenanceChoices): string | null {
+  if (server === null || current?.id !== 'stop' || current.state !== 'open') return null;
+  const done = steps.filter(({ state }) => state === 'done').map(({ id }) => id);
+  const tag = tagOf(server.name);
+  return [tag, ...done.filter((id) => verified?.server !== tag || verified.steps.includes(id))].join('.');
 }

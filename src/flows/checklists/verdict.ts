@@ -19,7 +19,7 @@ interface MaintenanceVerdict {
 
 const maxNamesShown = 4;
 
-/** `safe` only while the cluster shows that every step before the stop is done. */
+/** `safe` only while the cluster shows that every step before the stop is done or may be skipped. */
 export function verdictOf(t: Translate, state: MaintenanceState, context: StepContext): MaintenanceVerdict {
   const { current: step, choices, server, impact, cluster } = state;
   const name = { server: literal(context.server ?? '') };
@@ -35,20 +35,34 @@ export function verdictOf(t: Translate, state: MaintenanceState, context: StepCo
   const plain = (kind: VerdictKind) => ({ kind, tone: stepTone[step.state], sentences });
   if (step.state === 'unknown') return plain('unknown');
   const stops = impact === null ? [] : describeStopImpact(t, impact, name);
+  const noAccess = describeMissingAccess(t, state);
   switch (step.id) {
     case 'ready':
       return plain('wait');
     case 'impact':
       return {
         ...plain('prepare'),
-        sentences: [...stops, t('checks:impact.prepare', { ...name, period: formatDuration(state.mutePeriod) })],
+        sentences: [
+          ...stops,
+          ...noAccess,
+          t(noAccess.length > 0 ? 'checks:impact.prepareRest' : 'checks:impact.prepare', {
+            ...name,
+            period: formatDuration(state.mutePeriod),
+          }),
+        ],
       };
     case 'leaders':
+      return { ...plain(step.state === 'blocked' ? 'wait' : 'prepare'), sentences: [...noAccess, ...sentences] };
     case 'copies':
     case 'meta':
       return plain('prepare');
-    case 'stop':
-      return step.state === 'open' ? { kind: 'safe', tone: 'ok', sentences: stops } : plain('stopping');
+    case 'stop': {
+      if (step.state !== 'open') return plain('stopping');
+      const staying = state.steps.flatMap((one) =>
+        one.id === 'leaders' ? describeChecklistStep(t, one, context) : [],
+      );
+      return { kind: 'safe', tone: 'ok', sentences: [...stops, ...staying] };
+    }
     case 'start':
     case 'remove':
       return plain('down');
@@ -59,9 +73,15 @@ export function verdictOf(t: Translate, state: MaintenanceState, context: StepCo
   }
 }
 
-function remarks(t: Translate, { balance, choices }: MaintenanceState, name: { readonly server: string }) {
+function describeMissingAccess(t: Translate, { inaccessible, cluster }: MaintenanceState): readonly string[] {
+  const names = inaccessible.map((account) => cluster.accounts.find(({ id }) => id === account)?.name ?? account);
+  return names.length === 0 ? [] : [t('checks:leaders.noAccess', { accounts: nameList(t, names, maxNamesShown) })];
+}
+
+function remarks(t: Translate, { balance, choices, lacksAccess }: MaintenanceState, name: { readonly server: string }) {
   return [
     ...(balance.steers ? [] : [t('leaders:tooOld')]),
+    ...(lacksAccess ? [t('checks:balance.noAccess')] : []),
     ...(choices.mode === 'offline' ? [t('checks:staysEmpty', name)] : []),
   ];
 }

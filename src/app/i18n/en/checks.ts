@@ -5,6 +5,7 @@ export default {
   waiting: 'Waiting for this to resolve.',
   state: {
     done: 'done',
+    skipped: 'skipped',
     open: 'next',
     busy: 'in progress',
     blocked: 'blocked',
@@ -54,7 +55,8 @@ export default {
     none: 'none to move',
     streams_one: '{{count}} stream',
     streams_other: '{{count}} streams',
-    skipped: 'skipped',
+    stay_one: '{{count}} stays',
+    stay_other: '{{count}} stay',
   },
   verdict: {
     unknown: 'State unknown: do not stop a server',
@@ -76,6 +78,8 @@ export default {
     meta: 'The meta group loses quorum without {{server}}, so no stream or consumer can be created or changed.',
     prepare:
       'Conclave moves the leaders off {{server}}, one at a time, and mutes the findings that its stop causes for up to {{period}}.',
+    prepareRest:
+      'Conclave moves any other leaders off {{server}}, and mutes the findings that its stop causes for up to {{period}}.',
     start_zero: 'Continue',
     start_one: 'Prepare: move {{count}} leader',
     start_other: 'Prepare: move {{count}} leaders',
@@ -109,6 +113,7 @@ export default {
     start_one: 'Balance: move {{count}} leader',
     start_other: 'Balance: move {{count}} leaders',
     skip: 'Skip',
+    noAccess: 'Leaders in accounts without access were not balanced.',
   },
   comparison: {
     title: 'Before and after',
@@ -139,6 +144,8 @@ export default {
   leaders: {
     streams_one: 'This server has {{count}} leader that another peer could take over.',
     streams_other: 'This server has {{count}} leaders that other peers could take over.',
+    noAccess: 'Leaders cannot be moved: no access to {{accounts}}.',
+    passOver: 'Continue anyway',
     retry: 'Retry: {{count}} left',
     progress: 'Leaders moved: {{done}} of {{of}}',
     meta: 'This server is the meta leader.',

@@ -4,6 +4,7 @@ export default {
   waiting: '正在等待此问题解决。',
   state: {
     done: '已完成',
+    skipped: '已跳过',
     open: '下一步',
     busy: '进行中',
     blocked: '受阻',
@@ -50,7 +51,7 @@ export default {
     staying_other: '已迁移 {{moved}} 个，保留 {{count}} 个',
     none: '无需迁移',
     streams_other: '{{count}} 个流',
-    skipped: '已跳过',
+    stay_other: '保留 {{count}} 个',
   },
   verdict: {
     unknown: '状态未知：请勿停止服务器',
@@ -71,6 +72,7 @@ export default {
     only: '在 {{server}} 恢复之前，只有 {{names}} 不可用。',
     meta: '没有 {{server}}，元组将失去法定人数，无法创建或更改流和消费者。',
     prepare: 'Conclave 会逐个迁出 {{server}} 上的领导者，并静默其停止所引起的问题，最长 {{period}}。',
+    prepareRest: 'Conclave 会迁出 {{server}} 上的其他领导者，并静默其停止所引起的问题，最长 {{period}}。',
     start_zero: '继续',
     start_other: '准备：迁移 {{count}} 个领导者',
     accept_zero: '接受并继续',
@@ -100,6 +102,7 @@ export default {
     open: '领导者不会自动迁回。',
     start_other: '均衡：迁移 {{count}} 个领导者',
     skip: '跳过',
+    noAccess: '无法访问的账户中的领导者未做均衡。',
   },
   comparison: {
     title: '维护前后对比',
@@ -127,6 +130,8 @@ export default {
   },
   leaders: {
     streams_other: '此服务器上有 {{count}} 个领导者可由其他对等节点接管。',
+    noAccess: '无法迁移领导者：无法访问 {{accounts}}。',
+    passOver: '仍然继续',
     retry: '重试：剩余 {{count}} 个',
     progress: '已迁移领导者：{{done}}/{{of}}',
     meta: '此服务器是元组领导者。',

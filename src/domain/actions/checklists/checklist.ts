@@ -1,16 +1,18 @@
-import type { DomainName, ServerName } from '../../base/ids';
+import type { AccountId, DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Presence, StreamModel } from '../../cluster/model/cluster-model';
 import type { Quorum } from '../../cluster/raft/quorum';
 import type { EvacuationVerdict } from '../evacuation/evacuation';
 
 /**
- * The progress of a checklist step. Always derived from the cluster and never stored, so that a page opened later shows
- * the same.
+ * The progress of a checklist step. Derived from the cluster for as long as that can show it, so that a page opened later
+ * shows the same.
  */
 export type ChecklistStepState =
   /** The cluster shows its result. */
   | 'done'
+  /** Not done, or not seen to be done, but it holds up no later step. */
+  | 'skipped'
   /** Ready to be done. */
   | 'open'
   /** In progress, from here or elsewhere. */
@@ -62,8 +64,10 @@ export type ChecklistStep =
       readonly state: ChecklistStepState;
       /** Replicated streams and consumers that the server leads and another peer could take over. */
       readonly streams: number;
-      /** Streams that no peer can take over now. */
+      /** Replicated streams and consumers that it leads and that cannot be moved now. */
       readonly staying: number;
+      /** The accounts whose leaders stay for lack of access. */
+      readonly inaccessible: readonly AccountId[];
       readonly leadsMeta: boolean;
     }
   | {
@@ -111,7 +115,7 @@ export interface Decommission {
   /** `false`: no server mentions this name, or none does any more. */
   readonly known: boolean;
   readonly steps: readonly ChecklistStep[];
-  /** Every step is done. */
+  /** Every step is done or skipped. */
   readonly ended: boolean;
 }
 
@@ -135,14 +139,18 @@ export interface RollingRestart {
   readonly ended: boolean;
 }
 
+export function isPassed({ state }: ChecklistStep): boolean {
+  return state === 'done' || state === 'skipped';
+}
+
 /**
  * Locks the steps after the first unfinished one, unless the cluster shows that they are done or in progress anyway.
  */
 export function lockLaterSteps(steps: readonly ChecklistStep[]): readonly ChecklistStep[] {
   let isLocked = false;
   return steps.map((step): ChecklistStep => {
-    const state = isLocked && (step.state === 'open' || step.state === 'blocked') ? 'locked' : step.state;
-    isLocked ||= step.state !== 'done';
+    const state = isLocked && ['open', 'blocked', 'skipped'].includes(step.state) ? 'locked' : step.state;
+    isLocked ||= !isPassed(step);
     return { ...step, state };
   });
 }

@@ -3,10 +3,12 @@ import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builde
 import { aRun, changed } from '../../../testing/evacuate';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
+import type { ServerModel } from '../../cluster/model/cluster-model';
 import type { Observation } from '../../replies/observation';
 import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
 import type { ChecklistStep } from './checklist';
 import { decommissionChecklist } from './decommission';
+import { leadersStep } from './steps';
 
 const n1 = serverName('n1');
 const hub = domainName('');
@@ -27,8 +29,10 @@ const gone = (before: TestCluster, after = before, missed = 3) => {
   const ms = 2000 * missed;
   return seen([...before.poll(0), ...left.rounds(2000, missed - 1), ...left.nextPoll(ms)], ms + 200);
 };
+const leaders = (isReached: boolean) => (cluster: EvacuationCluster, server: ServerModel) =>
+  leadersStep(cluster, server, () => isReached);
 const listOf = (cluster: EvacuationCluster, run: EvacuationRun | null = null, isReached = true) =>
-  decommissionChecklist(cluster, n1, run, () => isReached);
+  decommissionChecklist(cluster, n1, run, leaders(isReached));
 const states = (...args: Parameters<typeof listOf>) =>
   Object.fromEntries(listOf(...args).steps.map(({ id, state }) => [id, state]));
 const step = <Id extends ChecklistStep['id']>(id: Id, ...args: Parameters<typeof listOf>) =>
@@ -52,8 +56,11 @@ describe('the decommission checklist', () => {
   it('moves on to replicas when no other peer can take over its leaderships', () => {
     const led = full.changeStream('THREE', { leader: 'n2' });
     expect(states(seen(led.poll(0)))).toMatchObject({ leaders: 'done', copies: 'open', stop: 'locked' });
-    // Leaders in unreachable accounts do not block progress: they move with their replicas.
-    expect(step('leaders', seen(full.poll(0)), null, false)).toMatchObject({ state: 'done', streams: 0, staying: 1 });
+    expect(step('leaders', seen(full.poll(0)), null, false)).toMatchObject({
+      state: 'blocked',
+      streams: 0,
+      staying: 1,
+    });
   });
 
   it('shows replica moves in progress, whoever started them, and reports when none of the rest can move', () => {
@@ -81,7 +88,7 @@ describe('the decommission checklist', () => {
 
   it('counts the server as stopped after two missed polls or an announced shutdown', () => {
     expect(states(gone(empty, empty, 1))).toMatchObject({ copies: 'done', stop: 'busy', remove: 'locked' });
-    expect(states(gone(empty))).toMatchObject({ ready: 'done', copies: 'done', stop: 'done', remove: 'open' });
+    expect(states(gone(empty))).toMatchObject({ ready: 'skipped', copies: 'done', stop: 'done', remove: 'open' });
     const left = empty.kill('n1');
     const reported = seen([...empty.poll(0), empty.departureOf('n1', 500), ...left.poll(600)], 800);
     expect(states(reported)).toMatchObject({ stop: 'done', remove: 'open' });
@@ -120,7 +127,15 @@ describe('the decommission checklist', () => {
   it('ends when the meta group no longer lists the server and everything is in sync', () => {
     const out = empty.withMembers(['n5', 'n2', 'n3', 'n4']);
     const list = listOf(gone(empty, out));
-    expect(list.steps.map(({ state }) => state)).toEqual(list.steps.map(() => 'done'));
+    expect(list.steps.map(({ state }) => state)).toEqual([
+      'skipped',
+      'skipped',
+      'skipped',
+      'skipped',
+      'done',
+      'done',
+      'done',
+    ]);
     expect(list.ended).toBe(true);
     const filling = out.changeStream('THREE', { positions: { n3: 5 }, rows: { n3: peerRow('n3', { lag: 9 }) } });
     expect(step('whole', gone(empty, filling))).toMatchObject({
@@ -154,13 +169,13 @@ describe('the decommission checklist', () => {
   });
 
   it('is finished for a server that is no longer reported, once the meta group does not list it', () => {
-    const list = decommissionChecklist(seen(full.poll(0)), serverName('n9'), null, () => true);
+    const list = decommissionChecklist(seen(full.poll(0)), serverName('n9'), null, leaders(true));
     expect(list).toMatchObject({ known: false, ended: true });
     const leaderless = decommissionChecklist(
       seen(full.withMetaLeader(null).poll(0)),
       serverName('n9'),
       null,
-      () => true,
+      leaders(true),
     );
     expect(leaderless.ended).toBe(false);
     expect(leaderless.steps[0]?.state).toBe('unknown');

@@ -7,8 +7,8 @@ import { evacuation } from '../evacuation/plan';
 import { hasUnlocatedReplicas } from '../rules/server-loss';
 import { mayHoldUnloaded } from '../rules/unloaded-accounts';
 import { blockersOf } from './blockers';
-import { lockLaterSteps, type ChecklistStep, type ChecklistStepState, type Decommission } from './checklist';
-import { leadersStep, stopStep, type IsAccountReachable } from './steps';
+import { isPassed, lockLaterSteps, type ChecklistStep, type ChecklistStepState, type Decommission } from './checklist';
+import { stopStep } from './steps';
 
 /**
  * The decommissioning steps, with progress derived from the cluster: no blockers, leaders moved, evacuated, not the
@@ -18,30 +18,34 @@ export function decommissionChecklist(
   cluster: EvacuationCluster,
   name: ServerName,
   run: EvacuationRun | null,
-  isReached: IsAccountReachable,
+  leadersStepOf: (cluster: EvacuationCluster, server: ServerModel) => ChecklistStep,
 ): Decommission {
   const server = cluster.servers.find((one) => one.name === name);
   const domain = server?.domain ?? cluster.metas[0]?.domain ?? domainName('');
   const meta = cluster.metas.find((one) => one.domain === domain);
   const steps = lockLaterSteps(
-    server ? stepsOf({ cluster, server, meta }, run, isReached) : stepsAfterRemoval(cluster, name, meta),
+    server
+      ? stepsOf({ cluster, server, meta }, run, leadersStepOf(cluster, server))
+      : stepsAfterRemoval(cluster, name, meta),
   );
   return {
     server: name,
     domain,
     known: server !== undefined,
     steps,
-    ended: steps.every(({ state }) => state === 'done'),
+    ended: steps.every(isPassed),
   };
 }
 
-/** The step that moves all replicas off a server. */
-export function evacuationStep(
+/** The step that moves all replicas off a server, and the health check that allows for those moves. */
+export function evacuationSteps(
   cluster: EvacuationCluster,
   server: ServerModel,
   run: EvacuationRun | null,
-): ChecklistStep {
-  return replicasStep({ cluster, server, ...evacuationOf(cluster, server, run) });
+): Readonly<Record<'ready' | 'replicas', ChecklistStep>> {
+  const meta = cluster.metas.find(({ domain }) => domain === server.domain);
+  const facts = { cluster, server, meta, ...evacuationOf(cluster, server, run) };
+  return { ready: readyStep(facts), replicas: replicasStep(facts) };
 }
 
 function evacuationOf(cluster: EvacuationCluster, { name, domain }: ServerModel, run: EvacuationRun | null) {
@@ -51,13 +55,13 @@ function evacuationOf(cluster: EvacuationCluster, { name, domain }: ServerModel,
 function stepsOf(
   { cluster, server, meta }: Pick<DecommissionFacts, 'cluster' | 'server' | 'meta'>,
   run: EvacuationRun | null,
-  isReached: IsAccountReachable,
+  leaders: ChecklistStep,
 ): readonly ChecklistStep[] {
   const { name } = server;
   const facts = { cluster, server, meta, ...evacuationOf(cluster, server, run) };
   const steps: readonly ChecklistStep[] = [
     readyStep(facts),
-    leadersStep(cluster, server, isReached),
+    leaders,
     replicasStep(facts),
     { id: 'meta', state: metaState(server, meta) },
     stopStep(server),
@@ -68,19 +72,20 @@ function stepsOf(
   return isKnown ? steps : steps.map((step): ChecklistStep => ({ ...step, state: 'unknown' }));
 }
 
-/** The server is no longer mentioned and no longer a peer, so the earlier steps count as done. */
+/** The server is no longer mentioned and no longer a peer. How it was prepared cannot be seen any more. */
 function stepsAfterRemoval(
   cluster: EvacuationCluster,
   name: ServerName,
   meta: MetaGroup | undefined,
 ): readonly ChecklistStep[] {
   const state: ChecklistStepState = cluster.link === 'live' && isRemoved(name, meta) ? 'done' : 'unknown';
+  const earlier = state === 'done' ? 'skipped' : state;
   const presence = { kind: 'neverHeard' } as const;
   return [
-    { id: 'ready', state, blockers: [] },
-    { id: 'leaders', state, streams: 0, staying: 0, leadsMeta: false },
-    { id: 'copies', state, verdict: { kind: 'notKnown' }, moving: 0, staying: 0 },
-    { id: 'meta', state },
+    { id: 'ready', state: earlier, blockers: [] },
+    { id: 'leaders', state: earlier, streams: 0, staying: 0, inaccessible: [], leadsMeta: false },
+    { id: 'copies', state: earlier, verdict: { kind: 'notKnown' }, moving: 0, staying: 0 },
+    { id: 'meta', state: earlier },
     { id: 'stop', state, presence },
     { id: 'remove', state, quorum: meta?.quorum ?? null },
     healthyStep(cluster, name, meta),
@@ -95,17 +100,17 @@ interface DecommissionFacts {
   readonly verdict: EvacuationVerdict;
 }
 
-/** Counts as done once the server has been stopped or removed. */
+/** Not checked once the server has been stopped or removed. */
 function readyStep({ cluster, server, meta, rows }: DecommissionFacts): ChecklistStep {
   if (!isInService(server.presence) || isRemoved(server.name, meta))
-    return { id: 'ready', state: 'done', blockers: [] };
+    return { id: 'ready', state: 'skipped', blockers: [] };
   const moving = new Set(rows.filter(isMoving).map(({ stream }) => stream.key));
   const blockers = blockersOf(cluster, server.domain, { complete: false, moving });
   return { id: 'ready', state: blockers.length === 0 ? 'done' : 'blocked', blockers };
 }
 
 /** Uses the server's own report while it responds; otherwise its last report and those of the leaders. */
-function replicasStep({ cluster, server, rows, verdict }: Omit<DecommissionFacts, 'meta'>): ChecklistStep {
+function replicasStep({ cluster, server, rows, verdict }: DecommissionFacts): ChecklistStep {
   const moving = rows.filter(isMoving).length;
   const staying = rows.filter(({ phase }) => phase.kind === 'stays' || phase.kind === 'failed').length;
   const isOff = server.presence.kind !== 'answering';
@@ -140,7 +145,7 @@ function isAnyHidden({ streams, accounts }: EvacuationCluster, server: ServerMod
 }
 
 function metaState({ name, presence }: ServerModel, meta: MetaGroup | undefined): ChecklistStepState {
-  if (presence.kind !== 'answering') return 'done';
+  if (presence.kind !== 'answering') return 'skipped';
   if (meta?.leadership.kind !== 'led') return 'busy';
   return meta.leadership.by === name ? 'open' : 'done';
 }

@@ -7,7 +7,7 @@ import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incide
 import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
 import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
 import { figuresOf, readFigures, writeFigures } from './comparison';
-import { areStreamsCurrent, maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { areStreamsCurrent, maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 
 const n1 = serverName('n1');
@@ -25,7 +25,9 @@ const undecided: MaintenanceChoices = {
   mode: 'restart',
   since: null,
   prepared: null,
-  isBalanced: false,
+  passedOver: new Set(),
+  verified: null,
+  balance: 'open',
 };
 const of = (cluster: EvacuationCluster, choices: Partial<MaintenanceChoices> = {}, run: EvacuationRun | null = null) =>
   maintenanceOf({ cluster, consumers: [], run, isReached: () => true }, { ...undecided, ...choices });
@@ -77,7 +79,7 @@ describe('the maintenance of a server', () => {
     const back = evacuationClusterOf(modelOf(five.restart('n1', 5000).poll(60_000), 60_200));
     const since = first.server!.started;
     expect(next(back, { since })).toBe('balance open');
-    expect(of(back, { since, isBalanced: true }).current).toBeNull();
+    expect(of(back, { since, balance: 'done' }).current).toBeNull();
   });
 
   it('counts what a second failure would stop', () => {
@@ -94,6 +96,53 @@ describe('the maintenance of a server', () => {
   it('reads the shorter figures of earlier URLs, and ignores any other text', () => {
     const earlier = { servers: 5, streams: 3, healthy: 2, consumers: 0 };
     expect(['5.3.2.0', '5.3', 'a.b.c.d', ''].map(readFigures)).toEqual([earlier, {}, {}, {}]);
+  });
+});
+
+describe('a step has no tick', () => {
+  const ticked = (...args: Parameters<typeof of>) =>
+    of(...args).steps.flatMap(({ id, state }) => (state === 'done' ? [id] : []));
+  const since = first.server!.started;
+  const restarted = (cluster: TestCluster) =>
+    evacuationClusterOf(modelOf(cluster.restart('n1', 5000).poll(60_000), 60_200));
+
+  it.each(maintenanceModes)('if the server went down before it was verified: %s', (mode) => {
+    const down = evacuationClusterOf(modelOf([...five.poll(0), ...five.kill('n1').poll(2000)], 2200));
+    expect(ticked(down, { mode })).toEqual(['stop']);
+    const verified = { server: tagOf(n1), steps: ['leaders'] };
+    expect(ticked(down, { mode, verified })).toEqual(['leaders', 'stop']);
+    expect(ticked(down, { mode, verified: { ...verified, server: tagOf('n2') } })).toEqual(['stop']);
+  });
+
+  it('just because the server is back', () => {
+    expect(ticked(restarted(five), { since })).toEqual(['stop', 'start', 'whole']);
+  });
+
+  it('just because the server is no longer known', () => {
+    expect(ticked(seen(five), { mode: 'remove', server: serverName('n9') })).toEqual(['stop', 'remove', 'whole']);
+  });
+
+  it('for replicas that no other server can take', () => {
+    const three = aCluster().withServers('n2', 'n1', 'n3').withStream('WIDE', ['n2', 'n1', 'n3'], config);
+    expect(ticked(seen(three), { mode: 'offline' })).toEqual(['ready', 'leaders']);
+  });
+
+  it('for the leader of an unhealthy stream', () => {
+    expect(ticked(seen(five.withStream('LED', ['n1', 'n2', 'n3'], config).kill('n3')))).toEqual([]);
+  });
+
+  it.each(maintenanceModes)('for leaders while consumers are unread: %s', (mode) => {
+    expect(ticked(seen(five.changeStream('THREE', { consumerCount: 1 })), { mode })).not.toContain('leaders');
+  });
+
+  it('for the health of a cluster that loses a server while replicas move', () => {
+    const moving = five.withStream('MOVING', ['n2', 'n1', 'n3', 'n5'], { ...config, replicas: 3 });
+    expect(next(seen(moving), { mode: 'offline' })).toBe('copies busy');
+    expect(next(seen(moving.kill('n4')), { mode: 'offline' })).toBe('ready blocked');
+  });
+
+  it('for a balance that has nothing to move only because streams are not in sync', () => {
+    expect(ticked(restarted(five.kill('n3')), { since, balance: 'done' })).toEqual(['stop', 'start']);
   });
 });
 

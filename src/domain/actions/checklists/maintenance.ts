@@ -3,11 +3,11 @@ import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ConsumerModel, RoundModel, ServerModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster, EvacuationRun } from '../evacuation/evacuation';
-import { lockLaterSteps, type ChecklistStep, type ChecklistStepState, type RestartRow } from './checklist';
-import { decommissionChecklist, evacuationStep } from './decommission';
+import { isPassed, lockLaterSteps, type ChecklistStep, type RestartRow } from './checklist';
+import { decommissionChecklist, evacuationSteps } from './decommission';
 import { hasRestarted, isDown, restartSteps, rollingRestart } from './rolling-restart';
 import { leadersStep, type IsAccountReachable } from './steps';
-import { assetsOf, stopImpactOf, tagOf, type StopImpact } from './stop-impact';
+import { areAssetsRead, assetsOf, stopImpactOf, tagOf, type StopImpact } from './stop-impact';
 
 export const maintenanceModes = ['restart', 'offline', 'remove'] as const;
 export type MaintenanceMode = (typeof maintenanceModes)[number];
@@ -24,8 +24,11 @@ export interface MaintenanceChoices {
   readonly since: ServerMs | null;
   /** The server whose stop was agreed to, with the tags of the streams and consumers that may stop with it. */
   readonly prepared: { readonly server: ServerName; readonly accepted: ReadonlySet<string> } | null;
-  /** The leaders have been balanced since, or need not be. */
-  readonly isBalanced: boolean;
+  /** The tags of the accounts without access whose leaders may stay. */
+  readonly passedOver: ReadonlySet<string>;
+  /** The tag of a server, and the steps that were done while it was safe to stop. Its stop erases the evidence. */
+  readonly verified: { readonly server: string; readonly steps: readonly string[] } | null;
+  readonly balance: 'open' | 'done' | 'skipped';
 }
 
 export interface MaintenanceFacts {
@@ -41,7 +44,7 @@ export interface Maintenance {
   /** Of a rolling restart. */
   readonly order: readonly RestartRow[];
   readonly steps: readonly ChecklistStep[];
-  /** The step that the page is about; `null` when all are done. */
+  /** The step that the page is about; `null` when none is left. */
   readonly current: ChecklistStep | null;
   /** `null` once the server is back. */
   readonly impact: StopImpact | null;
@@ -70,24 +73,30 @@ export function maintenanceOf(facts: MaintenanceFacts, choices: MaintenanceChoic
   const isBack =
     mode !== 'remove' && server !== null && since !== null && hasRestarted(server, since) && !isDown(server);
   const impact = server === null || isBack ? null : stopImpactOf(cluster, consumers, server);
-  const steps = lockLaterSteps(stepsOf()).map((step): ChecklistStep =>
-    cluster.link === 'live' ? step : { ...step, state: 'unknown' },
-  );
+  const hasStopped = isBack || server === null || isDown(server);
+  const verified = hasStopped && choices.verified?.server === tagOf(name ?? '') ? choices.verified.steps : [];
+  const steps = lockLaterSteps(stepsOf()).map((step): ChecklistStep => {
+    if (cluster.link !== 'live') return { ...step, state: 'unknown' };
+    return step.state === 'skipped' && verified.includes(step.id) ? { ...step, state: 'done' } : step;
+  });
   return { server, order: rolling?.servers ?? [], steps, current: currentStepOf(steps), impact };
 
   function stepsOf(): readonly ChecklistStep[] {
+    const agreement = impactStep(server, impact, choices);
     if (name !== null && mode === 'remove')
-      return decommissionChecklist(cluster, name, facts.run, isReached).steps.flatMap((step) =>
-        step.id === 'stop' ? [impactStep(server, impact, choices), step] : [step],
-      );
+      return decommissionChecklist(cluster, name, facts.run, (_, one) =>
+        allLeadersStep(facts, one, choices),
+      ).steps.flatMap((step) => (step.id === 'stop' ? [agreement, step] : [step]));
+    const recovery = restartSteps(cluster, server?.domain ?? choices.domain, null, isReached);
     const after: readonly ChecklistStep[] = [
-      ...restartSteps(cluster, server?.domain ?? choices.domain, null, isReached),
-      { id: 'balance', state: choices.isBalanced ? 'done' : 'open' },
+      ...recovery,
+      // A balance leaves out the streams that are not in sync.
+      { id: 'balance', state: recovery.every(isPassed) ? choices.balance : 'locked' },
     ];
     if (server === null)
       return name === null && since !== null ? after : [{ id: 'ready', state: 'unknown', blockers: [] }];
-    const before = stepsUntilBack(facts, server, impactStep(server, impact, choices), mode);
-    return isBack ? [...inState(before, 'done'), ...after] : [...before, ...inState(after, 'locked')];
+    const before = stepsUntilBack(facts, server, agreement, choices);
+    return isBack ? [...before.map(afterRestart), ...after] : [...before, ...after.map(locked)];
   }
 }
 
@@ -97,21 +106,34 @@ function firstOf(order: readonly RestartRow[], { since, skipped }: MaintenanceCh
 }
 
 function stepsUntilBack(
-  { cluster, consumers, run, isReached }: MaintenanceFacts,
+  facts: MaintenanceFacts,
   server: ServerModel,
   impact: ChecklistStep,
-  mode: MaintenanceMode,
+  choices: MaintenanceChoices,
 ): readonly ChecklistStep[] {
-  const replicas = mode === 'offline' ? [evacuationStep(cluster, server, run)] : [];
-  // Replicas that no other server can take stay, and the next step names what stops because of that.
-  const moved = replicas.map((step): ChecklistStep =>
-    step.state === 'blocked' || isDown(server) ? { ...step, state: 'done' } : step,
-  );
-  const isMoving = moved.some(({ state }) => state === 'busy');
+  const { cluster, run, isReached } = facts;
   return restartSteps(cluster, server.domain, server, isReached).flatMap((step): readonly ChecklistStep[] => {
-    if (step.id === 'whole') return [{ ...step, id: 'ready', state: isMoving ? 'done' : step.state }, ...moved, impact];
-    return [step.id === 'leaders' ? leadersStep(cluster, server, isReached, consumers) : step];
+    if (step.id === 'leaders') return [allLeadersStep(facts, server, choices)];
+    if (step.id !== 'whole') return [step];
+    if (choices.mode !== 'offline') return [{ ...step, id: 'ready' }, impact];
+    const { ready, replicas } = evacuationSteps(cluster, server, run);
+    // Replicas that no other server can take stay, and the next step names what stops because of that.
+    const moved: ChecklistStep =
+      replicas.state === 'blocked' || isDown(server) ? { ...replicas, state: 'skipped' } : replicas;
+    return [moved.state === 'busy' ? ready : { ...step, id: 'ready' }, moved, impact];
   });
+}
+
+/** Covers the leaders of consumers too, and lets those stay that the operator has passed over. */
+function allLeadersStep(
+  { cluster, consumers, isReached }: MaintenanceFacts,
+  server: ServerModel,
+  { passedOver }: MaintenanceChoices,
+): ChecklistStep {
+  const step = leadersStep(cluster, server, isReached, consumers);
+  if (step.state === 'done' && !areAssetsRead(cluster, consumers, server.name)) return { ...step, state: 'unknown' };
+  const mayStay = step.state === 'blocked' && step.inaccessible.every((account) => passedOver.has(tagOf(account)));
+  return mayStay ? { ...step, state: 'skipped' } : step;
 }
 
 /** Opens again when something that was not accepted would stop. */
@@ -120,7 +142,7 @@ function impactStep(
   impact: StopImpact | null,
   { prepared }: MaintenanceChoices,
 ): ChecklistStep {
-  if (server === null || impact === null || !isInService(server.presence)) return { id: 'impact', state: 'done' };
+  if (server === null || impact === null || !isInService(server.presence)) return { id: 'impact', state: 'skipped' };
   if (!impact.isComplete) return { id: 'impact', state: 'unknown' };
   const isAccepted =
     prepared?.server === server.name && assetsOf(impact).every((key) => prepared.accepted.has(tagOf(key)));
@@ -130,9 +152,14 @@ function impactStep(
 /** The first unfinished step. While the server is stopping, what came before no longer matters. */
 function currentStepOf(steps: readonly ChecklistStep[]): ChecklistStep | null {
   const stopping = steps.find(({ id, state }) => id === 'stop' && state === 'busy');
-  return stopping ?? steps.find(({ state }) => state !== 'done') ?? null;
+  return stopping ?? steps.find((step) => !isPassed(step)) ?? null;
 }
 
-function inState(steps: readonly ChecklistStep[], state: ChecklistStepState): readonly ChecklistStep[] {
-  return steps.map((step) => ({ ...step, state }));
+/** A new process proves the stop and the start, and nothing that came before. */
+function afterRestart(step: ChecklistStep): ChecklistStep {
+  return { ...step, state: step.id === 'stop' || step.id === 'start' ? 'done' : 'skipped' };
+}
+
+function locked(step: ChecklistStep): ChecklistStep {
+  return { ...step, state: 'locked' };
 }

@@ -70,7 +70,7 @@ describe('a rolling restart', () => {
   it('waits for a server that is down, whoever stopped it, and reports a second one', () => {
     const off = listOf(seen(without(three, 'n10'), 6200));
     expect(rows(off)).toEqual(['n1 waiting', 'n10 down', 'n2 waiting']);
-    expect(states(off)).toEqual({ whole: 'done', leaders: 'done', stop: 'done', start: 'open' });
+    expect(states(off)).toEqual({ whole: 'skipped', leaders: 'skipped', stop: 'done', start: 'open' });
     // One missed poll is inconclusive, so the current server does not change.
     const slow = listOf(seen(without(three, 'n10', 1), 2200));
     expect(slow.current).toBe('n1');
@@ -99,7 +99,7 @@ describe('a rolling restart', () => {
     });
     const list = listOf(seen([...three.poll(0), ...cluster.poll(20_000)], 20_200));
     expect(list.current).toBe('n10');
-    expect(states(list)).toEqual({ whole: 'busy', leaders: 'done', stop: 'locked', start: 'locked' });
+    expect(states(list)).toEqual({ whole: 'busy', leaders: 'locked', stop: 'locked', start: 'locked' });
     const late = three.restart('n1', 1000).withMetaRow('n1', { current: false, lag: 4 });
     const replay = new Replay();
     for (const [ms, servers] of [

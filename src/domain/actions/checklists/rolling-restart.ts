@@ -115,7 +115,7 @@ const persistentBlockers: readonly Blocker['kind'][] = ['silent', 'leaving', 'gh
 /** Before the next server stops, all servers must be up and all replicas in sync. */
 function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: ServerModel | null): ChecklistStep {
   if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', blockers: [] };
-  if (current !== null && isDown(current)) return { id: 'whole', state: 'done', blockers: [] };
+  if (current !== null && isDown(current)) return { id: 'whole', state: 'skipped', blockers: [] };
   // Ignore the health of the server being restarted: the restart may fix it.
   const staying = cluster.servers.filter(
     (server) => server.domain === domain && server.name !== current?.name && isInService(server.presence),

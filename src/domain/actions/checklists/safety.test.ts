@@ -9,6 +9,7 @@ import { evacuationClusterOf } from '../evacuation/evacuation';
 import type { ChecklistStep } from './checklist';
 import { decommissionChecklist } from './decommission';
 import { newestStart, rollingRestart } from './rolling-restart';
+import { leadersStep } from './steps';
 
 const hub = domainName('');
 const always = () => true;
@@ -46,7 +47,9 @@ describe('for any cluster history', () => {
     (history) => {
       const { cluster: one } = history;
       for (const name of serverNames) {
-        const { steps } = decommissionChecklist(seen(history), serverName(name), null, always);
+        const { steps } = decommissionChecklist(seen(history), serverName(name), null, (cluster, server) =>
+          leadersStep(cluster, server, always),
+        );
         const holds = one.streams.filter(({ on }) => on.includes(name));
         if (isOpen(steps, 'stop')) {
           turns.stop += 1;

@@ -1,8 +1,8 @@
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isInLameDuck, isLate, isNotResponding } from '../../cluster/model/presence';
-import { planLeadersOff } from '../balance/leaders';
+import { maxLeaderMoves, planLeadersOff } from '../balance/leaders';
 import type { EvacuationCluster } from '../evacuation/evacuation';
-import { leaderOf } from '../preconditions/group';
+import { isChanging, leaderOf } from '../preconditions/group';
 import type { ChecklistStep, ChecklistStepState } from './checklist';
 
 /** Whether the stream's account API is reachable, so that its leader can be asked to step down. */
@@ -22,16 +22,23 @@ export function leadersStep(
 ): StepWithId<'leaders'> {
   const plan = planLeadersOff({ servers, streams, consumers, rateOf: () => null, isReached }, server.name);
   const leadsMeta = server.metaRole === 'leader';
-  const staying = plan.staying.filter(
-    (stream) => leaderOf(stream) === server.name && stream.replicas.length > 1,
-  ).length;
-  return { id: 'leaders', state: state(), streams: plan.moves.length, staying, leadsMeta };
+  const led = [...streams, ...consumers].filter((one) => leaderOf(one) === server.name && one.replicas.length > 1);
+  const streamsOfLed = new Set(led.map((one) => ('stream' in one ? one.stream : one.key)));
+  const unreached = streams.filter(
+    (stream) => streamsOfLed.has(stream.key) && !isReached(stream) && !isChanging(stream),
+  );
+  const inaccessible = [...new Set(unreached.map(({ account }) => account))];
+  // A full plan leaves the rest for the next one.
+  const staying = plan.moves.length < maxLeaderMoves ? led.length - plan.moves.length : 0;
+  return { id: 'leaders', state: state(), streams: plan.moves.length, staying, inaccessible, leadsMeta };
 
   function state(): ChecklistStepState {
-    if (server.presence.kind !== 'answering') return 'done';
-    if (isInLameDuck(server.presence)) return leadsMeta ? 'busy' : 'done';
-    if (server.leads === null || server.metaRole === 'unknown') return 'unknown';
-    return plan.moves.length > 0 || leadsMeta ? 'open' : 'done';
+    if (isNotResponding(server.presence)) return 'skipped';
+    if (isInLameDuck(server.presence)) return leadsMeta ? 'busy' : 'skipped';
+    if (server.presence.kind === 'unknown' || server.leads === null || server.metaRole === 'unknown') return 'unknown';
+    if (plan.moves.length > 0 || leadsMeta) return 'open';
+    if (inaccessible.length > 0) return 'blocked';
+    return staying > 0 ? 'skipped' : 'done';
   }
 }
 

@@ -27,16 +27,26 @@ export function stopImpactOf(
   const stopping = [...impact.streams.stops, ...impact.streams.without];
   const stopped = new Set(stopping.map(({ key }) => key));
   const { stops = [], without = [], notKnown = [] } = impact.consumers ?? {};
-  const read = new Set(consumers.map(({ stream }) => stream));
   return {
     streams: stopping,
     consumers: [...stops, ...without].filter(({ stream }) => !stopped.has(stream)),
     stopsMeta: impact.metas.some((meta) => meta.domain === domain && meta.fate === 'stops'),
-    isComplete:
-      impact.streams.notKnown.length + notKnown.length === 0 &&
-      cluster.accounts.every((account) => account.streams === 'complete') &&
-      streams.every((stream) => (stream.consumers?.count ?? 0) === 0 || read.has(stream.key)),
+    isComplete: impact.streams.notKnown.length + notKnown.length === 0 && areAssetsRead(cluster, consumers, name),
   };
+}
+
+/** Whether all streams are known, and the consumers of those on this server. */
+export function areAssetsRead(
+  { accounts, streams }: EvacuationCluster,
+  consumers: readonly ConsumerModel[],
+  name: ServerName,
+): boolean {
+  const read = new Set(consumers.map(({ stream }) => stream));
+  const here = streams.filter(({ replicas }) => replicas.some(({ server }) => server === name));
+  return (
+    accounts.every((account) => account.streams === 'complete') &&
+    here.every((stream) => (stream.consumers?.count ?? 0) === 0 || read.has(stream.key))
+  );
 }
 
 export function assetsOf({ streams, consumers }: StopImpact): readonly string[] {

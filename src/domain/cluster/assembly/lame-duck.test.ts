@@ -74,7 +74,7 @@ describe('a server in lame duck mode that keeps responding', () => {
   it('is the current server of a rolling restart until it has restarted', () => {
     const replay = announced();
     expect(restartOf(replay).current).toBe('n3');
-    expect(states(replay)).toEqual({ whole: 'done', leaders: 'done', stop: 'busy', start: 'locked' });
+    expect(states(replay)).toEqual({ whole: 'skipped', leaders: 'skipped', stop: 'busy', start: 'locked' });
     replay.then(6_100, leaving.kill('n3').nextPoll(6_000));
     expect(states(replay)).toMatchObject({ stop: 'busy', start: 'locked' });
     replay.then(8_100, leaving.kill('n3').nextPoll(8_000));
