@@ -10,7 +10,7 @@ import {
   type TriageRequest,
 } from '../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
-import { isOver } from '../domain/cluster/diagnosis/planned-stop';
+import { isOver, mutedServersOf } from '../domain/cluster/diagnosis/planned-stop';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../domain/cluster/diagnosis/rules';
 import { serverDownId } from '../domain/cluster/diagnosis/subjects';
@@ -99,7 +99,8 @@ export class DiagnosisView {
       if (planned && isOver(planned, model.servers, incidents.values())) void this.#triage.decide(cause, null);
     this.#rememberedServers.observe(model, decisions);
     this.incidents = withTriage(incidents, decisions);
-    const problems = countProblems([...this.incidents.values()], unlisted);
+    const all = [...this.incidents.values()];
+    const problems = { ...countProblems(all, unlisted), mutedServers: mutedServersOf(decisions.values(), all) };
     // The rules run after the next poll.
     const isAwaited = this.losses.size > 0 || this.sources.unrecognised !== null;
     const isChecking = problems.count === 0 && (this.#losses.isChecking || (isAwaited && problems.setAside === 0));

@@ -172,6 +172,9 @@ describe('the state folder of the second release', { timeout: 120_000 }, () => {
       lines: { messages: { values: expect.arrayContaining([3, 5]) as unknown } },
     });
     await expectRows(page.watch('servers'), { name: 'core' });
+    await expectRows(page.watch('cluster'), {
+      problems: { mutedServers: [{ server: 'n1', until: 1_798_630_343_424 }] },
+    });
     const incidents = page.watch('incidents');
     await expectRows(incidents, { id: 'serverDown:n2', triage: { kind: 'acknowledged', by: 'admin' } });
     await expectRows(page.watch('expectedStatus'), { kind: 'saved', saved: { by: 'admin' } });

@@ -42,6 +42,8 @@ export interface Flows {
   readonly ConsumerControls?: ComponentType<{ readonly consumer: ConsumerModel; readonly isPaused: boolean }>;
   readonly UnpinAction?: ComponentType<{ readonly consumer: ConsumerKey; readonly group: string }>;
   readonly ServerActions?: ComponentType<{ readonly server: ServerModel }>;
+  /** Withdraws the mute of a server's maintenance. */
+  readonly CancelMute?: ComponentType<{ readonly server: ServerName }>;
   /** Acknowledges, mutes or accepts an incident. */
   readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
   readonly LossActions?: ComponentType<{ readonly incident: Incident }>;
@@ -117,6 +119,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   BalanceActions: (rights) => rights.account === undefined && mayRun(rights, 'streamStepDown'),
   FleetActions: asks('evacuate'),
   MaintenanceScreen: asks('evacuate'),
+  CancelMute: asks('triage'),
   AccountActions: asks('connectAccount'),
   TriageActions: asks('triage'),
   LossActions: asks('triage'),

@@ -3,7 +3,7 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
 import { openConsole, until } from '../../testing/console';
-import { addStream, generateCluster, restart } from '../../testing/scripted-server/cluster';
+import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
 import { writing } from './flows';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
@@ -34,5 +34,38 @@ describe('the ticks of a maintenance', () => {
     await reach('ended');
     expect(stepsThatAre('skipped')).toEqual(['leaders', 'balance']);
     expect(stepsThatAre('done')).toEqual(['ready', 'impact', 'stop', 'start', 'whole']);
+  });
+});
+
+describe('the mute of a maintenance that was left', () => {
+  /** In Servers that is the row's. A notice for narrow screens comes first. */
+  const lastMute = () => screen.getAllByTestId('server-mute').at(-1)!;
+
+  it.each(['servers', 'servers/n3', maintenance])('is shown at %s, and can be cancelled there', async (place) => {
+    const cluster = threeServers();
+    const { goTo, address } = await openConsole(code, cluster, maintenance);
+    await press('Continue');
+    await reach('safe');
+    const run = address().replace('/c/C1/', '');
+    await goTo(place);
+    const mute = await until(lastMute);
+    expect(mute.textContent).toMatch(/muted until .*\d:\d\d/i);
+
+    fireEvent.click(await until(() => within(mute).getByText('Cancel')));
+    await until(() => expect(screen.queryByTestId('server-mute')).toBeNull());
+    await goTo(run);
+    await until(() => expect(screen.getByTestId('maintenance-mute').dataset['state']).toBe('lifted'));
+  });
+
+  it('is not claimed once more has stopped than was accepted', async () => {
+    const cluster = threeServers();
+    const { goTo } = await openConsole(code, cluster, maintenance);
+    await press('Continue');
+    await reach('safe');
+    addStream(cluster, 'APP', 'LATE', ['n3']);
+    await reach('prepare');
+    await goTo('servers');
+    nodeOf(cluster, 'n3').up = false;
+    await until(() => expect(lastMute().textContent).toContain('No longer muted'));
   });
 });

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode } from 'react';
 import engineUrl from '../../engine/full.ts?worker&url';
-import { FleetActions, MaintenanceScreen } from '../../flows/checklists/screens';
+import { CancelMute, FleetActions, MaintenanceScreen } from '../../flows/checklists/screens';
 import {
   ConsumerFetch,
   ConsumerFetchScreen,
@@ -72,6 +72,7 @@ export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
     BulkActions,
     AccountActions,
     BalanceActions,
+    CancelMute,
     CommandButton,
     CommandHost,
     ConsumerActions,

@@ -2,12 +2,15 @@ import { clsx } from 'clsx';
 import { useId } from 'react';
 import { maintenanceModes, type MaintenanceMode } from '../../domain/actions/checklists/maintenance';
 import type { ServerName } from '../../domain/base/ids';
+import { useMutedServers } from '../../state/use-muted-servers';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { ServerMuteNotice } from '../../widgets/server-mute';
+import { CancelMute } from './cancel-mute';
 import { Comparison } from './comparison';
 import { CurrentStep } from './current-step';
 import { SecondFailures, StoppingAssets } from './impact-panels';
@@ -42,6 +45,7 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (
         <>
+          <OtherMutes name={name} state={state} />
           {name === null ? <RestartOrder state={state} /> : <ModeChoice name={name} state={state} />}
           {isNoneChosen ? (
             <Notice tone="unknown" title={t('checks:restart.noneChosen')} announce />
@@ -68,6 +72,18 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
       )}
     </Page>
   );
+}
+
+/** The mutes of a maintenance that was left, or that runs on another page. The list of steps shows this page's own. */
+function OtherMutes({ name, state }: { readonly name: ServerName | null; readonly state: MaintenanceState }) {
+  const own = state.mute === null ? null : state.server?.name;
+  return useMutedServers()
+    .filter(({ server }) => server !== own && (name === null || server === name))
+    .map((mute) => (
+      <ServerMuteNotice key={mute.server} mute={mute}>
+        <CancelMute server={mute.server} />
+      </ServerMuteNotice>
+    ));
 }
 
 function ModeChoice({ name, state }: { readonly name: ServerName; readonly state: MaintenanceState }) {

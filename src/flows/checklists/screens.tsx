@@ -3,8 +3,10 @@ import type { ServerName } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
+import { lazyComponent } from '../../ui/lazy-component';
 import { useTranslation } from '../../ui/translate';
 
+export const CancelMute = lazyComponent(async () => (await import('./cancel-mute')).CancelMute);
 export const MaintenanceScreen = lazy(async () => ({ default: (await import('./maintenance-page')).MaintenancePage }));
 
 export function MaintenanceLink({ server }: { readonly server: ServerName }) {

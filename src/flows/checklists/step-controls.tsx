@@ -79,7 +79,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
         {id === 'balance' &&
           button(t('checks:balance.start', { count: balance.steps.length }), balance, balanceLeaders)}
         {id === 'balance' && <Button onClick={() => state.onBalanced('skipped')}>{t('checks:balance.skip')}</Button>}
-        {id === 'stop' && current?.state === 'open' && state.mute?.isStored === false && (
+        {id === 'stop' && current?.state === 'open' && state.mute !== null && state.mute.kind !== 'on' && (
           <Button onClick={() => void state.prepare()}>{t('checks:mute.retry')}</Button>
         )}
         {isInProgress && agreed !== null && agreed.steps.length > 0 && (

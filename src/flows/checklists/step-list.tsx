@@ -1,9 +1,6 @@
 import { clsx } from 'clsx';
 import { Bell, BellOff, Check, Minus } from 'lucide-react';
 import type { ServerName } from '../../domain/base/ids';
-import { isSetAside } from '../../domain/cluster/diagnosis/incident';
-import { incidentOfServer } from '../../domain/cluster/diagnosis/planned-stop';
-import { useIncidents } from '../../state/use-incidents';
 import { formatMoment } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
@@ -66,11 +63,8 @@ export function StepList({ state: maintenance, name }: StepListProps) {
   );
 }
 
-function MuteNote({ name, until, isStored }: { readonly name: ServerName } & NonNullable<MaintenanceState['mute']>) {
+function MuteNote({ name, until, kind }: { readonly name: ServerName } & NonNullable<MaintenanceState['mute']>) {
   const { t } = useTranslation();
-  const incident = incidentOfServer(name, useIncidents().rows);
-  const isLifted = incident?.phase === 'open' && !isSetAside(incident);
-  const kind = isStored ? (isLifted ? 'lifted' : 'on') : 'failed';
   const Icon = kind === 'on' ? BellOff : Bell;
   return (
     <p data-testid="maintenance-mute" data-state={kind} className="flex gap-2.5 border-t border-line px-5 py-3">

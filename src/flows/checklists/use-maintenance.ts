@@ -19,6 +19,7 @@ import { useEngine } from '../../state/engine-context';
 import { useIsAccountReachable } from '../../state/use-access';
 import { useStaleness } from '../../state/use-engine-state';
 import { useEvacuationCluster } from '../../state/use-evacuation';
+import { useMutedServers } from '../../state/use-muted-servers';
 import { searchChoice, searchText, usePageSearch } from '../../state/use-page-search';
 import { useAllConsumers, useCluster, useEvacuationRun } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
@@ -83,6 +84,7 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const rounds = useCluster()?.rounds ?? [];
   const isStale = useStaleness() !== null || !areStreamsCurrent(rounds, localMs(now));
   const { rows: consumers } = useAllConsumers();
+  const mutedServers = useMutedServers();
   const run = useEvacuationRun();
   const isReached = useIsAccountReachable();
   const balance = useLeaderPlan(null);
@@ -149,6 +151,13 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     set({ prepared: server.name, accepted: assets.map(tagOf).join('.'), until: String(end), muted: ok ? 'yes' : '' });
   }
 
+  /** The engine has the last word, because anyone can withdraw a mute. */
+  function muteOf(): { readonly kind: 'on' | 'lifted' | 'failed'; readonly until: number } {
+    const stored = mutedServers.find((one) => one.server === server?.name);
+    if (stored === undefined) return { kind: url.muted === '' ? 'failed' : 'lifted', until };
+    return { kind: stored.isLifted ? 'lifted' : 'on', until: stored.until };
+  }
+
   function passOver(accounts: readonly AccountId[]): void {
     begin();
     set({ without: [...new Set([...choices.passedOver, ...accounts.map(tagOf)])].join('.') });
@@ -175,7 +184,7 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     inaccessible: leaders?.inaccessible ?? [],
     passOver,
     /** `null` unless the current server is prepared. */
-    mute: choices.prepared?.server === server?.name && impact !== null ? { until, isStored: url.muted !== '' } : null,
+    mute: choices.prepared?.server === server?.name && impact !== null ? muteOf() : null,
     chooseMode: (chosen: MaintenanceMode) => set({ mode: chosen }),
     skip: (servers: readonly ServerName[]) => set({ skip: selectionText(servers) }),
     onBalanced: (count: number | 'skipped') => set({ balanced: String(count) }),

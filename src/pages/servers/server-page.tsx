@@ -4,6 +4,7 @@ import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluste
 import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useLateMarks } from '../../state/use-late-marks';
+import { useMutedServers } from '../../state/use-muted-servers';
 import { useClusterKey } from '../../state/use-page-search';
 import { useCluster, useServer, useStreams } from '../../state/use-rows';
 import { useTenant } from '../../state/use-tenant';
@@ -28,6 +29,7 @@ import { comparableRateKind } from '../../widgets/message-rate';
 import { Name } from '../../widgets/name';
 import { PresenceLabel } from '../../widgets/presence';
 import { Quantity } from '../../widgets/quantity';
+import { ServerMuteNotice } from '../../widgets/server-mute';
 import { StreamTable } from '../../widgets/stream-table';
 import { ServerClients } from './server-clients';
 import { TrendPanel } from '../../widgets/trends/trend-chart';
@@ -62,7 +64,8 @@ function Server({ server }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
   const cluster = useClusterKey();
-  const { ServerActions } = useFlows();
+  const { ServerActions, CancelMute } = useFlows();
+  const mute = useMutedServers().find((one) => one.server === server.name);
   const isResponding = server.presence.kind === 'answering';
   return (
     <Page
@@ -92,6 +95,7 @@ function Server({ server }: { readonly server: ServerModel }) {
         </div>
       }
     >
+      {mute && <ServerMuteNotice mute={mute}>{CancelMute && <CancelMute server={server.name} />}</ServerMuteNotice>}
       {!isTenant && <Workings server={server} />}
       <Holdings server={server.name} answers={isResponding} />
       {isResponding && <ServerClients server={server.name} />}

@@ -15,6 +15,7 @@ import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { PartialChip } from '../../widgets/partial-chip';
 import { serverTrendColumns } from '../../widgets/server-columns/trend';
 import { ServerTable, useServerColumns } from '../../widgets/server-table';
+import { NarrowMutes, useMuteColumn } from './mutes';
 
 const search = v.object({ sort: searchText(''), view: searchChoice(['health', 'report'] as const) });
 
@@ -26,7 +27,7 @@ export function ServersPage() {
   const servers = useServers();
   const { FleetActions } = useFlows();
   const [{ sort, view }, set] = usePageSearch(search);
-  const reported = useServerColumns(servers.rows, isTenant ? 'tenant' : view);
+  const reported = useMuteColumn(useServerColumns(servers.rows, isTenant ? 'tenant' : view));
   const trends = useRowTrends(isTenant ? null : 'server');
   const columns = useMemo(
     () => (isTenant ? reported : [...reported, ...serverTrendColumns(t, trends, 'minutes')]),
@@ -58,6 +59,7 @@ export function ServersPage() {
         )
       }
     >
+      <NarrowMutes />
       <div className="rounded-panel border border-line bg-panel">
         {!servers.loaded ? (
           <TableSkeleton label={t('model:loading')} />

@@ -103,6 +103,11 @@ export default {
   },
   mute: {
     reason: 'Maintenance',
+    title: '{{server}} is in maintenance',
+    until: 'Muted until {{time}}',
+    liftedShort: 'No longer muted',
+    cancel: 'Cancel the mute of {{server}}',
+    notCancelled: 'Failed. Try again.',
     retry: 'Try muting again',
     on: 'Incidents for {{server}} are muted until it is back, or until {{time}}',
     lifted: 'The incident for {{server}} is not muted: more is affected than you accepted, or the mute was withdrawn',

@@ -93,6 +93,11 @@ export default {
   },
   mute: {
     reason: '维护',
+    title: '{{server}} 正在维护',
+    until: '静默至 {{time}}',
+    liftedShort: '已不再静默',
+    cancel: '取消 {{server}} 的静默',
+    notCancelled: '失败，请重试。',
     retry: '重试静默',
     on: '{{server}} 的故障已静默，直到其恢复或 {{time}}',
     lifted: '{{server}} 的故障未静默：影响超出了已接受的范围，或静默已被撤销',

@@ -97,6 +97,16 @@ export interface ProblemCount {
   readonly setAside: number;
   /** Findings beyond the limit of their rule, which belong to no incident. */
   readonly unlisted: number;
+  /** Servers whose incident does not count, or will not once they stop. Not for a tenant. */
+  readonly mutedServers?: readonly MutedServer[];
+}
+
+/** A server that is muted for maintenance. */
+export interface MutedServer {
+  readonly server: ServerName;
+  readonly until: LocalMs;
+  /** Its incident counts anyway, because more is affected than was accepted. */
+  readonly isLifted: boolean;
 }
 
 export function isSetAside({ triage }: Incident): boolean {

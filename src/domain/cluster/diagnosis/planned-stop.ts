@@ -3,7 +3,7 @@ import type { ClusterModel } from '../model/cluster-model';
 import { isOutOfService } from '../model/presence';
 import type { FindingCode } from './codes';
 import type { Finding } from './finding';
-import type { Incident, PlannedStop } from './incident';
+import { isSetAside, type Incident, type MutedServer, type PlannedStop, type Triage } from './incident';
 import { serverDownId } from './subjects';
 
 /** What any stop of one server brings, and its return. */
@@ -50,7 +50,17 @@ export function isOver(
   return isOutOfService(now.presence) || incidentOfServer(server, incidents)?.phase !== 'open';
 }
 
+/** The decisions must have been applied to `incidents`. */
+export function mutedServersOf(decisions: Iterable<Triage>, incidents: readonly Incident[]): readonly MutedServer[] {
+  return [...decisions].flatMap((triage) => {
+    if (triage.kind !== 'muted' || triage.planned === undefined) return [];
+    const { server } = triage.planned;
+    const incident = incidentOfServer(server, incidents);
+    return { server, until: triage.until, isLifted: incident?.phase === 'open' && !isSetAside(incident) };
+  });
+}
+
 /** The unresolved incident whose cause is that this server is out of service. */
-export function incidentOfServer(server: ServerName, incidents: Iterable<Incident>): Incident | undefined {
+function incidentOfServer(server: ServerName, incidents: Iterable<Incident>): Incident | undefined {
   return [...incidents].find(({ phase, findings }) => phase !== 'resolved' && findings[0].id === serverDownId(server));
 }

@@ -1,0 +1,42 @@
+import { Bell, BellOff } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { MutedServer } from '../domain/cluster/diagnosis/incident';
+import { formatClock, formatMoment } from '../ui/locale';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
+import { literal } from './literal';
+
+interface ServerMuteProps {
+  readonly mute: MutedServer;
+  /** The control that cancels it, for those who may. */
+  readonly children: ReactNode;
+}
+
+/** Says at the top of a page that a server is muted for maintenance. */
+export function ServerMuteNotice({ mute: { server, until, isLifted }, children }: ServerMuteProps) {
+  const { t } = useTranslation();
+  const values = { server: literal(server), time: formatMoment(until) };
+  return (
+    <div data-testid="server-mute" className="wrap-anywhere">
+      <Notice tone="warn" title={t('checks:mute.title', values)} actions={children}>
+        {t(isLifted ? 'checks:mute.lifted' : 'checks:mute.on', values)}
+      </Notice>
+    </div>
+  );
+}
+
+/** The same in a table's cell. */
+export function ServerMuteCell({ mute: { until, isLifted }, children }: ServerMuteProps) {
+  const { t } = useTranslation();
+  const Icon = isLifted ? Bell : BellOff;
+  const text = isLifted ? t('checks:mute.liftedShort') : t('checks:mute.until', { time: formatClock(until) });
+  return (
+    <span data-testid="server-mute" className="inline-flex max-w-full items-center gap-2 align-middle text-warn-ink">
+      <Icon size={14} aria-hidden className="shrink-0" />
+      <span className="truncate" title={text}>
+        {text}
+      </span>
+      {children}
+    </span>
+  );
+}
