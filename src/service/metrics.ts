@@ -145,7 +145,7 @@ function webhookMetrics({ status, attempts }: NonNullable<MetricsInput['webhook'
       [{}, lastSuccess === null && lastFailure === null ? null : isFailing],
     ]),
     metric('webhook_waiting_messages', 'Messages that the receiver has not accepted yet.', [[{}, waiting]]),
-    metric('webhook_dropped_total', 'Messages that were discarded because too many were waiting.', [[{}, dropped]]),
+    metric('webhook_dropped_total', 'Messages that were discarded without being delivered.', [[{}, dropped]]),
     metric('webhook_last_success_timestamp_seconds', 'When the receiver last accepted a message.', [
       [{}, lastSuccess && lastSuccess / 1000],
     ]),

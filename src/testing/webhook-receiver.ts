@@ -14,13 +14,13 @@ export interface ReceivedRequest {
 export async function startReceiver() {
   const requests: ReceivedRequest[] = [];
   /** The statuses of the next responses. After those, `usual`. */
-  const responses = { next: [] as (number | null)[], usual: 200 };
+  const responses = { next: [] as (number | null)[], usual: 200, headers: {} };
   const server = createServer((request, response) => {
     void request.toArray().then((chunks) => {
       const [status = responses.usual] = responses.next.splice(0, 1);
       const body = JSON.parse(Buffer.concat(chunks as Buffer[]).toString()) as WebhookMessage;
       requests.push({ path: request.url ?? '', headers: request.headers, body, status });
-      if (status !== null) response.writeHead(status, { Location: '/elsewhere' }).end();
+      if (status !== null) response.writeHead(status, { Location: '/elsewhere', ...responses.headers }).end();
     });
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

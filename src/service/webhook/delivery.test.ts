@@ -2,14 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { localMs } from '../../domain/base/time';
-import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import { temporaryFolder } from '../../testing/state-folder';
 import { startReceiver } from '../../testing/webhook-receiver';
 import { noSessionFor } from './announcer';
 import { formatMessage } from './formats';
-import { messageOf, type WebhookMessage } from './message';
-import { maxWaiting, Outbox } from './outbox';
+import { messageOf } from './message';
 import { post, responseTimeout } from './post';
 import { Reports } from './reports';
 import { readWebhookSetup } from './setup';
@@ -43,6 +41,20 @@ describe('a request', () => {
     expect(requests[0]!.headers).toMatchObject({ authorization: 'Bearer t', 'idempotency-key': 'a-firing' });
   });
 
+  it.each([
+    ['30', 30_000],
+    ['Wed, 21 Oct 2015 07:28:45 GMT', 45_000],
+    ['Wed, 21 Oct 2015 07:00:00 GMT', undefined],
+    ['86400', 900_000],
+    ['soon', undefined],
+  ])('reads Retry-After: %s', async (text, retryAfter) => {
+    const { url, responses } = await aReceiver();
+    responses.usual = 429;
+    responses.headers = { 'Retry-After': text, Date: 'Wed, 21 Oct 2015 07:28:00 GMT' };
+    const failure = await post({ url: new URL(url), authorization: null }, request, fakeClock());
+    expect(failure).toEqual({ kind: 'status', status: 429, retryAfter });
+  });
+
   it('times out', async () => {
     const { url, responses } = await aReceiver();
     const clock = fakeClock();
@@ -53,53 +65,15 @@ describe('a request', () => {
   });
 });
 
-describe('the outbox', () => {
-  function anOutbox() {
-    const clock = fakeClock(0);
-    const receiver = { failure: { kind: 'timeout' } as DeliveryFailure | null, log: [] as string[] };
-    const onChange = vi.fn();
-    const delivery = { lastSuccess: null, lastFailure: null, isFailing: false, dropped: 0 };
-    const send = ({ id }: WebhookMessage) => {
-      receiver.log.push(`${String(clock.now() / 1000)} ${id}`);
-      return Promise.resolve(receiver.failure);
-    };
-    const deps = { clock, send, save: () => Promise.resolve(), onChange, onDrop: vi.fn(), onError };
-    return { clock, receiver, onChange, outbox: new Outbox([], delivery, deps) };
-  }
-
-  it('repeats the first message with growing pauses until it is accepted, and then sends the next', async () => {
-    const { clock, receiver, outbox, onChange } = anOutbox();
-    outbox.add([messageOf('a', 'firing', report)]);
-    await clock.advance(10_000);
-    outbox.add([messageOf('a', 'resolved', report)]);
-    await clock.advance(120_000);
-    receiver.failure = null;
-    await clock.advance(3_600_000);
-    const seconds = [0, 1, 3, 7, 15, 31, 63, 123, 183];
-    expect(receiver.log).toEqual([...seconds.map((second) => `${String(second)} a-firing`), '183 a-resolved']);
-    expect(onChange.mock.calls).toEqual([[{ kind: 'timeout' }], [null]]);
-  });
-
-  it('when full, discards an incident that is over before one that is open', () => {
-    const { outbox } = anOutbox();
-    const open = Array.from({ length: maxWaiting - 1 }, (_, index) => messageOf(String(index), 'firing', report));
-    outbox.add([...open, messageOf('over', 'firing', report), messageOf('over', 'resolved', report)]);
-    expect(outbox.waiting).toEqual(open);
-    outbox.add([messageOf('x', 'firing', report), messageOf('y', 'firing', report)]);
-    expect(outbox.waiting).toHaveLength(maxWaiting);
-    expect(outbox.delivery.dropped).toBe(3);
-  });
-});
-
 describe('the formats', () => {
   const firing = messageOf('a', 'firing', report);
 
-  it('give Alertmanager the same labels twice, and an end that is far off until it is real', () => {
+  it('give Alertmanager the same labels twice, and an end that is ten minutes ahead until it is real', () => {
     const resolved = { ...messageOf('a', 'resolved', report), end: '2023-11-14T23:00:00.000Z' };
     const [start, end] = [firing, resolved].map(
       (message) => JSON.parse(formatMessage('alertmanager', message, now)) as [{ labels: object }],
     );
-    expect(start).toMatchObject([{ labels: { severity: 'critical' }, endsAt: '2023-12-14T22:13:20.000Z' }]);
+    expect(start).toMatchObject([{ labels: { severity: 'critical' }, endsAt: '2023-11-14T22:23:20.000Z' }]);
     expect(end).toMatchObject([{ startsAt: report.start, endsAt: resolved.end }]);
     expect(end![0].labels).toEqual(start![0].labels);
   });

@@ -6,8 +6,8 @@ import { lostServerCodes } from './urgency';
 export const webhookFormats = ['json', 'alertmanager', 'slack'] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];
 
-/** Alertmanager ends an alert that is not repeated, unless `endsAt` says otherwise (ms). */
-const alertLasts = { firing: 30 * 24 * 3_600_000, test: 300_000 } as const satisfies Record<string, DurationMs>;
+/** Alertmanager ends an alert that is not repeated for this long, which leaves time to restart the service (ms). */
+const alertLasts = { firing: 600_000, test: 300_000 } as const satisfies Record<string, DurationMs>;
 const maxChatFindings = 5;
 
 /** The body of the request. */

@@ -2,32 +2,42 @@ import type { Cancel, Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import type { Delivery, DeliveryFailure } from '../../domain/session/installation/webhook-status';
 import type { WebhookMessage } from './message';
+import type { FailedPost } from './post';
+import { isRejection, pauseAfter, Rejections } from './rejections';
+import { waitAtMost } from './wait-at-most';
 
 export const maxWaiting = 200;
-/** The pause after a failure doubles from the first to the longest (ms). */
-const pause = { first: 1000, longest: 60_000 } as const satisfies Record<string, DurationMs>;
+/** How long a message waits for the disk (ms). */
+const saveWait: DurationMs = 2000;
 
 export interface OutboxDeps {
   readonly clock: Clock;
   /** Resolves with `null` if the message was delivered. */
-  readonly send: (message: WebhookMessage) => Promise<DeliveryFailure | null>;
+  readonly send: (message: WebhookMessage) => Promise<FailedPost | null>;
   /** Stores `waiting` and `delivery`. Never rejects. */
   readonly save: () => Promise<void>;
   /** Deliveries have begun to fail, fail for another reason, or work again (`null`). */
   readonly onChange: (failure: DeliveryFailure | null) => void;
-  readonly onDrop: () => void;
+  /** A message or a repetition needs no further attempt. */
+  readonly onDone: (message: WebhookMessage) => void;
+  readonly onDrop: (reason: 'full' | 'rejected') => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** Delivers messages one at a time and in order, each until the receiver accepts it. */
+/** Delivers messages one at a time and in order, except that one which the receiver rejects lets the others pass. */
 export class Outbox {
   waiting: readonly WebhookMessage[];
   delivery: Delivery;
   /** Since the service started. */
   readonly attempts = { success: 0, failure: 0 };
   readonly #deps: OutboxDeps;
+  readonly #rejections = new Rejections();
+  #repeats: readonly WebhookMessage[] = [];
+  /** Of the latest attempt, which may not have ended. */
+  #sending: WebhookMessage | null = null;
   #running: Promise<void> | null = null;
   #cancelPause: Cancel | null = null;
+  /** Consecutive failures that were not due to their message. */
   #failures = 0;
   #reported = JSON.stringify(null);
   #isStopped = false;
@@ -41,33 +51,38 @@ export class Outbox {
   add(messages: readonly WebhookMessage[]): void {
     this.waiting = [...this.waiting, ...messages];
     while (this.waiting.length > maxWaiting) this.#drop();
+    this.repeat(this.#repeats);
+  }
+
+  /** Replaces the repetitions. They are not stored, and are sent when no other message is due. */
+  repeat(messages: readonly WebhookMessage[]): void {
+    const superseded = new Set(this.waiting.map(({ incident }) => incident));
+    this.#repeats = messages.filter(({ incident }) => !superseded.has(incident));
     if (this.#cancelPause === null) this.resume();
   }
 
-  /** Sends what is waiting, without a pause. */
+  /** Sends what is due, without a pause. */
   resume(): void {
     this.#cancelPause?.();
     this.#cancelPause = null;
-    if (this.#running !== null || this.#isStopped || this.waiting.length === 0) return;
-    this.#running = this.#sendFirst()
+    if (this.#running !== null || this.#isStopped || this.waiting.length + this.#repeats.length === 0) return;
+    this.#running = this.#sendNext()
       .catch((error: unknown) => {
-        this.#failures += 1;
         this.#deps.onError(error);
+        this.#failures += 1;
+        return pauseAfter(this.#failures);
       })
-      .then(() => {
+      .then((pause) => {
         this.#running = null;
-        if (this.#failures === 0 || this.#isStopped) this.resume();
-        else {
-          const delay = Math.min(pause.first * 2 ** (this.#failures - 1), pause.longest);
-          this.#cancelPause = this.#deps.clock.after(delay, () => this.resume());
-        }
+        if (pause === 0 || this.#isStopped) this.resume();
+        else this.#cancelPause = this.#deps.clock.after(pause, () => this.resume());
       });
   }
 
   /** Sends a message ahead of the others, and only once. */
   async sendOnce(message: WebhookMessage): Promise<void> {
-    if (await this.#attempt(message)) this.resume();
-    await this.#deps.save();
+    if ((await this.#attempt(message)) === null) this.resume();
+    await this.#save();
   }
 
   /** Resolves when the attempt in progress has ended. */
@@ -77,37 +92,63 @@ export class Outbox {
     await this.#running;
   }
 
-  async #sendFirst(): Promise<void> {
+  /** Resolves with the pause before the next. */
+  async #sendNext(): Promise<DurationMs> {
+    const owed = this.#rejections.next(this.waiting, this.#deps.clock.now());
+    const message = owed ?? this.#repeats[0];
+    if (message === undefined) return pauseAfter(1);
+    this.#sending = message;
     // Stored first, so that a crash repeats a message with its id, instead of making another.
-    if (this.#failures === 0) await this.#deps.save();
-    const [first] = this.waiting;
-    if (first === undefined) return;
-    const isDelivered = await this.#attempt(first);
-    if (isDelivered) this.waiting = this.waiting.filter((message) => message !== first);
-    this.#failures = isDelivered ? 0 : this.#failures + 1;
-    await this.#deps.save();
+    if (owed !== undefined && this.#failures === 0) await this.#save();
+    const failure = await this.#attempt(message);
+    this.#failures = failure === null || isRejection(failure) ? 0 : this.#failures + 1;
+    if (failure === null) this.#finish(message);
+    else if (isRejection(failure)) this.#setAside(message);
+    if (owed !== undefined || this.#repeats.length === 0) await this.#save();
+    return failure === null ? 0 : Math.max(pauseAfter(this.#failures || 1), failure.retryAfter ?? 0);
   }
 
-  async #attempt(message: WebhookMessage): Promise<boolean> {
-    const cause = await this.#deps.send(message);
+  /** A repetition is not tried again, because the next one follows anyway. */
+  #setAside(message: WebhookMessage): void {
+    if (this.waiting.includes(message)) {
+      if (this.#rejections.note(message, this.#deps.clock.now(), this.delivery.lastSuccess) === 'tryAgain') return;
+      this.delivery = { ...this.delivery, dropped: this.delivery.dropped + 1 };
+      this.#deps.onDrop('rejected');
+    }
+    this.#finish(message);
+  }
+
+  #finish(message: WebhookMessage): void {
+    this.waiting = this.waiting.filter((other) => other !== message);
+    this.#repeats = this.#repeats.filter(({ id }) => id !== message.id);
+    this.#deps.onDone(message);
+  }
+
+  #save(): Promise<void> {
+    return waitAtMost(saveWait, this.#deps.save(), this.#deps.clock);
+  }
+
+  async #attempt(message: WebhookMessage): Promise<FailedPost | null> {
+    const failure = await this.#deps.send(message);
+    const cause = failure?.kind === 'status' ? { kind: failure.kind, status: failure.status } : failure;
     const at = this.#deps.clock.now();
     this.attempts[cause === null ? 'success' : 'failure'] += 1;
     const latest = cause === null ? { lastSuccess: at } : { lastFailure: { at, cause } };
     this.delivery = { ...this.delivery, ...latest, isFailing: cause !== null };
     if (JSON.stringify(cause) !== this.#reported) this.#deps.onChange(cause);
     this.#reported = JSON.stringify(cause);
-    return cause === null;
+    return failure;
   }
 
-  /** The oldest incident that is over goes first, with both messages. The first message may be on its way, and stays. */
+  /** The oldest incident that is over goes first, with both messages. One that may be on its way stays. */
   #drop(): void {
-    const others = this.waiting.slice(1);
+    const others = this.waiting.filter(({ incident }) => incident !== this.#sending?.incident);
     const ended = new Set(others.filter(({ status }) => status === 'resolved').map(({ incident }) => incident));
     const starts = others.filter(({ status }) => status === 'firing');
     const victim = starts.find(({ incident }) => ended.has(incident)) ?? starts[0] ?? others[0];
-    const kept = this.waiting.filter(({ incident }, index) => index === 0 || incident !== victim?.incident);
+    const kept = this.waiting.filter(({ incident }) => incident !== victim?.incident);
     this.delivery = { ...this.delivery, dropped: this.delivery.dropped + this.waiting.length - kept.length };
     this.waiting = kept;
-    this.#deps.onDrop();
+    this.#deps.onDrop('full');
   }
 }

@@ -1,4 +1,4 @@
-import { request as httpRequest } from 'node:http';
+import { request as httpRequest, type IncomingHttpHeaders } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
@@ -7,6 +7,11 @@ import { errorCode } from '../nats/small-file';
 
 /** Until the status of the response (ms). */
 export const responseTimeout: DurationMs = 10_000;
+/** A receiver's mistake must not silence the webhook for longer (ms). */
+const maxRetryAfter: DurationMs = 900_000;
+
+/** `retryAfter`: the pause that the receiver asks for. */
+export type FailedPost = DeliveryFailure & { readonly retryAfter?: DurationMs };
 
 /** Both parts are secrets. */
 export interface Endpoint {
@@ -19,7 +24,7 @@ export function post(
   { url, authorization }: Endpoint,
   { id, body }: { readonly id: string; readonly body: string },
   clock: Clock,
-): Promise<DeliveryFailure | null> {
+): Promise<FailedPost | null> {
   const headers = {
     'Content-Type': 'application/json',
     'User-Agent': 'Conclave',
@@ -33,17 +38,26 @@ export function post(
       agent: false,
     });
     const cancel = clock.after(responseTimeout, () => finish({ kind: 'timeout' }));
-    function finish(failure: DeliveryFailure | null): void {
+    function finish(failure: FailedPost | null): void {
       cancel();
       resolve(failure);
       request.destroy();
     }
-    request.on('response', ({ statusCode: status = 0 }) => {
+    request.on('response', (response) => {
+      const { statusCode: status = 0 } = response;
       if (status >= 200 && status < 300) finish(null);
-      else finish({ kind: status >= 300 && status < 400 ? 'redirect' : 'status', status });
+      else if (status >= 300 && status < 400) finish({ kind: 'redirect', status });
+      else finish({ kind: 'status', status, ...askedPause(response.headers, clock) });
     });
     // Only the code: the message names the host.
     request.on('error', (error) => finish({ kind: 'network', code: errorCode(error) || 'unknown' }));
     request.end(body);
   });
+}
+
+/** `Retry-After` is a number of seconds, or a date by the receiver's clock. */
+function askedPause(headers: IncomingHttpHeaders, clock: Clock): Pick<FailedPost, 'retryAfter'> {
+  const { 'retry-after': text = '', date = '' } = headers;
+  const pause = /^\d+$/.test(text) ? Number(text) * 1000 : Date.parse(text) - (Date.parse(date) || clock.now());
+  return pause > 0 ? { retryAfter: Math.min(pause, maxRetryAfter) } : {};
 }

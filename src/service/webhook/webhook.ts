@@ -16,17 +16,25 @@ import { announcementSchema, Announcer, type Situation } from './announcer';
 import { formatMessage } from './formats';
 import { messageOf, messageSchema, type WebhookMessage } from './message';
 import { maxWaiting, Outbox } from './outbox';
-import { post } from './post';
+import { post, type FailedPost } from './post';
+import { endsAfter, recentEndSchema, repeatEvery, repeatsOf, type RecentEnd } from './repeats';
 import { Reports, type ReportOrigin } from './reports';
 import type { WebhookSetup } from './setup';
+import { waitAtMost } from './wait-at-most';
 
 const lookEvery: DurationMs = 1000;
 /** How long a stop waits for a response. A message without one is sent again after the next start (ms). */
 const stopWait: DurationMs = 2000;
 
+const dropWarnings = {
+  full: `More than ${String(maxWaiting)} webhook messages are waiting, so some are discarded.`,
+  rejected: 'A webhook message was discarded, because the receiver keeps rejecting it and accepts others.',
+} as const;
+
 const storedSchema = v.object({
   announced: v.array(announcementSchema),
   waiting: v.array(messageSchema),
+  ends: v.optional(v.array(recentEndSchema), []),
   delivery: deliverySchema,
 });
 type Stored = v.InferOutput<typeof storedSchema>;
@@ -34,6 +42,7 @@ type Stored = v.InferOutput<typeof storedSchema>;
 const nothingStored: Stored = {
   announced: [],
   waiting: [],
+  ends: [],
   delivery: { lastSuccess: null, lastFailure: null, isFailing: false, dropped: 0 },
 };
 
@@ -53,15 +62,18 @@ export class Webhook {
   readonly #reports: Reports;
   readonly #announcer: Announcer;
   readonly #outbox: Outbox;
-  #cancel: Cancel | null = null;
+  #ends: readonly RecentEnd[];
+  #cancelLook: Cancel | null = null;
+  #cancelRepeat: Cancel | null = null;
   #testing: Promise<void> | null = null;
   /** The warnings that are not repeated while their reason lasts. */
   readonly #warned = new Set<'drop' | 'save'>();
   #isClosed = false;
 
-  constructor({ announced, waiting, delivery }: Stored, deps: WebhookDeps) {
+  constructor({ announced, waiting, ends, delivery }: Stored, deps: WebhookDeps) {
     const { setup, clock, onError } = deps;
     this.#deps = deps;
+    this.#ends = ends;
     this.#reports = new Reports({ ...deps.origin, url: () => setup.link ?? deps.origin.url() });
     this.#announcer = new Announcer(announced, setup.level, this.#reports);
     this.#outbox = new Outbox(waiting, delivery, {
@@ -69,8 +81,10 @@ export class Webhook {
       send: (message) => this.#send(message),
       save: () => this.#save(),
       onChange: (failure) => this.#tell(failure),
-      onDrop: () =>
-        this.#warnOnce('drop', `More than ${String(maxWaiting)} webhook messages are waiting, so some are discarded.`),
+      onDone: (message) => {
+        if (setup.format === 'alertmanager') this.#ends = endsAfter(message, this.#ends);
+      },
+      onDrop: (reason) => this.#warnOnce('drop', dropWarnings[reason]),
       onError,
     });
   }
@@ -86,6 +100,7 @@ export class Webhook {
   start(): void {
     this.#outbox.resume();
     this.#look();
+    this.#repeat();
   }
 
   /** Resolves when the outcome is in {@link status}. Simultaneous calls share one message. */
@@ -97,17 +112,15 @@ export class Webhook {
   }
 
   async stop(): Promise<void> {
-    this.#cancel?.();
-    await new Promise<void>((resolve) => {
-      const cancel = this.#deps.clock.after(stopWait, resolve);
-      void this.#outbox.stop().then(cancel).then(resolve);
-    });
+    this.#cancelLook?.();
+    this.#cancelRepeat?.();
+    await waitAtMost(stopWait, this.#outbox.stop(), this.#deps.clock);
     this.#isClosed = true;
   }
 
   #look(): void {
     const { clock, situation, onError } = this.#deps;
-    this.#cancel = clock.after(lookEvery, () => this.#look());
+    this.#cancelLook = clock.after(lookEvery, () => this.#look());
     try {
       const before = this.#announcer.announced;
       const messages = this.#announcer.observe(situation(), clock.now());
@@ -118,7 +131,15 @@ export class Webhook {
     }
   }
 
-  async #send(message: WebhookMessage): Promise<DeliveryFailure | null> {
+  /** Repeats the alerts for Alertmanager, and a write that failed. */
+  #repeat(): void {
+    const { clock, setup } = this.#deps;
+    this.#cancelRepeat = clock.after(repeatEvery, () => this.#repeat());
+    if (setup.format === 'alertmanager') this.#outbox.repeat(repeatsOf(this.#announcer.announced, this.#ends));
+    if (this.#warned.has('save')) void this.#save();
+  }
+
+  async #send(message: WebhookMessage): Promise<FailedPost | null> {
     const { setup, clock } = this.#deps;
     const endpoint = setup.endpoint();
     if (!endpoint.ok) return { kind: 'file' };
@@ -129,9 +150,10 @@ export class Webhook {
   async #save(): Promise<void> {
     if (this.#isClosed) return;
     const { waiting, delivery } = this.#outbox;
+    const { announced } = this.#announcer;
     const file = fileIn(this.#deps.stateFolder);
     try {
-      await replaceFile(file, JSON.stringify({ announced: this.#announcer.announced, waiting, delivery }));
+      await replaceFile(file, JSON.stringify({ announced, waiting, ends: this.#ends, delivery }));
       this.#warned.delete('save');
     } catch (error) {
       this.#warnOnce('save', `${file} cannot be written (${errorCode(error)}). A restart may repeat or lose messages.`);

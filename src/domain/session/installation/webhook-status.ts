@@ -18,7 +18,7 @@ export const deliverySchema = v.object({
   lastFailure: v.nullable(v.object({ at: v.number(), cause: failureSchema })),
   /** The latest attempt failed. */
   isFailing: v.boolean(),
-  /** Messages that were discarded because too many were waiting. */
+  /** Messages that were discarded because too many were waiting, or because the receiver kept rejecting them. */
   dropped: v.number(),
 });
 export type Delivery = v.InferOutput<typeof deliverySchema>;
