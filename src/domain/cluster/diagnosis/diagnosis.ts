@@ -65,6 +65,11 @@ export class Diagnosis {
     this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
   }
 
+  /** A finding itself carries only the first few, because it is sent to pages. `null`: it is not tracked. */
+  allSubjects(id: string): Finding['subjects'] | null {
+    return this.#rules.find(({ tracks }) => tracks.has(id))?.tracks.get(id)?.candidate.subjects ?? null;
+  }
+
   /** In a large cluster the slow rules take turns, so that no poll stalls the engine. */
   #share(due: readonly RunningRule[], { streams, consumers }: ClusterModel): readonly RunningRule[] {
     const isSlow = ({ period, whileDisconnected }: RunningRule) => period > 0 && whileDisconnected !== true;

@@ -12,7 +12,7 @@ export type RuleResult =
   | { readonly kind: 'unknown'; readonly id: string };
 
 export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subjects' | 'values'> {
-  /** Default: the number of `subjects`, of which a finding keeps the first few. */
+  /** Default: the number of `subjects`. List all of a P1 or P2, so that the webhook can tell new ones from old. */
   readonly count?: number;
   readonly causedBy?: readonly string[];
   /** When the problem began, if the data shows it. */

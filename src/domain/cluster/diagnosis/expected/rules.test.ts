@@ -92,3 +92,9 @@ describe('missing assets', () => {
     expect(watch.keep(having(...streams(2)), 30_000).replay.findings).toMatchObject([{ id, count: 2 }]);
   });
 });
+
+it('names a stream first that is deleted long after many others', () => {
+  const old = Array.from({ length: 15 }, (_, index) => deviation(`OLD${index}`, null, deleted));
+  const late = deviation('ORDERS', null, { ...deleted, at: at(200_000) });
+  expect(new Watch().keep(having(...old, late), 30_000).find('streamDeleted')?.subjects[0].name).toBe('APP / ORDERS');
+});

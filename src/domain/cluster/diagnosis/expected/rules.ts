@@ -2,6 +2,7 @@ import { consumerKey, streamPlace } from '../../../base/ids';
 import { keyOfHeld, lossFindingId } from '../../losses/loss';
 import type { FindingSubject } from '../finding';
 import { bad, slowly, type FindingCandidate, type FindingRule, type ScheduledRule } from '../finding-rule';
+import { latecomersFirst } from '../latecomers';
 import type { RuleInput } from '../rule-input';
 import type { Deviation } from './deviation';
 
@@ -19,7 +20,8 @@ const missing: FindingRule = (input) => {
   const lost = input.deviations.filter(({ gone }) => gone !== null && gone.how !== 'inConclave');
   const inRestart = new Map(input.losses.map((loss) => [keyOfHeld(loss.held), loss]));
   return grouped('expectedMissing', lost, input).flatMap(([id, group]) => {
-    const [{ stream, consumer, gone }] = group;
+    const named = latecomersFirst(namedIn(group), (one) => one.gone?.at ?? input.model.now);
+    const [{ stream, consumer, gone }] = named;
     const loss = gone?.client ? undefined : inRestart.get(stream);
     const kind = consumer === null ? 'stream' : 'consumer';
     const { name = null, user = null, address = null } = gone?.client ?? {};
@@ -28,11 +30,11 @@ const missing: FindingRule = (input) => {
       id,
       code: gone?.client ? `${kind}Deleted` : `${kind}Missing`,
       severity: 'P2',
-      ...subjectsOf(group),
-      since: at,
+      subjects: subjectsOf(named),
+      since: group[0].gone?.at ?? at,
       causedBy: loss ? [lossFindingId(loss)] : [],
       values: {
-        first: subjectOf(group[0]).name,
+        first: subjectOf(named[0]).name,
         time: { time: at },
         client: name === null ? [] : [name],
         user: user === null ? [] : [user],
@@ -48,7 +50,7 @@ const assetDiffers: FindingRule = (input) => {
   return grouped('assetDiffers', changed, input).flatMap(([id, group]) => {
     const changes = group[0].changes.map(({ field, from, to }) => `${field}: ${from ?? '—'} → ${to ?? '—'}`);
     const values = { first: subjectOf(group[0]).name, changes: { text: changes.join('; ') } };
-    return bad({ id, code: 'assetDiffers', severity: 'P3', ...subjectsOf(group), values });
+    return bad({ id, code: 'assetDiffers', severity: 'P3', subjects: subjectsOf(namedIn(group)), values });
   });
 };
 
@@ -74,9 +76,12 @@ function groupBy(all: readonly Deviation[], keyOf: (one: Deviation) => string): 
 }
 
 /** The streams of a group, or its consumers if it has no stream. */
-function subjectsOf([first, ...rest]: Group): Pick<FindingCandidate, 'subjects' | 'count'> {
-  const others = rest.filter(({ consumer }) => (consumer === null) === (first.consumer === null));
-  return { subjects: [subjectOf(first), ...others.slice(0, 11).map(subjectOf)], count: others.length + 1 };
+function namedIn([first, ...rest]: Group): Group {
+  return [first, ...rest.filter(({ consumer }) => (consumer === null) === (first.consumer === null))];
+}
+
+function subjectsOf([first, ...others]: Group): FindingCandidate['subjects'] {
+  return [subjectOf(first), ...others.map(subjectOf)];
 }
 
 function subjectOf({ stream, consumer, accountName }: Deviation): FindingSubject {

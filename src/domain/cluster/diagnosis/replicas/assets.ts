@@ -9,9 +9,6 @@ import type { Some } from './suspects';
 /** What has a Raft group and replicas. */
 export type JudgedAsset = StreamModel | ConsumerModel;
 
-/** A finding names no more than these. */
-const maxSubjects = 12;
-
 /** A finding about these members, whose assets are all of one kind. The evidence is that of the one named `first`. */
 export function about(
   model: ClusterModel,
@@ -21,7 +18,7 @@ export function about(
   const subjectOf = ({ asset }: (typeof members)[number]) =>
     'stream' in asset ? consumerSubject(model, asset) : streamSubject(asset);
   const first = subjectOf(members[0]);
-  const subjects = [first, ...members.slice(1, maxSubjects).map(subjectOf)] as const;
+  const subjects = [first, ...members.slice(1).map(subjectOf)] as const;
   return { subjects, count: members.length, values: { ...values, first: first.name } };
 }
 

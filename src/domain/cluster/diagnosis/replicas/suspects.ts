@@ -1,5 +1,6 @@
 import type { DurationMs, LocalMs } from '../../../base/time';
 import { maxEvidenceGap, type FindingCandidate, type RuleResult } from '../finding-rule';
+import { latecomersFirst } from '../latecomers';
 
 export type Some<Member> = readonly [Member, ...Member[]];
 
@@ -26,6 +27,11 @@ interface Entry {
   readonly isConfirmed: boolean;
 }
 
+interface Confirmed<Member> {
+  readonly member: Member;
+  readonly since: LocalMs;
+}
+
 /**
  * Times each suspect by itself and groups the confirmed ones into findings. Timing a whole group would raise it when
  * many streams each look wrong for a moment, one after the other.
@@ -33,7 +39,7 @@ interface Entry {
 export class Suspects<Member> {
   #before = new Map<string, Entry>();
   #entries = new Map<string, Entry>();
-  #groups = new Map<string, { since: LocalMs; readonly members: [Member, ...Member[]] }>();
+  #groups = new Map<string, { since: LocalMs; readonly members: [Confirmed<Member>, ...Confirmed<Member>[]] }>();
   #unknown = new Set<string>();
 
   /** Whether it counted in the previous run. */
@@ -52,9 +58,9 @@ export class Suspects<Member> {
     this.#entries.set(key, { id, since, at, progress, isConfirmed });
     if (!isConfirmed) return false;
     const group = this.#groups.get(id);
-    if (group === undefined) this.#groups.set(id, { since, members: [member] });
+    if (group === undefined) this.#groups.set(id, { since, members: [{ member, since }] });
     else {
-      group.members.push(member);
+      group.members.push({ member, since });
       if (since < group.since) group.since = since;
     }
     return true;
@@ -83,9 +89,14 @@ export class Suspects<Member> {
     return [
       ...[...groups].map<RuleResult>(([id, { since, members }]) => ({
         kind: 'bad',
-        candidate: { id, since, ...describe(members) },
+        candidate: { id, since, ...describe(inOrder(members)) },
       })),
       ...[...unknown].filter((id) => !groups.has(id)).map<RuleResult>((id) => ({ kind: 'unknown', id })),
     ];
   }
+}
+
+function inOrder<Member>(members: Some<Confirmed<Member>>): Some<Member> {
+  const [first, ...others] = latecomersFirst(members, ({ since }) => since);
+  return [first.member, ...others.map(({ member }) => member)];
 }

@@ -320,6 +320,14 @@ describe('one cause', () => {
     expect(watch.keep(stopped(3), 90_000).replay.findings).toMatchObject([{ id, firstSeen, count: 3, phase: 'open' }]);
   });
 
+  it('names a consumer first that stops long after the others', () => {
+    const { subjects, values } = new Watch(workRules)
+      .keep(stopped(12), 90_000)
+      .keep(stopped(13), 90_000)
+      .find('consumerUnbound')!;
+    expect([subjects[0].name, values['name']]).toEqual(['APP / S / c12', 'c12']);
+  });
+
   it('is assumed when many consumers of an account stop, and those that were first join it', () => {
     const watch = new Watch(workRules).keep(stopped(1), 90_000).keep(stopped(30), 90_000);
     expect(causes(watch)).toEqual([['consumerUnbound', 'consumerUnbound']]);

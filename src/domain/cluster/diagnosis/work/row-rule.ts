@@ -5,6 +5,7 @@ import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/clust
 import type { FindingCode } from '../codes';
 import { compareSeverity, type FindingSubject } from '../finding';
 import type { FindingCandidate, FindingRule, RuleResult } from '../finding-rule';
+import { latecomersFirst } from '../latecomers';
 import type { RuleInput } from '../rule-input';
 import { consumerSubject, streamSubject } from '../subjects';
 import { Case, type Judge, type Row, type Verdict } from './case';
@@ -15,8 +16,6 @@ const staleAfter: DurationMs = 300_000;
 
 /** More findings of one code in one account are taken to have one cause, and become one finding. */
 const maxSingleFindings = 5;
-
-const maxSubjects = 12;
 
 type Visit<Of> = (row: Of, stream: StreamModel, stamp: Stamp | null) => void;
 
@@ -122,19 +121,19 @@ function resultsOf(rule: string, suspects: ReadonlyMap<string, Suspect>, { isRai
   });
 }
 
-/** The evidence is that of the worst member. */
+/** Of the worst members, the oldest gives the start and the cause, and the latest to join gives the evidence. */
 function resultOf(id: string, members: Suspect[], causes: readonly string[] = []): RuleResult[] {
-  const [first, ...others] = members
-    .sort((a, b) => compareSeverity(a.verdict.severity, b.verdict.severity) || a.since - b.since)
-    .slice(0, maxSubjects);
-  if (first === undefined || !members.some(({ isKnown }) => isKnown)) return [{ kind: 'unknown', id }];
-  const { code, severity, values, causedBy = [], since = first.since } = first.verdict;
+  const worstFirst = (a: Suspect, b: Suspect) => compareSeverity(a.verdict.severity, b.verdict.severity);
+  const [oldest, ...younger] = members.sort((a, b) => worstFirst(a, b) || a.since - b.since);
+  if (oldest === undefined || !members.some(({ isKnown }) => isKnown)) return [{ kind: 'unknown', id }];
+  const [first = oldest, ...others] = latecomersFirst([oldest, ...younger], (one) => one.since).toSorted(worstFirst);
+  const { code, severity, values } = first.verdict;
+  const { causedBy = [], since = oldest.since } = oldest.verdict;
   const candidate: FindingCandidate = {
     id,
     code,
     severity,
     subjects: [first.subject, ...others.map(({ subject }) => subject)],
-    count: members.length,
     values: { ...values, name: first.name },
     causedBy: [...causes, ...causedBy],
     since,
