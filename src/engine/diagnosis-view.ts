@@ -118,6 +118,10 @@ export class DiagnosisView {
     return isStored;
   }
 
+  allSubjects(id: string): ReturnType<Diagnosis['allSubjects']> {
+    return this.#diagnosis.allSubjects(id);
+  }
+
   #apply(request: TriageRequest, by: string | null): Promise<boolean> {
     if ('server' in request) return this.#planStop(request, by);
     if ('cluster' in request) return this.#answer(request);

@@ -294,6 +294,7 @@ export class EngineSession {
       cluster: this.#row,
       audit: this.#audit?.entries ?? noEntries,
       clientActivity,
+      findings: diagnosis,
       incidents: diagnosis?.incidents ?? null,
       losses: diagnosis?.losses ?? null,
       expected: diagnosis?.expected ?? null,

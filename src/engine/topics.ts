@@ -2,6 +2,7 @@ import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { AuditEntry } from '../domain/actions/audit/entry';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { AccountId, DomainName, StreamKey } from '../domain/base/ids';
+import type { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
 import type { Incident, ProblemCount } from '../domain/cluster/diagnosis/incident';
 import type { IncidentRecord } from '../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
@@ -30,6 +31,8 @@ export interface EngineView {
   readonly incidents: ReadonlyMap<string, Incident> | null;
   readonly losses: ReadonlyMap<string, Loss> | null;
   readonly expected: Pick<ExpectedView, 'status' | 'rows'> | null;
+  /** For the webhook. */
+  readonly findings?: Pick<Diagnosis, 'allSubjects'> | null;
   readonly incidentRecords: ReadonlyMap<string, IncidentRecord>;
   readonly audit: ReadonlyMap<string, AuditEntry>;
   readonly leaderships: ReadonlyMap<DomainName, LeaderHistory>;

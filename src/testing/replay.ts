@@ -35,7 +35,7 @@ export class Replay {
   facts = fold([live()]);
   /** What the rules get beside the model. */
   sources: Partial<RuleSources> = {};
-  private readonly diagnosis: Diagnosis;
+  readonly diagnosis: Diagnosis;
   picture: AssembledModelState;
 
   constructor(inventory: Inventory = emptyInventory(), rules: readonly ScheduledRule[] = createRules()) {

@@ -1,68 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Triage } from '../../domain/cluster/diagnosis/incident';
-import { advanceIncidents, type Incidents } from '../../domain/cluster/diagnosis/incident-board';
 import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
-import { clusterRow } from '../../engine/topics';
+import { AnnouncingService as Service } from '../../testing/announcing-service';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
-import { Replay } from '../../testing/replay';
-import { Announcer, findAgainWithin, noSessionFor } from './announcer';
-import type { WebhookMessage } from './message';
-import { Reports } from './reports';
+import { noSessionFor } from './announcer';
+import { findAgainWithin } from './told';
 import { stopGrace } from './urgency';
 
 const replicated = aCluster().withServers('n1', 'n2', 'n3').withStream('THREE', ['n1', 'n2', 'n3']);
 const withSingle = replicated.withStream('ONE', ['n3']);
-const reports = new Reports({ url: () => 'http://console.test', tag: { id: 'prod', label: null }, targetName: 'prod' });
 const minute = 60_000;
-
-/** The real rules and incidents, with a poll every 2 s. */
-class Service {
-  readonly messages: WebhookMessage[] = [];
-  triage: Triage | null = null;
-  #replay = new Replay();
-  #incidents: Incidents = new Map();
-  #announcer: Announcer;
-  #ms = 0;
-
-  constructor(private readonly level: WebhookLevel = 'critical') {
-    this.#announcer = new Announcer([], level, reports);
-  }
-
-  get sent(): readonly string[] {
-    return this.messages.map(({ status, name }) => `${status} ${name}`);
-  }
-
-  keep(cluster: TestCluster, duration: number, findings?: readonly Finding[]): this {
-    for (const end = this.#ms + duration; this.#ms < end; this.#ms += 2000) {
-      const model = this.#replay.then(this.#ms + 100, cluster.poll(this.#ms));
-      this.#incidents = advanceIncidents(this.#incidents, findings ?? this.#replay.findings, model);
-      const incidents = new Map([...this.#incidents].map(([id, one]) => [id, { ...one, triage: this.triage }]));
-      const view = { model, incidents, cluster: clusterRow(model, 'C 1', null, null, null) };
-      this.messages.push(...this.#announcer.observe({ view, failure: null }, model.now));
-    }
-    return this;
-  }
-
-  keepWithoutSession(duration: number): this {
-    const failure = { problem: 'Nothing listens.', next: 'Start it.' };
-    for (const end = this.#ms + duration; this.#ms < end; this.#ms += 2000)
-      this.messages.push(...this.#announcer.observe({ view: null, failure }, at(this.#ms)));
-    return this;
-  }
-
-  announceStop(cluster: TestCluster, name: string): this {
-    this.#replay.then(this.#ms - 1000, [cluster.departureOf(name, this.#ms - 1000)]);
-    return this;
-  }
-
-  restart(): this {
-    this.#replay = new Replay();
-    this.#incidents = new Map();
-    this.#announcer = new Announcer(structuredClone(this.#announcer.announced), this.level, reports);
-    return this;
-  }
-}
 
 const started = (cluster: TestCluster, level?: WebhookLevel) => new Service(level).keep(cluster, 10_000);
 
@@ -183,7 +131,11 @@ describe('a reported incident that turns out to be a consequence', () => {
     phase: 'open',
     ...more,
   });
-  const [mild, reported, cause] = [finding('mild', { severity: 'P2' }), finding('reported'), finding('cause')];
+  const [mild, reported, cause] = [
+    finding('mild', { severity: 'P2' }),
+    finding('reported'),
+    finding('cause', { severity: 'P2' }),
+  ];
   const merged = () =>
     started(replicated)
       .keep(replicated, 10_000, [mild, reported])

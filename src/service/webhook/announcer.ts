@@ -1,64 +1,43 @@
 import { createHash } from 'node:crypto';
-import * as v from 'valibot';
-import { consumerPlace } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { isInService } from '../../domain/cluster/model/presence';
+import type { Finding } from '../../domain/cluster/diagnosis/finding';
+import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
+import type { ClusterRow } from '../../engine/protocol';
 import type { EngineView } from '../../engine/topics';
 import type { StartFailure } from '../failure';
-import { isoTime, messageOf, reportSchema, type Report, type WebhookMessage } from './message';
+import { covers, isAboutConnection, partsOf, placesOf, type Announcement } from './announcement';
+import { Follower, type Outlook } from './follower';
+import { messageOf, type WebhookMessage } from './message';
+import { News } from './news';
+import { isSameKind, OpenFindings } from './open-findings';
 import { clusterUnreachable, type Reports } from './reports';
+import { toldById, toldOf } from './told';
+import { untoldOf, type Addition } from './untold';
 import { Urgency } from './urgency';
 
 /** How long the service may be without a session before that is reported (ms). */
 export const noSessionFor: DurationMs = 30_000;
-/** How long the rules get to find an incident again: one about a missing server or connection, and any other (ms). */
-export const findAgainWithin = { presence: 30_000, other: 1_200_000 } as const satisfies Record<string, DurationMs>;
-
-/** A finding has cleared once three checks of a slow rule have not found it (ms). */
-const clearTime: DurationMs = 30_000;
-
-/** An incident whose start was reported, and whose end is owed. */
-export const announcementSchema = v.object({
-  /** The incident's own id. Its `since` is not compared, because the rules forget that when the service restarts. */
-  id: v.string(),
-  /** The id in its messages. */
-  key: v.string(),
-  /** When the start was reported. */
-  at: v.number(),
-  report: reportSchema,
-  /** The ids of the finding that is its cause, and of all its findings. */
-  cause: v.string(),
-  findings: v.array(v.string()),
-  /** What its cause is about. */
-  servers: v.array(v.string()),
-  streams: v.array(v.string()),
-});
-export type Announcement = v.InferOutput<typeof announcementSchema>;
-type Parts = Pick<Announcement, 'cause' | 'findings' | 'servers' | 'streams'>;
 
 export interface Situation {
   /** `null`: there is no session. */
-  readonly view: Pick<EngineView, 'model' | 'cluster' | 'incidents'> | null;
+  readonly view: Pick<EngineView, 'model' | 'cluster' | 'incidents' | 'findings'> | null;
   /** Why there is none. */
   readonly failure: StartFailure | null;
 }
 
-/** Turns the course of incidents into messages: one when an incident is due, and one when it has ended. */
+/** Turns the course of incidents into messages: one when an incident or an addition to it is due, and one at its end. */
 export class Announcer {
   /** Keeps its identity while nothing changes. */
   announced: readonly Announcement[];
   readonly #urgency: Urgency;
-  /** By key: since when the rules could have found an incident, and have not. */
-  readonly #missing = new Map<string, LocalMs>();
+  readonly #news = new News();
+  #follower = new Follower();
   #noSessionSince: LocalMs | null = null;
 
   constructor(
     announced: readonly Announcement[],
-    level: WebhookLevel,
+    private readonly level: WebhookLevel,
     private readonly reports: Reports,
   ) {
     this.announced = announced;
@@ -72,125 +51,82 @@ export class Announcer {
     if (view.incidents === null) return [];
     const { model, cluster } = view;
     const incidents = [...view.incidents.values()];
-    const ends = this.announced.flatMap((one) => this.#follow(one, incidents, model, now) ?? []);
-    const starts = this.#urgency
-      .due(incidents, model, now)
-      .filter((incident) => !this.announced.some((one) => covers(one, incident, incidents)))
-      .map((incident) => this.#start(incident.id, this.reports.incident(incident, cluster), partsOf(incident), now));
-    return [...ends, ...starts];
+    const outlook = { incidents, open: new OpenFindings(incidents, view.findings), model, now };
+    const ends = this.#follow(outlook);
+    const due = this.#urgency.due(incidents, model, now);
+    // What is left of an incident whose cause has cleared is an addition, so that it does not end with that cause.
+    const starts = due
+      .filter((incident) => incident.findings[0].phase === 'open' && !this.#isCovered(incident, incidents))
+      .map((incident) => this.#startIncident(incident, cluster, outlook));
+    const additions = this.#additions(due, outlook).map((addition) => this.#startAddition(addition, cluster, now));
+    return [...ends, ...starts, ...additions];
   }
 
   #withoutSession(failure: StartFailure | null, now: LocalMs): readonly WebhookMessage[] {
-    this.#missing.clear();
+    this.#follower = new Follower();
     const since = (this.#noSessionSince ??= now);
     if (now - since < noSessionFor || this.announced.some(isAboutConnection)) return [];
-    const parts = { cause: clusterUnreachable, findings: [], servers: [], streams: [] };
-    return [this.#start(clusterUnreachable, this.reports.noSession(since, failure), parts, now)];
+    const id = clusterUnreachable;
+    const report = this.reports.noSession(since, failure);
+    const parts = { cause: id, findings: [], servers: [], streams: [] };
+    return [this.#start({ id, at: now, report, told: [toldById(id)], isAddition: false, ...parts })];
   }
 
-  #start(id: string, report: Report, parts: Parts, now: LocalMs): WebhookMessage {
-    const key = createHash('sha256')
-      .update(
-        JSON.stringify([
-          report.cluster,
-          id,
-          report.start,
-          now,
-          ...(report.context === undefined ? [] : [report.context]),
-        ]),
-      )
-      .digest('hex')
-      .slice(0, 16);
-    this.announced = [...this.announced, { id, key, at: now, report, ...parts }];
+  /** Returns the ends that have come. */
+  #follow(outlook: Outlook): readonly WebhookMessage[] {
+    const courses = this.announced.map((one) => this.#follower.follow(one, outlook));
+    if (courses.some((course, index) => course !== this.announced[index]))
+      this.announced = courses.filter((course) => 'key' in course);
+    return courses.filter((course) => 'status' in course);
+  }
+
+  #isCovered(incident: Incident, all: readonly Incident[]): boolean {
+    return this.announced.some((one) => covers(one, incident, all));
+  }
+
+  /** Any P1 is news. A lesser finding is only if it names an unreported incident, or its group has grown. */
+  #additions(due: readonly Incident[], { incidents, open, now }: Outlook): readonly Addition[] {
+    const told = this.announced.flatMap((one) => one.told);
+    const isWorthTelling = (finding: Finding, incident: Incident) =>
+      finding.severity === 'P1' ||
+      (finding.severity === this.level &&
+        this.announced.some(({ cause, report }) => isSameKind({ id: cause, code: report.name }, finding))) ||
+      (finding === leadFinding(incident) && !this.#isCovered(incident, incidents));
+    const untold = due.flatMap((incident) =>
+      incident.findings
+        .filter((finding) => finding.phase === 'open' && isWorthTelling(finding, incident))
+        .flatMap((finding) => untoldOf(incident, finding, told, open) ?? []),
+    );
+    return this.#news.due(untold, this.announced, now);
+  }
+
+  #startIncident(incident: Incident, cluster: ClusterRow, { open, now }: Outlook): WebhookMessage {
+    const told = incident.findings
+      .filter(({ phase }) => phase === 'open')
+      .map((finding) => toldOf(finding, open.subjectsOf(finding).keys()));
+    const report = this.reports.incident(incident, cluster);
+    return this.#start({ id: incident.id, at: now, report, told, isAddition: false, ...partsOf(incident) });
+  }
+
+  #startAddition(addition: Addition, cluster: ClusterRow, now: LocalMs): WebhookMessage {
+    const [first] = addition;
+    return this.#start({
+      id: first.finding.id,
+      at: now,
+      report: this.reports.addition(addition, cluster, now),
+      told: addition.map(({ finding, subjects }) => toldOf(finding, subjects.keys())),
+      isAddition: true,
+      cause: first.finding.id,
+      findings: addition.map(({ finding }) => finding.id),
+      ...placesOf([...first.subjects.values()].slice(0, first.finding.subjects.length)),
+    });
+  }
+
+  #start(one: Omit<Announcement, 'key' | 'unseenSince'>): WebhookMessage {
+    const { id, at, report } = one;
+    const identity = [report.cluster, id, report.start, at, ...(report.context === undefined ? [] : [report.context])];
+    const key = createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 16);
+    this.announced = [...this.announced, { ...one, key, unseenSince: null }];
     return messageOf(key, 'firing', report);
   }
-
-  /** Returns its end, if that has come. */
-  #follow(one: Announcement, incidents: readonly Incident[], model: ClusterModel, now: LocalMs): WebhookMessage | null {
-    const holders = incidents.filter(
-      (incident) => isSame(one, incident) || incident.findings.some(({ id }) => id === one.cause),
-    );
-    const ongoing = holders.filter(({ phase }) => phase !== 'resolved');
-    const own = ongoing.find((incident) => isSame(one, incident));
-    if (own !== undefined) this.#update(one, own);
-    else if (holders.length > 0) {
-      // Its cause may have become a consequence of another.
-      const isOpen = ongoing.some(({ findings }) =>
-        findings.some(
-          ({ id, phase, lastSeen }) => id === one.cause && (phase === 'open' || now - lastSeen < clearTime),
-        ),
-      );
-      if (!isOpen) return this.#end(one, now, false);
-    } else if (canBeJudged(one, model)) {
-      const since = this.#missing.get(one.key) ?? now;
-      this.#missing.set(one.key, since);
-      return now - since >= timeToFindAgain(one, model) ? this.#end(one, since, true) : null;
-    }
-    this.#missing.delete(one.key);
-    return null;
-  }
-
-  #update(one: Announcement, incident: Incident): void {
-    const parts = partsOf(incident);
-    if (parts.cause === one.cause && parts.findings.every((id) => one.findings.includes(id))) return;
-    this.announced = this.announced.map((other) => (other === one ? { ...one, ...parts } : other));
-  }
-
-  #end(one: Announcement, at: LocalMs, endEstimated: boolean): WebhookMessage {
-    this.announced = this.announced.filter((other) => other !== one);
-    this.#missing.delete(one.key);
-    const end = isoTime(Math.max(at, Date.parse(one.report.start)));
-    return { ...messageOf(one.key, 'resolved', one.report), end, endEstimated };
-  }
-}
-
-function partsOf({ findings }: Incident): Parts {
-  const [{ id: cause, subjects }] = findings;
-  return {
-    cause,
-    findings: findings.map(({ id }) => id),
-    servers: subjects.flatMap((subject) => (subject.kind === 'server' ? [subject.server] : [])),
-    streams: subjects.flatMap((subject) => {
-      if (subject.kind === 'consumer') return [consumerPlace(subject.consumer).stream];
-      return subject.kind === 'stream' ? [subject.stream] : [];
-    }),
-  };
-}
-
-/**
- * A cause that is found late takes over the incident of its consequence. If it began only after the message, such as a
- * server that dies under a stream that was full already, it is news.
- */
-function isSame(one: Announcement, { id, findings: [cause] }: Incident): boolean {
-  return cause.id === one.cause || (id === one.id && cause.firstSeen <= one.at);
-}
-
-/** After a restart, the consequences of a cause may be found before the cause, or without it. */
-function covers(one: Announcement, incident: Incident, all: readonly Incident[]): boolean {
-  if (isSame(one, incident)) return true;
-  if (incident.findings[0].firstSeen <= one.at && incident.findings.some(({ id }) => id === one.cause)) return true;
-  return one.findings.includes(incident.findings[0].id) && !all.some((other) => isSame(one, other));
-}
-
-function isAboutConnection({ cause }: Announcement): boolean {
-  return cause === clusterUnreachable;
-}
-
-/** Whether the rules have the data to find it. Only then does it mean anything that they do not. */
-function canBeJudged({ servers, streams }: Announcement, model: ClusterModel): boolean {
-  if (model.link !== 'live' || !model.rounds.get('liveness')?.answered.length) return false;
-  const listed = [...model.servers.values()].filter(({ name }) => servers.includes(name));
-  // A server that is not listed has been removed, unless it is one of the peers without a name.
-  if (listed.length < servers.length && model.summary.unnamedPeers.length > 0) return false;
-  if (!listed.every(({ presence }) => isInService(presence))) return false;
-  if (streams.length === 0) return true;
-  for (const { key, health } of model.streams.values())
-    if ((health === 'unknown' || health === 'unreachable') && streams.includes(key)) return false;
-  return true;
-}
-
-function timeToFindAgain(one: Announcement, { servers }: ClusterModel): DurationMs {
-  const isAboutPresence =
-    isAboutConnection(one) || [...servers.keys()].some((name) => serverDownId(name) === one.cause);
-  return isAboutPresence ? findAgainWithin.presence : findAgainWithin.other;
 }

@@ -6,7 +6,7 @@ import { translate, type Translate } from '../../ui/translator';
 
 export { paths } from '../../state/paths';
 export { describeDeliveryFailure } from '../../widgets/delivery-failure';
-export { describeFinding } from '../../widgets/findings/finding-text';
+export { describeFinding, subjectText } from '../../widgets/findings/finding-text';
 
 export function englishTranslator(): Translate {
   const words = createInstance();

@@ -9,6 +9,7 @@ export type WebhookFormat = (typeof webhookFormats)[number];
 /** Alertmanager ends an alert that is not repeated for this long, which leaves time to restart the service (ms). */
 const alertLasts = { firing: 600_000, test: 300_000 } as const satisfies Record<string, DurationMs>;
 const maxChatFindings = 5;
+const expiredNote = 'No longer followed, and no recovery was seen';
 
 /** The body of the request. */
 export function formatMessage(format: WebhookFormat, message: WebhookMessage, now: LocalMs): string {
@@ -27,11 +28,12 @@ function alertOf(message: WebhookMessage, now: LocalMs): object {
   const { status, name, severity, cluster, context, incident } = message;
   const word =
     status === 'test' ? 'info' : severity === 'P1' || lostServerCodes.includes(name) ? 'critical' : 'warning';
+  const summary = status === 'expired' ? `${expiredNote}: ${message.title}` : message.title;
   return {
     labels: { alertname: name, severity: word, priority: severity, cluster, context, incident, source: 'conclave' },
-    annotations: { summary: message.title, description: details(message, message.findings.length) },
+    annotations: { summary, description: details(message, message.findings.length) },
     startsAt: message.start,
-    endsAt: status === 'resolved' ? message.end : isoTime(now + alertLasts[status]),
+    endsAt: status === 'resolved' || status === 'expired' ? message.end : isoTime(now + alertLasts[status]),
     generatorURL: message.url,
   };
 }
@@ -41,6 +43,7 @@ function chatText(message: WebhookMessage): string {
   const { status, severity, cluster, context = null, title, start, end, endEstimated, url } = message;
   const headline = `\`${asCode(`${labelledName(context, cluster)}: ${title}`).replaceAll('\n', ' ')}\``;
   const link = `<${url.replaceAll('&', '&amp;')}|Open in Conclave>`;
+  if (status === 'expired') return `${expiredNote}: ${headline}\nSince ${chatTime(start)}. ${link}`;
   if (end !== null)
     return `Resolved: ${headline}\nFrom ${chatTime(start)} to ${chatTime(end)}${endEstimated ? ' or earlier' : ''}. ${link}`;
   const block = `\`\`\`\n${asCode(details(message, maxChatFindings))}\n\`\`\``;

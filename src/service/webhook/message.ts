@@ -25,7 +25,8 @@ export const messageSchema = v.object({
   id: v.string(),
   /** The same in both messages of an incident. */
   incident: v.string(),
-  status: v.picklist(['firing', 'resolved', 'test']),
+  /** `expired`: it is no longer followed, and no recovery was seen. */
+  status: v.picklist(['firing', 'resolved', 'expired', 'test']),
   ...reportSchema.entries,
   end: v.nullable(v.string()),
   /** The service did not see the end, which may have been earlier. */

@@ -143,7 +143,7 @@ export class Outbox {
   /** The oldest incident that is over goes first, with both messages. One that may be on its way stays. */
   #drop(): void {
     const others = this.waiting.filter(({ incident }) => incident !== this.#sending?.incident);
-    const ended = new Set(others.filter(({ status }) => status === 'resolved').map(({ incident }) => incident));
+    const ended = new Set(others.filter(({ status }) => status !== 'firing').map(({ incident }) => incident));
     const starts = others.filter(({ status }) => status === 'firing');
     const victim = starts.find(({ incident }) => ended.has(incident)) ?? starts[0] ?? others[0];
     const kept = this.waiting.filter(({ incident }) => incident !== victim?.incident);

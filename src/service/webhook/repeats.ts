@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import type { DurationMs } from '../../domain/base/time';
-import type { Announcement } from './announcer';
+import type { Announcement } from './announcement';
 import { messageOf, messageSchema, type WebhookMessage } from './message';
 
 export const repeatEvery: DurationMs = 60_000;

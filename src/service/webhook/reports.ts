@@ -4,8 +4,9 @@ import type { ClusterTag } from '../../domain/session/installation/served-cluste
 import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
 import type { ClusterRow } from '../../engine/protocol';
 import type { StartFailure } from '../failure';
-import { describeDeliveryFailure, describeFinding, englishTranslator, paths } from './english';
+import { describeDeliveryFailure, describeFinding, englishTranslator, paths, subjectText } from './english';
 import { isoTime, type Report } from './message';
+import type { Addition } from './untold';
 
 const maxFindings = 20;
 
@@ -50,6 +51,25 @@ export class Reports {
       findingCount: open.length,
       url: this.#link(paths.overview(cluster.key, { incident: id })),
     };
+  }
+
+  /** Names first what is new. Its link leads to the finding, whichever incident has it by then. */
+  addition(
+    [{ incident, finding, subjects, isAllNew }, ...others]: Addition,
+    cluster: ClusterNames,
+    now: LocalMs,
+  ): Report {
+    const byName = new Map([...subjects.values(), ...finding.subjects].map((one) => [one.name, one]));
+    const [first = finding.subjects[0], ...rest] = [...byName.values()].slice(0, finding.subjects.length);
+    const lead = { ...finding, subjects: [first, ...rest] } as const;
+    const findings = [lead, ...others.map((one) => one.finding)] as const;
+    const report = this.incident({ ...incident, id: lead.id, severity: lead.severity, findings, since: now }, cluster);
+    if (isAllNew) return report;
+    const values = { subject: subjectText(this.#t, { ...lead, count: 1 }), title: report.title };
+    const more = subjects.size - 1;
+    const title =
+      more === 0 ? this.#t('webhook:joined', values) : this.#t('webhook:joinedWithOthers', { ...values, more });
+    return { ...report, title };
   }
 
   /** The service cannot sign in, so no rule runs. */
