@@ -63,6 +63,17 @@ test('without a context or with an unknown one, the known ones are listed; a sel
   expect(await service.stop()).toBe(0);
 });
 
+test('without a terminal, the signals that reload other services do not stop it', { tag: '@verify' }, async () => {
+  const service = await serve('--context', 'prod');
+  for (const signal of ['SIGHUP', 'SIGUSR2', 'SIGUSR1']) {
+    process.kill(service.pid, signal);
+    await expect.poll(service.output).toContain(`${signal} is ignored`);
+  }
+  expect((await fetch(`${service.url}/livez`)).status).toBe(200);
+  expect(await service.stop()).toBe(0);
+  expect(service.output()).not.toContain('Debugger');
+});
+
 test('with --no-address, the output holds nothing that signs in', async () => {
   const { stdout } = await runConclave([...usual, '--context', 'prod', '--no-address'], atHome());
   expect(stdout).toMatch(/^Conclave is ready at http:\S+ For an address that signs in: conclave open --context prod$/m);

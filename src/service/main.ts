@@ -12,6 +12,7 @@ import { printHeaders } from './headers-command';
 import { keepHeapSmall } from './memory';
 import { openAddress, openCommand, stateFolderOf } from './open-address';
 import { readSetup } from './read-setup';
+import { ignoreReloadSignals, stopSignals } from './signals';
 import { startService, type RunningService } from './start-service';
 import { runStateCommand } from './state-command';
 import { processTerminal as terminal } from './terminal';
@@ -49,6 +50,7 @@ async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
   // Dozens of requests may wait on one abort signal, which Node would report as a leak.
   setMaxListeners(0);
   keepHeapSmall();
+  ignoreReloadSignals(terminal.warn);
   const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
   const setup = readSetup(line, process.env, { build: __BUILD__, pagesFolder }, terminal);
   if (!setup.ok) return setup;
@@ -74,7 +76,7 @@ function keepRunning({ fault, stop }: RunningService): void {
   // A closed pipe would otherwise turn each report into another error.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   let stopping: Promise<never> | null = null;
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+  for (const signal of stopSignals) {
     process.on(signal, () => {
       setTimeout(() => process.exit(1), stopTimeout);
       stopping ??= stop().then(() => process.exit(0));
