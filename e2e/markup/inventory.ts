@@ -95,6 +95,7 @@ export const inventory = {
   'server.version': 'version',
   'totals.uniqueTag': 'uniqueTag',
   'varz.settings': 'featureFlag',
+  'expiringOperators.name': 'featureFlag',
   // Never shown.
   'advisory.id': null,
   'advisory.type': null,

@@ -33,6 +33,15 @@ describe('the VARZ poll', () => {
     });
   });
 
+  it('reads the operators that expire', async () => {
+    const claims = [{ name: 'FOREVER' }, { name: 'OP', exp: 1_800_000_000 }, { sub: 'OKEY', exp: 1 }];
+    const [reply] = (await polling(ok({ replies: [replyOf('A', { trusted_operators_claim: claims })] })).poll()) ?? [];
+    expect(reply?.expiringOperators).toEqual([
+      { name: 'OP', expires: 1_800_000_000_000 },
+      { name: 'OKEY', expires: 1000 },
+    ]);
+  });
+
   it.each([
     ['denied', 1],
     ['timeout', 2],

@@ -31,6 +31,7 @@ export function varzOf(cluster: TestCluster, name: string, ms: number, change: P
     ...{ maxPayload: 1_048_576, maxPending: 0, maxConnections: 65_536, connections: 3, totalConnections: 3 },
     ...{ cores: 4, maxProcs: 4, memoryLimit: null, websocketOrigins: [], certificates: [] },
     ...{ slowConsumers: 0, slowLinks: { routes: 0, gateways: 0, leafs: 0 }, stalledClients: 0, diskWait: 0 },
+    expiringOperators: [],
     syncInterval: 'always',
     settings: new Map([['max_payload', '1048576']]),
     ...change,

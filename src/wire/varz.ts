@@ -1,4 +1,5 @@
 import { accountId } from '../domain/base/ids';
+import { serverMs } from '../domain/base/time';
 import type { VarzReply } from '../domain/replies/servers';
 import {
   counter,
@@ -53,6 +54,7 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
     stalledClients: optional(data, 'stalled_clients', counter, null),
     diskWait: optional(optional(data, 'disk_io_wait_stats', fields, {}), 'wait_time', nanoseconds, null),
     certificates: certificates(data),
+    expiringOperators: rows(data, 'trusted_operators_claim', operator).filter(({ expires }) => expires > 0),
     syncInterval,
     settings: new Map([
       ['max_payload', String(field(data, 'max_payload', limit))],
@@ -69,6 +71,14 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
 function slowLinks(value: unknown): VarzReply['slowLinks'] {
   const of = (kind: string) => optional(fields(value), kind, counter, 0);
   return { routes: of('routes'), gateways: of('gateways'), leafs: of('leafs') };
+}
+
+function operator(value: unknown): VarzReply['expiringOperators'][number] {
+  const claims = fields(value);
+  return {
+    name: optional(claims, 'name', textOrNull, null) ?? optional(claims, 'sub', text, ''),
+    expires: serverMs(Number(optional(claims, 'exp', counter, 0)) * 1000),
+  };
 }
 
 /** The key in the reply, by the name of the block. */

@@ -43,6 +43,8 @@ export interface VarzReply {
   readonly diskWait: DurationMs | null;
   /** One for each listener with TLS; from 2.11.12 and 2.12.4. `block`: its name in the configuration file. */
   readonly certificates: readonly { readonly block: string; readonly notAfter: ServerMs }[];
+  /** The trusted operators whose JWTs have an expiry. */
+  readonly expiringOperators: readonly { readonly name: string; readonly expires: ServerMs }[];
   /** `sync_interval`; `null` without JetStream, and before 2.10. */
   readonly syncInterval: DurationMs | 'always' | null;
   /** Settings that should be the same throughout a cluster, by their names in the configuration file. */

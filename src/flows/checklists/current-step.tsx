@@ -1,12 +1,15 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
 import { Mark } from '../../ui/mark';
+import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
+import { describeFinding } from '../../widgets/findings/finding-text';
 import { literal } from '../../widgets/literal';
 import { HostStep } from './host-step';
 import { StepControls } from './step-controls';
 import type { MaintenanceState } from './use-maintenance';
+import { useStartRisk } from './use-start-risk';
 import { verdictOf } from './verdict';
 
 /** The page's one verdict, in large letters, with what to do next. */
@@ -16,10 +19,13 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
   const server = literal(name ?? '');
   const task = kind === 'safe' ? 'drain' : kind === 'down' && state.current?.id === 'start' ? 'start' : null;
   const clients = state.server?.load?.connections;
+  const risk = useStartRisk(name);
+  const warning = risk && state.choices.mode !== 'remove' ? describeFinding(t, risk) : null;
+  const heading = kind === 'safe' && warning !== null ? 'renew' : kind;
   return (
     <section
       data-testid="maintenance-verdict"
-      data-state={kind}
+      data-state={heading}
       data-server={name}
       className="flex flex-1 flex-col rounded-panel border border-line bg-panel"
     >
@@ -28,14 +34,23 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
           aria-live="polite"
           className={clsx(
             'type-verdict flex items-center gap-3 wrap-anywhere',
-            kind === 'safe' && '@3xl:text-[3.5rem] @3xl:leading-16',
+            heading === 'safe' && '@3xl:text-[3.5rem] @3xl:leading-16',
           )}
         >
-          <Mark tone={tone} size={kind === 'safe' ? 40 : 24} />
-          {t(`checks:verdict.${kind}`, { server })}
+          <Mark tone={heading === 'renew' ? 'warn' : tone} size={heading === 'safe' ? 40 : 24} />
+          {t(`checks:verdict.${heading}`, { server })}
         </h2>
+        {warning !== null && (
+          <Notice tone="warn" title={<span className="wrap-anywhere">{warning.title}</span>}>
+            <p>{warning.risk}</p>
+            <p>{warning.avoid}</p>
+          </Notice>
+        )}
         {sentences.map((sentence) => (
-          <p key={sentence} className={clsx('max-w-prose wrap-anywhere text-text-2', kind === 'safe' && 'type-lead')}>
+          <p
+            key={sentence}
+            className={clsx('max-w-prose wrap-anywhere text-text-2', heading === 'safe' && 'type-lead')}
+          >
             {sentence}
           </p>
         ))}

@@ -126,9 +126,9 @@ export function anOperator() {
     };
   };
   const system = account('SYS');
-  const config = async (jwts: Readonly<Record<string, string>>) => {
+  const config = async (jwts: Readonly<Record<string, string>>, seconds?: number) => {
     const all = Object.entries({ ...jwts, [system.id]: await system.jwt() });
-    return `operator: ${await encodeOperator('OP', operator, { system_account: system.id })}
+    return `operator: ${await encodeOperator('OP', operator, { system_account: system.id }, expiring(seconds))}
 system_account: ${system.id}
 resolver: MEMORY
 resolver_preload: { ${all.map((entry) => entry.join(': ')).join(', ')} }

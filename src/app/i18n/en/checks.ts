@@ -63,6 +63,7 @@ export default {
     wait: 'Do not stop {{server}} yet',
     prepare: 'Prepare {{server}} before you stop it',
     safe: 'Safe to stop {{server}}',
+    renew: 'Renew the operator JWT before you stop {{server}}',
     stopping: '{{server}} is stopping',
     down: '{{server}} is down',
     syncing: 'Waiting for replicas to be in sync',

@@ -56,6 +56,22 @@ export default {
       'Open the stream and look for consumers that are no longer used.\nDelete them, and have their application set an inactive threshold. Or raise the account’s limit.',
     avoid: 'Do not delete a durable consumer that is in use: its position is lost.',
   },
+  operatorJwtExpiring: {
+    title: 'The JWT of operator {{operator}} expires soon',
+    evidence: 'Expiry of the JWT that {{server}} has loaded: {{expires}}.',
+    risk: 'With an expired operator JWT, nats-server 2.15.4 and later refuses its users and does not start.',
+    steps:
+      'Check the expiry with nsc describe operator.\nSet a later one with nsc edit operator --expiry, and put the new JWT into every server’s configuration.\nReload the configuration. Servers before 2.15.4 need a rolling restart instead.',
+    avoid: 'Do not restart or upgrade a server before its configuration has the new JWT.',
+  },
+  operatorJwtExpired: {
+    title: 'The JWT of operator {{operator}} has expired',
+    evidence: 'Expiry of the JWT that {{server}} has loaded: {{expires}}.',
+    risk: 'With an expired operator JWT, nats-server 2.15.4 and later refuses its users and does not start.',
+    steps:
+      'Check the expiry with nsc describe operator.\nSet a later one with nsc edit operator --expiry, and put the new JWT into every server’s configuration.\nReload the configuration. Servers before 2.15.4 need a rolling restart instead.',
+    avoid: 'Do not restart or upgrade a server before its configuration has the new JWT.',
+  },
   accountJwtExpiring: {
     title: 'The JWT of account {{subject}} expires soon',
     evidence: 'Expiry: {{expires}}.',

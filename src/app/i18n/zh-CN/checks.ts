@@ -58,6 +58,7 @@ export default {
     wait: '暂勿停止 {{server}}',
     prepare: '停止 {{server}} 前请先做准备',
     safe: '可以安全停止 {{server}}',
+    renew: '停止 {{server}} 前请先续期 Operator JWT',
     stopping: '{{server}} 正在停止',
     down: '{{server}} 已停止',
     syncing: '正在等待副本同步',

@@ -52,6 +52,22 @@ export default {
     steps: '请打开该流，查找不再使用的消费者。\n请删除它们，并让其应用设置不活动阈值。也可以提高账户的限额。',
     avoid: '不要删除正在使用的持久消费者：其位置会丢失。',
   },
+  operatorJwtExpiring: {
+    title: 'Operator {{operator}} 的 JWT 即将过期',
+    evidence: '{{server}} 已加载的 JWT 的过期时间：{{expires}}。',
+    risk: 'Operator JWT 过期后，nats-server 2.15.4 及更高版本会拒绝其用户，并且无法启动。',
+    steps:
+      '请用 nsc describe operator 查看过期时间。\n请用 nsc edit operator --expiry 延后过期时间，并把新的 JWT 写入每台服务器的配置。\n请重新加载配置。2.15.4 之前的服务器需要改为滚动重启。',
+    avoid: '在服务器的配置包含新的 JWT 之前，不要重启或升级它。',
+  },
+  operatorJwtExpired: {
+    title: 'Operator {{operator}} 的 JWT 已过期',
+    evidence: '{{server}} 已加载的 JWT 的过期时间：{{expires}}。',
+    risk: 'Operator JWT 过期后，nats-server 2.15.4 及更高版本会拒绝其用户，并且无法启动。',
+    steps:
+      '请用 nsc describe operator 查看过期时间。\n请用 nsc edit operator --expiry 延后过期时间，并把新的 JWT 写入每台服务器的配置。\n请重新加载配置。2.15.4 之前的服务器需要改为滚动重启。',
+    avoid: '在服务器的配置包含新的 JWT 之前，不要重启或升级它。',
+  },
   accountJwtExpiring: {
     title: '账户 {{subject}} 的 JWT 即将过期',
     evidence: '过期时间：{{expires}}。',

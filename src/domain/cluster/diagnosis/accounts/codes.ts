@@ -6,6 +6,8 @@ export const accountCodes = [
   'accountLeafNodes',
   'accountStreams',
   'accountConsumers',
+  'operatorJwtExpiring',
+  'operatorJwtExpired',
   'accountJwtExpiring',
   'accountJwtExpired',
   'userJwtExpiring',

@@ -1,0 +1,30 @@
+import { localMs } from '../../../base/time';
+import { isAtLeast, type Version } from '../../../base/version';
+import type { FindingRule } from '../finding-rule';
+import { serversRule } from '../servers/servers-rule';
+import { expirySeverity } from './jwt-expiry';
+
+/**
+ * From this version, a server refuses the users of an expired operator, and does not start if any operator has expired.
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/jwt.go#L342
+ */
+const enforcedSince: Version = { major: 2, minor: 15, patch: 4, pre: '' };
+
+/** An operator JWT that a server has loaded expires soon. Where that locks everyone out, it is a P1 beforehand. */
+export function operatorJwtExpiry(): FindingRule {
+  return serversRule('operatorJwt', ({ server, varz }, { model, thresholds }) => {
+    if (varz === null) return 'unknown';
+    const [first] = varz.expiringOperators.toSorted((a, b) => a.expires - b.expires);
+    if (first === undefined) return 'good';
+    const left = first.expires - varz.server.time - (model.now - varz.asOf);
+    const severity = expirySeverity(left, thresholds);
+    if (severity === null) return 'good';
+    return {
+      code: left > 0 ? 'operatorJwtExpiring' : 'operatorJwtExpired',
+      severity: severity === 'P2' && isAtLeast(server.version, enforcedSince) ? 'P1' : severity,
+      weight: -left,
+      values: { operator: first.name, expires: { time: localMs(first.expires) } },
+      raiseAfter: 1,
+    };
+  });
+}
