@@ -1,4 +1,5 @@
 // @ts-check
+import { ensureAlertmanager } from '../alertmanager/ensure.mjs';
 import { ensureNatsCli } from '../nats-cli/ensure.mjs';
 import { newestLine } from '../nats-server/lines.mjs';
 import { prepareLines } from '../nats-server/tested-lines.mjs';
@@ -16,6 +17,7 @@ const providers = {
   'every server': () => prepareLines(),
   'streaming server': () => ensureStreamingServer({ say: console.log }).then(() => ({})),
   'nats CLI': async () => ({ NATS_CLI: (await ensureNatsCli()).path }),
+  Alertmanager: async () => ({ ALERTMANAGER: await ensureAlertmanager() }),
   'other browsers': ensureOtherBrowsers,
   browser: async () => {
     for (const build of [demoBuild, productionBuild, serviceBuild]) await ensureBuild(build);

@@ -153,6 +153,11 @@ export const parts = {
     what: 'The memory of the service over 20 minutes',
     ...checks('service/memory.check'),
   },
+  alertmanager: {
+    what: 'An alert fires and ends in a real Alertmanager: with clocks 5 s apart, its restart, and an upgrade of ours',
+    ...checks('alertmanager.check', '--workers=5'),
+    needs: ['newest server', 'browser', 'Alertmanager'],
+  },
   'wall/failures': {
     what: 'What a wall says while servers, the service and the network fail',
     ...checks('wall-failures.check'),
