@@ -21,8 +21,8 @@ describe('an old group of findings', () => {
     const service = reported().keep(unbound(...pods, 'billing'), 2 * minute);
     expect(service.sent).toEqual(['firing consumerUnbound', 'firing consumerUnbound']);
     const { title, evidence, findings, incident } = service.messages[1]!;
-    expect(title).toBe('Now also APP / S / billing: 21 consumers have no subscriber');
-    expect(evidence).toContain('billing');
+    expect(title).toBe('APP / S / billing has no subscriber');
+    expect(evidence).toContain('Newly affected: APP / S / billing (1 new, 21 in all). billing pushes');
     expect(findings[0]!.subjects[0]).toBe('APP / S / billing');
     expect(service.keep(unbound(...pods), 2 * minute).messages.slice(2)).toMatchObject([
       { status: 'resolved', incident },
@@ -31,14 +31,14 @@ describe('an old group of findings', () => {
 
   it('announces a member that fails again, although the group is no larger than it was', () => {
     const service = reported().keep(unbound(...pods.slice(2)), 2 * minute);
-    expect(service.keep(unbound(...pods.slice(1)), 2 * minute).messages[1]?.title).toContain('pod1: 19');
+    expect(service.keep(unbound(...pods.slice(1)), 2 * minute).messages[1]?.title).toContain('pod1 has');
   });
 
   it('names only what failed while the service was stopped', () => {
     const service = reported().restart();
     service.keep(unbound(...pods.toReversed(), 'zebra'), 2 * minute);
     expect(service.messages.slice(1).map(({ title }) => title)).toEqual([
-      expect.stringContaining('also APP / S / zebra:'),
+      expect.stringContaining('APP / S / zebra has'),
     ]);
   });
 

@@ -65,11 +65,11 @@ export class Reports {
     const findings = [lead, ...others.map((one) => one.finding)] as const;
     const report = this.incident({ ...incident, id: lead.id, severity: lead.severity, findings, since: now }, cluster);
     if (isAllNew) return report;
-    const values = { subject: subjectText(this.#t, { ...lead, count: 1 }), title: report.title };
-    const more = subjects.size - 1;
-    const title =
-      more === 0 ? this.#t('webhook:joined', values) : this.#t('webhook:joinedWithOthers', { ...values, more });
-    return { ...report, title };
+    // The end repeats the title, and must not seem to be that of the whole group.
+    const { title } = describeFinding(this.#t, { ...lead, count: subjects.size });
+    const subject = subjectText(this.#t, { ...lead, count: 1 });
+    const joined = this.#t('webhook:joined', { subject, added: subjects.size, total: finding.count });
+    return { ...report, title, evidence: `${joined} ${report.evidence}` };
   }
 
   /** The service cannot sign in, so no rule runs. */

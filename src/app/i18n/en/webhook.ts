@@ -31,8 +31,7 @@ export default {
     unknown: 'The service did not respond, so the outcome is unknown.',
   },
   acknowledged: '{{person}} has acknowledged it.',
-  joined: 'Now also {{subject}}: {{title}}',
-  joinedWithOthers: 'Now also {{subject}} and {{more}} more: {{title}}',
+  joined: 'Newly affected: {{subject}} ({{added}} new, {{total}} in all).',
   testMessage: {
     title: 'Test message from Conclave',
     evidence: '{{person}} sent it from the overview. It is not about an incident.',

@@ -27,8 +27,7 @@ export default {
     unknown: '服务未响应，结果未知。',
   },
   acknowledged: '{{person}} 已认领此故障。',
-  joined: '新增 {{subject}}：{{title}}',
-  joinedWithOthers: '新增 {{subject}} 及另外 {{more}} 个：{{title}}',
+  joined: '新受影响：{{subject}}（新增 {{added}} 个，共 {{total}} 个）。',
   testMessage: {
     title: '来自 Conclave 的测试消息',
     evidence: '此消息由 {{person}} 从概览页发送，与任何故障无关。',
