@@ -43,10 +43,16 @@ export async function runAudited(
     return ok(outcome);
   }
   const isPublished = policy !== 'off' && (await publish(deps, entry));
-  const kept: AuditEntry = policy === 'off' ? entry : { ...entry, published: isPublished ? 'intent' : 'failed' };
-  if (policy !== 'off') await keep(deps, kept);
-  if (policy === 'required' && !isPublished) {
-    const outcome = { kind: 'aborted', reason: 'auditNotTaken' } as const;
+  const isMissed = policy === 'required' && !isPublished;
+  const kept: AuditEntry = {
+    ...entry,
+    ...(policy !== 'off' && { published: isPublished ? 'intent' : 'failed' }),
+    ...(isMissed && audit.isEmergency && { emergency: true }),
+  };
+  const isKept = policy === 'off' || (await keep(deps, kept));
+  // Only an entry that is saved as unpublished is published later.
+  if (isMissed && !(kept.emergency && isKept)) {
+    const outcome = { kind: 'aborted', reason: kept.emergency ? 'auditNotSaved' : 'auditNotTaken' } as const;
     await keep(deps, { ...kept, end: { at: clock.now(), outcome, after: plan.basis } });
     return ok(outcome);
   }
@@ -61,7 +67,7 @@ export async function runAudited(
 }
 
 /** Returns whether the entry's action may be sent. A failure has been reported by the store. */
-function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolean> {
+export function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolean> {
   return new Promise((resolve) => {
     const cancel = clock.after(keepDeadline, () => resolve(false));
     audit
@@ -75,7 +81,7 @@ function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolea
 }
 
 /** Returns whether a stream stored the entry, which only its acknowledgement proves. */
-async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<boolean> {
+export async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<boolean> {
   const { audit, senders } = deps;
   const subject = audit.target === null ? [] : auditSubject(audit.target, entry.actor.person ?? entry.actor.user);
   if (subject.length === 0 || !subject.every(isToken)) return false;

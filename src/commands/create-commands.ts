@@ -7,6 +7,8 @@ import type { ServerId } from '../domain/base/ids';
 import type { MoveRun } from '../domain/streaming/move/move';
 import { err, ok, type Result } from '../lib/result';
 import { AccountConnections } from './account-connections';
+import { AuditCatchUp } from './audit-catch-up';
+import { asConfirmed, withAuditOutage } from './audit-emergency';
 import { actingFor, runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
@@ -52,6 +54,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
   const senders = new AccountConnections(given);
   const whole = { ...given, senders };
   const pipelineOf = tenantPipelines(whole);
+  const catchUp = new AuditCatchUp(whole);
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
   const state: { driver?: EvacuationDriver; mover?: Mover; stopped: boolean } = { stopped: false };
   const commands: ReturnType<typeof createCommands> = {
@@ -71,9 +74,13 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
       state.stopped = true;
       state.driver?.stop();
       state.mover?.stop();
+      catchUp.stop();
       senders.stop();
     },
-    plan: (command, tenant) => planNow(pipelineOf(tenant), command),
+    plan: async (command, tenant) => {
+      const deps = pipelineOf(tenant);
+      return withAuditOutage(deps, await planNow(deps, command));
+    },
     onSent: (plan, listener) => void listeners.set(plan, listener),
     // Loaded on the first evacuation, because few sessions run one.
     evacuate: async (request, person) => {
@@ -97,7 +104,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
       // An accepted request cannot be undone, so aborting only works before sending.
       if (signal.aborted) return err('dataTooOld');
       const { command } = confirmed;
-      const deps = pipelineOf(tenant);
+      const deps = asConfirmed(pipelineOf(tenant), confirmed);
       const plan = await planNow(deps, command);
       const isExclusive = changesPeers(command, plan.effect);
       return runAudited(actingFor(deps, person), plan, async (record) => {

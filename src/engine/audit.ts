@@ -39,6 +39,11 @@ export class Audit {
     return this.#entries;
   }
 
+  /** The entries that are known to be of the connected cluster. */
+  get certain(): readonly AuditEntry[] {
+    return this.#cluster === null ? [] : [...this.#entries.values()].filter((entry) => !entry.clusterUncertain);
+  }
+
   /** Assigns new and held-back entries to this cluster. `null`: the cluster is unknown. */
   setCluster(cluster: string | null): void {
     this.#cluster = cluster;

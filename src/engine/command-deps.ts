@@ -43,6 +43,7 @@ export function commandDeps(parts: CommandSources): CommandDeps {
       target: request.audit ?? null,
       cluster: parts.clusterName,
       actor: () => actorOf(identity()),
+      entries: () => parts.audit()?.certain ?? [],
       keep: async (entry) => parts.audit()?.keep(entry),
     },
     model: () => host.model,

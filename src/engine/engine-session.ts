@@ -161,6 +161,8 @@ export class EngineSession {
     this.#name = deploymentName(this.host.model?.servers.values() ?? []);
     this.#loadObservers();
     this.#recall();
+    // The commands publish what earlier sessions owe the audit stream.
+    if (this.request.audit) this.commands().catch(this.#deps.onError);
     this.#deps.onStatus();
     return ok(this.#identity);
   }

@@ -1,4 +1,4 @@
-import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
+import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
@@ -32,7 +32,7 @@ export interface ConfirmCommandButtonProps {
   /** The current choice. The plan may still belong to the previous one. */
   readonly command: Command;
   readonly typed: TypedConfirmation;
-  readonly onConfirm: (plan: Plan) => void;
+  readonly onConfirm: (plan: Plan & ConfirmedPlan) => void;
 }
 
 /** These cannot be undone even when no name has to be typed. */
@@ -51,7 +51,7 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
       {...(refused === null ? {} : { refused })}
       question={() => commandQuestion(t, plan, nameOf)}
       isDestructive={wanted !== null || alwaysDestructive.includes(plan.command.kind)}
-      onConfirm={() => onConfirm(plan)}
+      onConfirm={() => onConfirm(typed.isEmergency === true ? { ...plan, emergency: true } : plan)}
     >
       {target === null
         ? t(`actions:button.${commandMessageKey(plan.command)}`)
@@ -64,6 +64,8 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
 function describeRefusal(t: Translate, plan: Plan, command: Command, typed: TypedConfirmation): string | null {
   if (!deepEqual(plan.command, command)) return t('actions:planning');
   if (plan.permit.kind === 'refused') return t(`actions:refused.${plan.permit.reason}`);
+  // The other outages are uncertain, and only an attempt can tell.
+  if (plan.auditOutage === 'down' && typed.isEmergency !== true) return t('actions:auditOutage.down');
   const wanted = confirmationText(plan);
   return wanted === null || typed.target.trim() === wanted ? null : t('actions:type', { text: literal(wanted) });
 }

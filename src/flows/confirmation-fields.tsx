@@ -2,6 +2,7 @@ import type { Plan } from '../domain/actions/commands/command';
 import { TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 import { literal } from '../widgets/literal';
+import { AuditOutageNotice } from './audit-outage';
 import { isBlocked } from './blocked';
 import { confirmationText } from './command-text';
 import type { TypedConfirmation } from './typed-confirmation';
@@ -12,8 +13,24 @@ export interface ConfirmationFieldsProps {
   readonly onType: (texts: TypedConfirmation) => void;
 }
 
-/** Requires typing names and numbers when data is at risk, since a click is too easy to make by mistake. */
+/** What the user has to agree to before a plan is sent. */
 export function ConfirmationFields({ plan, typed, onType }: ConfirmationFieldsProps) {
+  return (
+    <>
+      {plan.auditOutage !== undefined && !isBlocked(plan) && (
+        <AuditOutageNotice
+          outage={plan.auditOutage}
+          isConfirmed={typed.isEmergency === true}
+          onConfirm={(isEmergency) => onType({ ...typed, isEmergency })}
+        />
+      )}
+      <TypedFields plan={plan} typed={typed} onType={onType} />
+    </>
+  );
+}
+
+/** Requires typing names and numbers when data is at risk, since a click is too easy to make by mistake. */
+function TypedFields({ plan, typed, onType }: ConfirmationFieldsProps) {
   const { t } = useTranslation();
   const wanted = confirmationText(plan);
   // A field that is being filled in stays through a passing refusal.

@@ -5,6 +5,8 @@ import { confirmationText } from './command-text';
 export interface TypedConfirmation {
   readonly target: string;
   readonly accounts: string;
+  /** The box for sending without the audit stream is ticked. */
+  readonly isEmergency?: boolean;
 }
 
 export const nothingTyped: TypedConfirmation = { target: '', accounts: '' };

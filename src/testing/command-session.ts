@@ -1,7 +1,7 @@
 import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
 import type { AuditLog } from '../domain/actions/audit/log';
-import type { Command, Plan } from '../domain/actions/commands/command';
+import type { Command, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
 import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
@@ -19,7 +19,7 @@ export interface CommandSessionOptions {
   readonly isReadOnly?: boolean;
   readonly permissions?: UserPermissions | null;
   /** Where actions are audited. Default: nowhere. */
-  readonly audit?: Pick<AuditLog, 'target' | 'keep'>;
+  readonly audit?: Pick<AuditLog, 'target' | 'keep'> & Partial<AuditLog>;
   /** Accounts whose API the system account imports. */
   readonly imports?: readonly string[];
   /** The result of connecting with an account's credentials. */
@@ -79,7 +79,7 @@ export async function commandSession(
     permissions: () => permissions,
     account: () => '$SYS',
     dial: () => Promise.resolve(dialled),
-    audit: { cluster: () => 'C1', actor: () => ({ user: 'admin', account: '$SYS' }), ...audit },
+    audit: { cluster: () => 'C1', actor: () => ({ user: 'admin', account: '$SYS' }), entries: () => [], ...audit },
     attach: (account, own) => collector.attachAccount(account, own),
     apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
     read: async (reading) =>
@@ -120,7 +120,7 @@ export async function commandSession(
   }
 
   /** Runs a plan to completion while advancing the clock. */
-  async function run(plan: Plan, signal = new AbortController().signal) {
+  async function run(plan: Plan & ConfirmedPlan, signal = new AbortController().signal) {
     const state = { ended: false };
     const running = commands.run(plan, signal).finally(() => (state.ended = true));
     for (let step = 0; step < 2000 && !state.ended; step += 1) await clock.advance(50);

@@ -2,6 +2,7 @@ import type { RestoreArgs } from '../../domain/account/backup/backup';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import { asConfirmed } from '../audit-emergency';
 import type { JobStarter } from './jobs';
 import { ownConnection } from './own-connection';
 import { RestoreRun } from './restore-run';
@@ -13,7 +14,8 @@ export function restoreJob(deps: PipelineDeps, { plan, files }: RestoreArgs): Re
   const transport = ownConnection(deps, command.account);
   if (!transport.ok) return transport;
   return ok(({ signal, changed }) => {
-    const restore = new RestoreRun(deps, { transport: transport.value, plan, command, files }, changed, signal);
+    const order = { transport: transport.value, plan, command, files };
+    const restore = new RestoreRun(asConfirmed(deps, plan), order, changed, signal);
     return { report: () => ({ report: restore.report }), run: () => restore.run(), link: transport.value };
   });
 }

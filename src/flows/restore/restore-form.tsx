@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import * as v from 'valibot';
 import type { BackupFacts } from '../../domain/account/backup/backup';
 import {
@@ -23,6 +24,7 @@ import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { ConfirmCommandButton, PlanOrPlaceholder } from '../command-run-parts';
+import { ConfirmationFields } from '../confirmation-fields';
 import { nothingTyped } from '../typed-confirmation';
 import { BackupSummary } from './backup-summary';
 import type { RestoreDestination } from './chosen-backup';
@@ -157,16 +159,18 @@ interface RestorePlanProps extends Omit<RestoreFormProps, 'isShown' | 'before'> 
 function RestorePlan({ place, canSend, facts, draft, onStart }: RestorePlanProps) {
   const { t } = useTranslation();
   const command = restoreCommand(facts, draft, place);
+  const [typed, setTyped] = useState(nothingTyped);
   const answer = usePlan(command);
   const plan = answer?.ok === true ? answer.value : null;
   return (
     <Panel title={t('restore:plan')}>
       <div className="flex flex-col gap-4" data-testid="restore-plan">
         <PlanOrPlaceholder answer={answer} />
+        {plan !== null && <ConfirmationFields plan={plan} typed={typed} onType={setTyped} />}
         {plan !== null && (
           <div className="flex flex-wrap items-center gap-3">
             {canSend ? (
-              <ConfirmCommandButton plan={plan} command={command} typed={nothingTyped} onConfirm={onStart} />
+              <ConfirmCommandButton plan={plan} command={command} typed={typed} onConfirm={onStart} />
             ) : (
               <Button look="primary" refused={t('client:connection.refused')}>
                 {t('actions:button.streamRestore')}

@@ -174,11 +174,14 @@ function publishedColumn(t: Translate): Column<AuditEntry> {
     width: 'minmax(8rem, 1.2fr)',
     priority: 2,
     value: ({ published }) => published ?? null,
-    cell: ({ published }) =>
+    cell: ({ published, emergency }) =>
       published === undefined ? (
         unknownText
       ) : (
-        <Status mark={published === 'whole' ? 'ok' : 'warn'} word={t(`audit:publishedAs.${published}`)} />
+        <Status
+          mark={published === 'whole' ? 'ok' : 'warn'}
+          word={t(emergency ? `audit:emergencyAs.${published}` : `audit:publishedAs.${published}`)}
+        />
       ),
   };
 }

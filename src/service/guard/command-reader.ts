@@ -8,7 +8,7 @@ import {
   type PeerTarget,
   type PlanBasis,
 } from '../../domain/actions/commands/command';
-import { mayRun } from '../../domain/actions/commands/command-rights';
+import { mayConfirmEmergency, mayRun } from '../../domain/actions/commands/command-rights';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { clusterName, peerId } from '../../domain/base/ids';
 import {
@@ -84,4 +84,5 @@ export const command = limited(anyCommand, (rights, { kind }) => mayRun(rights, 
 export const confirmedPlan = shape<ConfirmedPlan>({
   command,
   basis: shape<PlanBasis>({ leader: v.nullable(server), members: v.array(server), asked: v.exactOptional(v.string()) }),
+  emergency: v.exactOptional(limited(v.literal(true), mayConfirmEmergency)),
 });

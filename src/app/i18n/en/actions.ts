@@ -201,6 +201,16 @@ export default {
     consumerReset: 'Reset consumer',
     consumerUnpin: 'Unpin client',
   },
+  auditOutage: {
+    down: 'The audit stream is down',
+    notFound: 'Conclave cannot find the audit stream',
+    rejecting: 'The audit stream did not accept the latest entry',
+    required: 'This installation refuses any action whose entry the audit stream does not store.',
+    confirm: 'This is an emergency: send it anyway',
+    later: 'The entry is marked as an emergency and kept in this browser, which publishes it when the stream is back.',
+    later_service: 'The entry is marked as an emergency, saved on disk, and published when the stream is back.',
+    ask: 'In an emergency, an administrator can send it anyway.',
+  },
   refused: {
     readOnly: 'This user is a read-only observer. Sign in as a system account user to make changes.',
     linkNotLive: 'The connection to the cluster is down or not responding.',
@@ -258,7 +268,7 @@ export default {
     notPermitted: 'This user is not permitted to publish to the request subject.',
     accountNotLive: 'The connection for this account is down or not responding.',
     auditNotTaken:
-      'The audit stream did not accept the entry, and this installation requires one before any request is sent. Check the stream and this user’s permissions for its subject.',
+      'The audit stream did not accept the entry, which this installation requires before sending. Check the stream and this user’s permission for its subject. In an emergency, an administrator can open a single action again and send it anyway.',
     auditNotSaved: 'The audit entry could not be saved. Check the service’s disk space, or try again in a minute.',
     calledOff: 'The action was cancelled.',
     unsendable: 'A name in the request cannot be used in a subject.',

@@ -28,6 +28,11 @@ export default {
     intent: 'outcome not recorded',
     failed: 'not recorded',
   },
+  emergencyAs: {
+    whole: 'emergency, recorded later',
+    intent: 'emergency, outcome pending',
+    failed: 'emergency, not recorded yet',
+  },
   uncertain: 'Older entries, cluster uncertain',
   uncertainWhy:
     'This browser used to keep one log for all clusters named {{cluster}}. Some of these changes may have been made in a different cluster.',

@@ -192,6 +192,16 @@ export default {
     consumerReset: '重置消费者',
     consumerUnpin: '取消固定客户端',
   },
+  auditOutage: {
+    down: '审计流不可用',
+    notFound: 'Conclave 找不到审计流',
+    rejecting: '审计流未接受最近一条记录',
+    required: '如果审计流未存储某项操作的记录，此部署会拒绝该操作。',
+    confirm: '情况紧急，仍然发送',
+    later: '该记录会标记为紧急操作并保存在此浏览器中，待审计流恢复后由此浏览器发布。',
+    later_service: '该记录会标记为紧急操作并保存到磁盘，待审计流恢复后发布。',
+    ask: '紧急情况下，管理员仍可发送。',
+  },
   refused: {
     readOnly: '当前用户是只读的观察者。如需变更，请以系统账户的用户登录。',
     linkNotLive: '与集群的连接已断开或无响应。',
@@ -242,7 +252,8 @@ export default {
     anotherRunning: '另一项对等节点变更正在进行，由此页面或其他 Conclave 页面发起。',
     notPermitted: '当前用户无权向该请求的主题发布消息。',
     accountNotLive: '此账户的连接已断开或无响应。',
-    auditNotTaken: '审计流未接受该记录，而此部署要求先写入记录才能发送请求。请检查审计流以及当前用户对其主题的权限。',
+    auditNotTaken:
+      '审计流未接受该记录，而此部署要求先写入记录才能发送请求。请检查审计流以及当前用户对其主题的权限。紧急情况下，管理员可以重新打开单项操作并确认发送。',
     auditNotSaved: '无法保存审计记录。请检查服务的磁盘空间，或一分钟后重试。',
     calledOff: '操作已取消。',
     unsendable: '请求中有名称不能用于主题。',

@@ -27,6 +27,11 @@ export default {
     intent: '结果未记录',
     failed: '未记录',
   },
+  emergencyAs: {
+    whole: '紧急操作，已补记',
+    intent: '紧急操作，结果待记录',
+    failed: '紧急操作，尚未记录',
+  },
   uncertain: '较早的记录，所属集群不确定',
   uncertainWhy: '此浏览器曾将所有名为 {{cluster}} 的集群记入同一份日志。其中部分变更可能发生在其他集群。',
   open: '结果未知：仍在执行，或 Conclave 已提前停止。',

@@ -17,6 +17,8 @@ export interface AuditEntry {
   readonly end: AuditEnd | null;
   /** How much of the entry the audit stream has stored; omitted if none is configured. */
   readonly published?: 'failed' | 'intent' | 'whole';
+  /** A required audit stream did not store the intent, and an administrator had confirmed going on without it. */
+  readonly emergency?: true;
   /** Recorded before clusters with the same name were distinguished, so it may belong to another one. */
   readonly clusterUncertain?: true;
 }

@@ -8,6 +8,10 @@ export interface AuditLog {
   /** The cluster's name. */
   readonly cluster: () => string;
   readonly actor: () => Actor;
+  /** The actor has confirmed going on even if a required audit stream does not store the entry. */
+  readonly isEmergency?: true;
+  /** Including those of earlier sessions. None while it is uncertain which cluster is connected. */
+  readonly entries: () => readonly AuditEntry[];
   /**
    * Saves the entry, and resolves when its action may be sent. In a browser that is on success, failure or timeout. In
    * the service it is only once the entry is on disk: otherwise this rejects or stays pending.

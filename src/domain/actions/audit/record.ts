@@ -16,6 +16,7 @@ export function auditRecord(entry: AuditEntry, cluster: string): string {
     cluster,
     actor,
     phase,
+    ...(entry.emergency && { emergency: true }),
     action: command.kind,
     params: command,
     request,

@@ -31,6 +31,11 @@ const scopeOf: Readonly<Record<CommandKind, Scope | null>> = {
   serverEvacuate: null,
 };
 
+/** The audit policy belongs to the whole installation, so no tenant and no frame can set it aside. */
+export function mayConfirmEmergency({ role, account, scopes }: Rights): boolean {
+  return role === 'administrator' && account === undefined && scopes === undefined;
+}
+
 /** Whether these rights allow a kind of action. Which account it is for is checked apart. */
 export function mayRun(rights: Rights, kind: CommandKind): boolean {
   if (!may(rights, 'runCommand')) return false;

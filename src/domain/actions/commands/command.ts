@@ -214,10 +214,18 @@ export interface Plan {
   /** The command for CLI versions before 0.5.0, if it differs. */
   readonly olderCli?: string;
   readonly madeAt: LocalMs;
+  /** Set if the audit stream is required, and is not expected to store the entry. */
+  readonly auditOutage?: AuditOutage;
 }
 
+/** `notFound`: no known stream has the audit subject. `rejecting`: the latest entry was not stored. */
+export type AuditOutage = 'down' | 'notFound' | 'rejecting';
+
 /** All that the engine takes from a plan that a page returns: what to do, and the state that was confirmed. */
-export type ConfirmedPlan = Pick<Plan, 'command' | 'basis'>;
+export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis'> {
+  /** An administrator wants it sent even if a required audit stream does not store its entry. */
+  readonly emergency?: true;
+}
 
 export interface ChangeRequest {
   /** Tokens, each validated when the subject is built. */

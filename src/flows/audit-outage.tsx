@@ -1,0 +1,35 @@
+import type { AuditOutage } from '../domain/actions/commands/command';
+import { mayConfirmEmergency } from '../domain/actions/commands/command-rights';
+import { useRights } from '../state/use-person';
+import { CheckField } from '../ui/choice-field';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
+
+interface AuditOutageNoticeProps {
+  readonly outage: AuditOutage;
+  readonly isConfirmed: boolean;
+  readonly onConfirm: (isConfirmed: boolean) => void;
+}
+
+/** Says that the required audit stream would stop an action, and lets an administrator send it anyway. */
+export function AuditOutageNotice({ outage, isConfirmed, onConfirm }: AuditOutageNoticeProps) {
+  const { t } = useTranslation();
+  const rights = useRights();
+  return (
+    <Notice tone="warn" title={t(`actions:auditOutage.${outage}`)}>
+      <div className="flex flex-col gap-2">
+        <p>{t('actions:auditOutage.required')}</p>
+        {rights !== null && mayConfirmEmergency(rights) ? (
+          <CheckField
+            label={t('actions:auditOutage.confirm')}
+            hint={t('actions:auditOutage.later')}
+            checked={isConfirmed}
+            onChecked={onConfirm}
+          />
+        ) : (
+          <p>{t('actions:auditOutage.ask')}</p>
+        )}
+      </div>
+    </Notice>
+  );
+}
