@@ -3,6 +3,7 @@ import type { AuditLog } from '../domain/actions/audit/log';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
+import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { AccountSignIn } from '../domain/session/access/identity';
@@ -21,6 +22,8 @@ export interface CommandDeps {
   readonly model: () => ClusterModel | null;
   /** The evacuation that an earlier run of the service left unfinished. */
   readonly earlierEvacuation?: () => EvacuationRun | null;
+  /** Of a meta group. In the service, it includes earlier runs. */
+  readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

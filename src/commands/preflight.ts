@@ -8,6 +8,7 @@ import { connzBody } from '../wire/connz-request';
 import { streamConfigReply } from '../wire/ops/stream-config';
 import { varzReply } from '../wire/varz';
 import type { PipelineDeps } from './deps';
+import { leaderlessPreflight } from './leaderless-preflight';
 
 /** Leaders respond within 10 ms, so one that misses this deadline is not responding (ms). */
 const preflightDeadline: DurationMs = 2000;
@@ -45,6 +46,8 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
       const client = reply.value.connections.find(({ cid }) => cid === preflight.cid) ?? null;
       return { kind: 'client', client, own: deps.senders.isOwn(preflight.server, preflight.cid) };
     }
+    case 'leaderless':
+      return leaderlessPreflight(deps, preflight, (server, body) => system(deps, server, 'RAFTZ', body));
     case 'streamAgainst':
     case 'consumerAgainst':
     case 'consumer':

@@ -48,6 +48,7 @@ export function commandDeps(parts: CommandSources): CommandDeps {
     },
     model: () => host.model,
     earlierEvacuation: () => history.earlierEvacuation,
+    leaderHistory: (domain) => history.leaderships.rows.get(domain),
     isReadOnly: () => identity()?.role === 'observer',
     apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
     read: async (reading) => {

@@ -1,6 +1,6 @@
 import type { Count } from '../../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../../base/ids';
-import type { ServerMs } from '../../base/time';
+import type { LocalMs, ServerMs } from '../../base/time';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import type { ConfigComparison, ConfigText } from '../../config/schema/compare-config';
 import type { ConnectionFacts } from '../../replies/servers';
@@ -23,6 +23,8 @@ export type Preflight =
   | { readonly kind: 'serverConfig'; readonly server: ServerId }
   /** CONNZ for one connection. */
   | { readonly kind: 'client'; readonly server: ServerId; readonly cid: number }
+  /** RAFTZ: whether these peers have followed a meta leader while Conclave was not watching. */
+  | { readonly kind: 'leaderless'; readonly domain: DomainName; readonly peers: readonly ServerId[] }
   | AssetPreflight;
 
 /**
@@ -63,6 +65,7 @@ export type PreflightResult =
       /** The connection is one of Conclave's own. */
       readonly own: boolean;
     }
+  | { readonly kind: 'leaderless'; readonly since: LocalMs }
   /** `content`: `null` if the stream does not exist. */
   | { readonly kind: 'streamAgainst'; readonly comparison: ConfigComparison; readonly content?: StreamContent | null }
   | { readonly kind: 'consumerAgainst'; readonly comparison: ConfigComparison; readonly facts: ConsumerFacts | null }

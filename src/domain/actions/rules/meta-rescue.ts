@@ -25,6 +25,10 @@ export const rescueAfter: DurationMs = 600_000;
 export const metaRescue: Action<MetaRescueCommand> = {
   reply: 'info',
   changesPeers: true,
+  preflight: (model, { domain }) => {
+    const [survivors] = split(model.metas.get(domain));
+    return { kind: 'leaderless', domain, peers: survivors.flatMap((name) => model.servers.get(name)?.id ?? []) };
+  },
   plan: (model, command, context) => {
     const meta = model.metas.get(command.domain);
     const have = meta?.quorum.have ?? 0;
@@ -81,9 +85,9 @@ function refusal(
   return rescueChecks.every((check) => checks.includes(check)) ? null : 'notFenced';
 }
 
-function leaderlessFor(meta: MetaGroup | undefined, { now }: PermitContext): DurationMs | null {
+function leaderlessFor(meta: MetaGroup | undefined, { now, preflight }: PermitContext): DurationMs | null {
   if (!meta || meta.leadership.kind === 'led' || meta.leadership.kind === 'unknown') return null;
-  return now - meta.leadership.since;
+  return now - Math.min(meta.leadership.since, preflight?.kind === 'leaderless' ? preflight.since : Infinity);
 }
 
 /** The peers that are in service, and the other named peers. */
