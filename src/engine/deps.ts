@@ -44,6 +44,8 @@ export interface EngineDeps {
   readonly documents: DocumentStore;
   /** `null` in the browser, where history lasts as long as the page. */
   readonly history: HistoryStore | null;
+  /** Why the service cannot write its state folder, or `null`. */
+  readonly stateFault?: () => string | null;
   /** `null` if the browser has no key store, in which case credentials cannot be sealed. */
   readonly keys: KeyStore | null;
   /** Web Locks, shared by all pages of the browser. `null` if unsupported. */

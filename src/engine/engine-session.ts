@@ -319,6 +319,7 @@ export class EngineSession {
     const own = polls && {
       ...deps,
       identity: () => this.#identity,
+      stateFault: engine.stateFault,
       usage: () => this.usage(),
       clientActivity: () => this.#clientActivity?.get() ?? null,
       ...{ polls, request, host: this.host },

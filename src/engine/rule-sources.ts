@@ -8,6 +8,7 @@ import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { VarzReply } from '../domain/replies/servers';
 import { createAccountSources, type AccountSourcesDeps } from './account-sources';
+import type { EngineDeps } from './deps';
 import type { ClusterDocuments } from './document-store';
 import { LinkPolls, LinkSurvey } from './link-survey';
 import type { ModelHost } from './model-host';
@@ -19,6 +20,7 @@ export interface RuleSourcesDeps extends AccountSourcesDeps {
   readonly polls: AccountsPollDeps & ClientsPollDeps;
   readonly request: ConnectRequest;
   readonly collector: Collector;
+  readonly stateFault?: EngineDeps['stateFault'];
   readonly host: ModelHost;
   readonly history: SessionHistory;
   /** `null` while it is uncertain which cluster the model is of. */
@@ -51,6 +53,7 @@ export class RuleSourcesReader {
       model,
       facts: this.#deps.host.facts,
       links,
+      stateFault: this.#deps.stateFault?.() ?? null,
       thresholds: request.thresholds ?? {},
       trends: history.trends.get()?.history ?? null,
       varz: this.#varz.read(model.now, model.link === 'live' && this.#deps.collector.isVisible),

@@ -16,6 +16,7 @@ export interface MetricsInput {
   readonly context: string | null;
   readonly view: Situation['view'];
   readonly webhook: Pick<Webhook, 'status' | 'attempts'> | null;
+  readonly isStateFailing?: boolean;
   readonly now: LocalMs;
 }
 
@@ -54,7 +55,7 @@ export function renderMetrics(clusters: readonly MetricsInput[]): string {
   return [...merged.values()].map(metricText).join('');
 }
 
-function metricsOf({ view, webhook, now }: MetricsInput): readonly Metric[] {
+function metricsOf({ view, webhook, isStateFailing, now }: MetricsInput): readonly Metric[] {
   const model = view?.model;
   const isLive = model?.link === 'live' && (model.rounds.get('liveness')?.answered.length ?? 0) > 0;
   const seen = [...(model?.servers.values() ?? [])].flatMap(({ lastSeen }) => lastSeen ?? []);
@@ -71,6 +72,7 @@ function metricsOf({ view, webhook, now }: MetricsInput): readonly Metric[] {
         answered.length > 0 ? age(now, endedAt) : null,
       ]),
     ),
+    metric('state_failing', 'Whether the state folder cannot be written.', [[{}, isStateFailing ?? null]]),
     // Without a connection, these would be the last known values, which Prometheus would record as current.
     ...(isLive ? clusterMetrics(model) : []),
     ...(isLive && view?.incidents ? incidentMetrics([...view.incidents.values()]) : []),

@@ -1,4 +1,4 @@
-import { stat } from 'node:fs/promises';
+import { access, constants, stat, statfs } from 'node:fs/promises';
 import { err, ok, type Result } from '../lib/result';
 import { isName, nameRule, ownerGrant, type Grant } from './access/grant';
 import { readAccount, readRole } from './access/options';
@@ -9,6 +9,10 @@ import type { StateLocation } from './clusters/service-state';
 import type { ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
 import { targetName } from './nats/target';
+import { unusable } from './state/failures';
+import { isDiskFault } from './state/files';
+import { handOver } from './state/hand-over';
+import { putFile } from './state/put-file';
 import { defaultStateFolder, runningAt } from './state/state-folder';
 
 /** `conclave open`: a new one-time address of a running service. Whoever can write its state folder may have one. */
@@ -23,17 +27,37 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
   const folder = stateFolderOf(flags, env);
   if (!folder.ok) return folder;
   const url = await runningAt(folder.value);
-  if (url === null)
-    return err({
-      problem: `No service is running with the state folder ${folder.value}.`,
-      next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
-    });
+  if (url === null) return err(await notFound(folder.value));
   const { account } = tenant.value;
   const person = { name, role: role.value };
   const grant: Grant =
     account === undefined ? { by: 'address', ...person } : { by: 'tenantAddress', ...person, account };
   const home = await asOwnerOf(await homeOf(folder.value));
-  return ok(addressWithCode(url, await oneTimeCodes(home).issue(JSON.stringify(grant))));
+  const save = (file: string, note: string) =>
+    putFile(file, note).catch(async (error: unknown) => {
+      if (!(await handOver(home, file, note))) throw error;
+    });
+  try {
+    return ok(addressWithCode(url, await oneTimeCodes(home).issue(JSON.stringify(grant), save)));
+  } catch (error) {
+    return err(unusable(folder.value, error));
+  }
+}
+
+/** A service that started on a failing disk has no lock yet, by which it could be found. */
+async function notFound(folder: string): Promise<StartFailure> {
+  const isFailing = await access(folder, constants.W_OK)
+    .then(() => statfs(folder))
+    .then(({ bavail, files, ffree }) => bavail === 0 || (files > 0 && ffree === 0), isDiskFault);
+  if (isFailing)
+    return {
+      problem: `The disk of ${folder} is full or read-only. A service that has started since then cannot be found.`,
+      next: 'Sign in with a password, a token or the address that the service printed, or repair the disk and try again.',
+    };
+  return {
+    problem: `No service is running with the state folder ${folder}.`,
+    next: 'Give "conclave open" the same --context, --server or --state as the service, and run it as the same user.',
+  };
 }
 
 /**

@@ -1,8 +1,9 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
-import { mkdir, readdir, readFile, rm, stat, unlink, writeFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { DurationMs } from '../../domain/base/time';
+import { readStateFile, replaceOrHold, stateFilesIn } from '../state/replace-file';
+import { Serial } from '../state/serial';
 
 const day: DurationMs = 24 * 3_600_000;
 /** A further secret with the same note replaces the oldest, so that nobody can fill the disk by signing in. */
@@ -15,16 +16,18 @@ const noted = '.json';
  * one, and the state folder reveals none. The file holds a note, such as whom the secret belongs to, or is empty.
  */
 export class Secrets {
+  readonly #uses = new Serial();
+
   constructor(
     private readonly folder: string,
     readonly lifetime: DurationMs,
   ) {}
 
-  async issue(note = ''): Promise<string> {
-    await mkdir(this.folder, { recursive: true, mode: 0o700 });
-    await this.#makeRoom(note);
+  async issue(note = '', save: (file: string, note: string) => Promise<void> = replaceOrHold): Promise<string> {
+    // Only another process than the service can fail at this, and the next call makes up for it.
+    await this.#makeRoom(note).catch(() => undefined);
     const secret = randomBytes(24).toString('base64url');
-    await writeFile(`${this.#fileOf(secret)}${note === '' ? '' : noted}`, note, { mode: 0o600 });
+    await save(`${this.#fileOf(secret)}${note === '' ? '' : noted}`, note);
     return secret;
   }
 
@@ -38,25 +41,23 @@ export class Secrets {
   }
 
   /** Returns whether the secret was valid. Of several simultaneous calls, that is true for one at most. */
-  async useUp(secret: string): Promise<boolean> {
-    const found = await this.#find(secret);
-    if (found === null) return false;
-    return unlink(found.file).then(
-      () => true,
-      () => false,
-    );
+  useUp(secret: string): Promise<boolean> {
+    return this.#uses.run(async () => {
+      const found = await this.#find(secret);
+      if (found !== null) await replaceOrHold(found.file, null);
+      return found !== null;
+    });
   }
 
   async #makeRoom(note: string): Promise<void> {
     const alike: Stored[] = [];
-    for (const name of await readdir(this.folder)) {
-      const file = join(this.folder, name);
+    for (const file of await stateFilesIn(this.folder)) {
       const stored = await read(file);
-      if (stored !== null && !this.#isCurrent(stored)) await rm(file, { force: true });
+      if (stored !== null && !this.#isCurrent(stored)) await replaceOrHold(file, null);
       else if (stored?.note === note) alike.push(stored);
     }
     const surplus = alike.sort((one, other) => other.issuedAt - one.issuedAt).slice(maxWithSameNote - 1);
-    for (const { file } of surplus) await rm(file, { force: true });
+    for (const { file } of surplus) await replaceOrHold(file, null);
   }
 
   async #find(secret: string): Promise<Stored | null> {
@@ -84,8 +85,8 @@ interface Stored {
 }
 
 function read(file: string): Promise<Stored | null> {
-  return Promise.all([readFile(file, 'utf8'), stat(file)]).then(
-    ([note, { mtimeMs }]) => ({ file, note, issuedAt: mtimeMs }),
+  return readStateFile(file).then(
+    (found) => found && { file, note: found.text, issuedAt: found.at },
     () => null,
   );
 }

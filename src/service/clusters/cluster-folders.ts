@@ -8,9 +8,9 @@ import * as v from 'valibot';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
 import { lastServers } from '../known-servers';
-import { causeOf, unlessMissing } from '../state/files';
+import { unlessMissing } from '../state/files';
 import { readJsonFile } from '../state/json-file';
-import { replaceFile } from '../state/replace-file';
+import { replaceOrHold } from '../state/replace-file';
 import { runningAt } from '../state/state-folder';
 import { readWalls } from '../walls/wall-file';
 import type { ClusterSetup, ClusterSetups } from './read-clusters';
@@ -35,9 +35,7 @@ export async function withKeptId(folder: string, clusters: ClusterSetups, warn: 
   const file = join(folder, idFile);
   const kept = await readJsonFile(file, idSchema, warn);
   if (kept !== null) return [{ ...only, id: kept.id }];
-  await replaceFile(file, JSON.stringify({ id: only.id })).catch((error: unknown) =>
-    warn(`Cannot write ${file} (${causeOf(error)}).`),
-  );
+  await replaceOrHold(file, JSON.stringify({ id: only.id }));
   return clusters;
 }
 
@@ -63,7 +61,7 @@ export async function ownerOf(
       problem: `${folder} holds the state of one cluster, and its servers do not tell which of these it is.`,
       next: 'Start Conclave once with that cluster alone, or give another --state.',
     });
-  await replaceFile(file, JSON.stringify({ cluster: owner.id }));
+  await replaceOrHold(file, JSON.stringify({ cluster: owner.id }));
   return ok(owner.id);
 }
 
@@ -92,7 +90,7 @@ export async function chooseHome(folders: readonly [string, ...string[]], warn: 
       `The walls in ${folder} (${String(walls)}) are signed out, because this service uses those in ${home}. ` +
         `Set them up again, and delete ${join(folder, 'access', 'walls.json')}.`,
     );
-  for (const folder of folders) await replaceFile(join(folder, homeFile), JSON.stringify({ folder: home }));
+  for (const folder of folders) await replaceOrHold(join(folder, homeFile), JSON.stringify({ folder: home }));
   return home;
 }
 

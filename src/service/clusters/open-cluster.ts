@@ -67,6 +67,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     ),
     streaming: streaming.map(({ signIn }) => signIn),
     history,
+    stateFault: state.fault,
     // The default is a tenth of the memory that the model of 10,000 streams takes.
     maxRecordingBytes: 1024 * 1024,
     keys: null,
@@ -96,7 +97,13 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       files: { awaited: new AwaitedRanges(clock), downloads },
       tenantGuard: new TenantGuard(clock),
     },
-    metrics: () => ({ context: label, view: holder.view, webhook, now: clock.now() }),
+    metrics: () => ({
+      context: label,
+      view: holder.view,
+      webhook,
+      isStateFailing: state.fault() !== null,
+      now: clock.now(),
+    }),
     async start() {
       const signedIn = await session.start();
       if (!signedIn.ok) {

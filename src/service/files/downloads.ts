@@ -44,7 +44,7 @@ export class Downloads {
     const { folder, warn } = options;
     await removeDownload(folder, warn);
     await createFolder(folder).catch((error: unknown) => {
-      warn(`Cannot create ${folder} (${causeOf(error)}). Downloads and backups will fail.`);
+      warn(`Cannot create ${folder} (${causeOf(error)}). Downloads and backups fail until it can be.`);
     });
     return new Downloads(options);
   }
@@ -79,6 +79,8 @@ export class Downloads {
 
   async #makeRoom(bytes: number): Promise<boolean> {
     const { folder, freeBytes = freeOnDisk } = this.options;
+    // The disk may have been full or read-only at the start.
+    await createFolder(folder);
     while ((await freeBytes(folder)) - bytes < reservedBytes) {
       const [oldest] = [...this.#kept].find(([, { isSaved }]) => isSaved) ?? [];
       if (oldest === undefined) return false;

@@ -9,7 +9,7 @@ import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { isRecord } from '../../lib/is-record';
 import { printable } from '../../lib/plain-json';
 import { createFolder, fileMode, syncFolder } from './files';
-import { replaceFile } from './replace-file';
+import { putFile } from './put-file';
 
 const newline = 0x0a;
 
@@ -45,7 +45,8 @@ export async function* readEntries(path: string): AsyncGenerator<AuditEntry | nu
 /** Removes the lines that begin before this offset. */
 export async function removeLinesBefore(path: string, offset: number): Promise<void> {
   const rest = await buffer(createReadStream(path, { start: offset - 1 }));
-  await replaceFile(path, rest.subarray(rest.indexOf(newline) + 1));
+  // Never held for later, when it would undo the lines that were added since.
+  await putFile(path, rest.subarray(rest.indexOf(newline) + 1));
 }
 
 async function byteAt(file: FileHandle, position: number): Promise<number | undefined> {

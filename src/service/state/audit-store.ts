@@ -7,6 +7,7 @@ import { appendEntry, readEntries, removeLinesBefore } from './audit-file';
 import { causeOf, unlessMissing } from './files';
 import { safeName } from './safe-name';
 import { Serial } from './serial';
+import { diskOf } from './state-disk';
 
 /** For all clusters together. About 100,000 actions. */
 const maxAuditBytes = 128 * 2 ** 20;
@@ -32,6 +33,8 @@ export class FileAuditStore implements AuditStore {
   readonly #deps: FileAuditStoreDeps;
   readonly #serial = new Serial();
   readonly #warnings = new Set<string>();
+  /** By id, the entries whose latest write failed. The engine repeats those, but not at a stop. */
+  readonly #unwritten = new Map<string, { readonly cluster: string; readonly entry: AuditEntry }>();
 
   constructor(deps: FileAuditStoreDeps) {
     this.#deps = deps;
@@ -60,8 +63,11 @@ export class FileAuditStore implements AuditStore {
     const path = join(this.#deps.folder, `${safeName(cluster)}.${monthOf(entry.at)}.jsonl`);
     return this.#serial.run(async () => {
       try {
-        await appendEntry(path, entry);
+        const append = () => appendEntry(path, entry);
+        await (diskOf(path)?.attempt(path, append) ?? append());
+        this.#unwritten.delete(entry.id);
       } catch (error) {
+        this.#unwritten.set(entry.id, { cluster, entry });
         this.#warnOnce(`${path} could not be written (${causeOf(error)}). No action is sent until it can be.`);
         throw error;
       }
@@ -74,8 +80,10 @@ export class FileAuditStore implements AuditStore {
     return this.#serial.run(() => this.#prune(null));
   }
 
-  close(): Promise<void> {
-    return this.#serial.close();
+  async close(): Promise<void> {
+    await this.#serial.idle();
+    for (const { cluster, entry } of this.#unwritten.values()) this.put(cluster, entry).catch(() => undefined);
+    await this.#serial.close();
   }
 
   /** Never rejects, and never removes the last lines of the file that was just `written`. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import type { DocumentKind, DocumentStore } from '../../engine/document-store';
 import { readJsonFile } from './json-file';
-import { replaceFile } from './replace-file';
+import { replaceOrHold } from './replace-file';
 import { safeName } from './safe-name';
 import { Serial } from './serial';
 
@@ -25,7 +25,7 @@ export class FileDocumentStore implements DocumentStore {
   }
 
   write(cluster: string, kind: DocumentKind, value: unknown): Promise<void> {
-    return this.#serial.run(() => replaceFile(this.#path(cluster, kind), `${JSON.stringify({ value })}\n`));
+    return this.#serial.run(() => replaceOrHold(this.#path(cluster, kind), `${JSON.stringify({ value })}\n`));
   }
 
   close(): Promise<void> {

@@ -10,6 +10,11 @@ export function errorCode(error: unknown): string | null {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
 }
 
+/** Whether the disk is full, read-only or broken, as opposed to a folder that is set up wrongly. */
+export function isDiskFault(error: unknown): boolean {
+  return ['ENOSPC', 'EDQUOT', 'EROFS', 'EIO'].includes(errorCode(error) ?? '');
+}
+
 /** Why a file operation failed, for a message. */
 export function causeOf(error: unknown): string {
   return errorCode(error) ?? (error instanceof Error ? error.message : String(error));

@@ -6,7 +6,8 @@ import { fromNewerVersion, notAStateFolder } from './failures';
 import { unlessMissing } from './files';
 import { parseJson } from './json-file';
 import { lockName } from './lock';
-import { replaceFile, unfinishedSuffix } from './replace-file';
+import { unfinishedSuffix } from './put-file';
+import { replaceFile } from './replace-file';
 
 /** Increment when earlier versions could no longer read, or would damage, anything in the folder. */
 const formatVersion = 1;
@@ -28,13 +29,23 @@ export async function checkFormat(folder: string): Promise<StartFailure | null> 
   return version > formatVersion ? fromNewerVersion(folder) : null;
 }
 
-/** Always writes, so that a full disk is noticed at the start and not at the first action. */
-export async function writeFormat(folder: string, warn: (text: string) => void): Promise<void> {
+/** Whether a service has used this folder before. */
+export async function hasFormat(folder: string): Promise<boolean> {
+  return (await readdir(folder)).includes(markerName);
+}
+
+/** Writes the marker if it is missing or damaged. */
+export async function ensureFormat(folder: string, warn: (text: string) => void): Promise<void> {
   const path = join(folder, markerName);
   const text = await unlessMissing(readFile(path, 'utf8'));
+  if (text !== null && parseJson(text, marker) !== null) return;
   // Not set aside: without the marker, even for a moment, the folder could be taken for someone else's.
-  if (text !== null && parseJson(text, marker) === null) warn(`${path} is damaged and will be written again.`);
-  await replaceFile(path, `${JSON.stringify({ version: formatVersion })}\n`);
+  if (text !== null) warn(`${path} is damaged and will be written again.`);
+  await writeFormat(folder);
+}
+
+export function writeFormat(folder: string): Promise<void> {
+  return replaceFile(join(folder, markerName), `${JSON.stringify({ version: formatVersion })}\n`);
 }
 
 function mayPrecedeMarker(name: string): boolean {

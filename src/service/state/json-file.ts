@@ -1,6 +1,7 @@
-import { readFile, rename } from 'node:fs/promises';
+import { rename } from 'node:fs/promises';
 import * as v from 'valibot';
-import { unlessMissing } from './files';
+import { causeOf } from './files';
+import { readStateFile } from './replace-file';
 
 /** `null` if the text is not JSON of this shape. */
 export function parseJson<T>(text: string, schema: v.GenericSchema<unknown, T>): T | null {
@@ -17,12 +18,15 @@ export async function readJsonFile<T>(
   schema: v.GenericSchema<unknown, T>,
   warn: (text: string) => void,
 ): Promise<T | null> {
-  const text = await unlessMissing(readFile(path, 'utf8'));
-  if (text === null) return null;
-  const content = parseJson(text, schema);
+  const file = await readStateFile(path);
+  if (file === null) return null;
+  const content = parseJson(file.text, schema);
   if (content === null) {
-    await rename(path, `${path}.damaged`);
-    warn(`${path} is damaged. It was renamed to ${path}.damaged, and the service continues without it.`);
+    const fate = await rename(path, `${path}.damaged`).then(
+      () => `was renamed to ${path}.damaged`,
+      (error: unknown) => `cannot be renamed (${causeOf(error)})`,
+    );
+    warn(`${path} is damaged. It ${fate}, and the service continues without it.`);
   }
   return content;
 }

@@ -5,7 +5,7 @@ import { localMs } from '../../domain/base/time';
 import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
 import type { KnownClusterStore } from '../../engine/known-cluster-store';
 import { readJsonFile } from './json-file';
-import { replaceFile } from './replace-file';
+import { replaceOrHold } from './replace-file';
 import { Serial } from './serial';
 import { storedClusters } from './stored-clusters';
 
@@ -45,7 +45,7 @@ export class FileKnownClusterStore implements KnownClusterStore {
       const evicted = clustersToEvict(known, chosen);
       // First, so that a crash leaves no files that nothing refers to.
       for (const { store } of evicted) await evict(store);
-      const others = listed.filter((one) => one.store !== chosen.store && !evicted.includes(one));
+      const others = known.filter((one) => one.store !== chosen.store && !evicted.includes(one));
       await replaceOrHold(path, `${JSON.stringify([chosen, ...others])}\n`);
       return chosen;
     });

@@ -9,32 +9,31 @@ import { chmod, mkdir, readdir, realpath, rename, rm, rmdir } from 'node:fs/prom
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../lib/result';
 import { errorCode, fileMode, folderMode, unlessMissing } from './files';
-import { askHolder, listenAsHolder, type LockHolder } from './lock-socket';
+import { askHolder, listenAsHolder, type LockDuties, type LockHolder } from './lock-socket';
 
 /** The names of the lock, and of the folders that compete for it, start with this. */
 export const lockName = 'conclave.lock';
 
 export type ReleaseLock = () => Promise<void>;
 
-/** `url` is asked whenever another process wants to know the holder. */
-export function takeLock(folder: string, url: () => string | null): Promise<Result<ReleaseLock, LockHolder>> {
-  return process.platform === 'win32' ? takePipe(folder, url) : takeSocket(folder, url);
+export function takeLock(folder: string, duties: LockDuties): Promise<Result<ReleaseLock, LockHolder>> {
+  return process.platform === 'win32' ? takePipe(folder, duties) : takeSocket(folder, duties);
 }
 
-/** `null` if the folder is not locked. Changes nothing. */
-export async function holderOf(folder: string): Promise<LockHolder | null> {
+/** `null` if the folder is not locked. The holder is sent the `message`; nothing else changes. */
+export async function holderOf(folder: string, message = ''): Promise<LockHolder | null> {
   if (process.platform === 'win32') return askHolder(await pipeOf(folder));
   const [socket] = await socketsIn(join(folder, lockName));
-  return socket === undefined ? null : askHolder(socket);
+  return socket === undefined ? null : askHolder(socket, message);
 }
 
-async function takeSocket(folder: string, url: () => string | null): Promise<Result<ReleaseLock, LockHolder>> {
+async function takeSocket(folder: string, duties: LockDuties): Promise<Result<ReleaseLock, LockHolder>> {
   const id = randomBytes(6).toString('base64url');
   const lock = join(folder, lockName);
   const own = `${lock}.${id}`;
   await mkdir(own, folderMode);
   try {
-    const server = await listenAsHolder(join(own, id), url);
+    const server = await listenAsHolder(join(own, id), duties);
     const holder = await moveIn(own, id, lock).catch((error: unknown) => {
       server.close();
       throw error;
@@ -78,11 +77,11 @@ async function socketsIn(lock: string): Promise<readonly string[]> {
 }
 
 /** A named pipe leaves nothing behind, so listening on it is enough. */
-async function takePipe(folder: string, url: () => string | null): Promise<Result<ReleaseLock, LockHolder>> {
+async function takePipe(folder: string, duties: LockDuties): Promise<Result<ReleaseLock, LockHolder>> {
   const pipe = await pipeOf(folder);
   for (;;) {
     try {
-      const server = await listenAsHolder(pipe, url);
+      const server = await listenAsHolder(pipe, duties);
       return ok(() => Promise.resolve(void server.close()));
     } catch (error) {
       if (errorCode(error) !== 'EADDRINUSE') throw error;

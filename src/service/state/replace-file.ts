@@ -1,49 +1,37 @@
-import { open, rename, rm } from 'node:fs/promises';
-import { dirname, resolve, sep } from 'node:path';
-import { createFolder, fileMode, syncFolder } from './files';
-import { Serial } from './serial';
+/** The files of a state folder as the service sees them: with the changes that its disk has not taken yet. */
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { unlessMissing } from './files';
+import { putFile, type FileContent } from './put-file';
+import { diskOf } from './state-disk';
 
-/** Ends the name of a file while it is being written. The next write reuses what a killed process left. */
-export const unfinishedSuffix = '.tmp';
+export { replacementsDone } from './put-file';
 
-const writers = new Map<string, Serial>();
-
-/**
- * Replaces a file, or creates it and its folder. After a crash it has either its old or its new content. Calls for one
- * path take effect in order.
- */
-export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
-  const file = resolve(path);
-  const writer = writers.get(file) ?? new Serial();
-  writers.set(file, writer);
-  try {
-    await writer.run(() => write(file, content));
-  } finally {
-    if (writer.isIdle && writers.get(file) === writer) writers.delete(file);
-  }
+/** Rejects unless the change is on disk. In an open state folder it applies even so, and is written later. */
+export function replaceFile(path: string, content: FileContent): Promise<void> {
+  return diskOf(path)?.change(resolve(path), content) ?? putFile(path, content);
 }
 
-/** Resolves when the replacements that have been requested in a folder are done. */
-export async function replacementsDone(folder: string): Promise<void> {
-  const inside = [...writers].filter(([file]) => file.startsWith(`${resolve(folder)}${sep}`));
-  await Promise.all(inside.map(([, writer]) => writer.idle()));
-}
-
-async function write(file: string, content: string | Uint8Array): Promise<void> {
-  const unfinished = `${file}${unfinishedSuffix}`;
-  await createFolder(dirname(file));
-  const handle = await open(unfinished, 'w', fileMode);
+/** The same, for callers that go on whether the change is on disk or held for it. */
+export async function replaceOrHold(path: string, content: FileContent): Promise<void> {
   try {
-    try {
-      await handle.writeFile(content);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    await rename(unfinished, file);
+    await replaceFile(path, content);
   } catch (error) {
-    await rm(unfinished, { force: true });
-    throw error;
+    if (diskOf(path) === undefined) throw error;
   }
-  await syncFolder(dirname(file));
+}
+
+/** `null`: there is no such file. */
+export async function readStateFile(path: string): Promise<{ readonly text: string; readonly at: number } | null> {
+  const held = diskOf(path)?.held.get(resolve(path));
+  if (held) return held.content === null ? null : { text: Buffer.from(held.content).toString(), at: held.at };
+  const found = await unlessMissing(Promise.all([readFile(path, 'utf8'), stat(path)]));
+  return found && { text: found[0], at: found[1].mtimeMs };
+}
+
+/** The paths in a folder at which {@link readStateFile} may find a file. */
+export async function stateFilesIn(folder: string): Promise<ReadonlySet<string>> {
+  const names = await readdir(folder).catch(() => []);
+  const held = [...(diskOf(folder)?.held.keys() ?? [])].filter((path) => resolve(path, '..') === resolve(folder));
+  return new Set([...names.map((name) => resolve(folder, name)), ...held]);
 }

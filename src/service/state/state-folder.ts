@@ -1,25 +1,30 @@
 import { access, chmod, constants, readdir, rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
+import type { Clock } from '../../domain/base/clock';
 import type { EngineDeps } from '../../engine/deps';
 import { systemClock } from '../../engine/system-clock';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
 import { FileAuditStore } from './audit-store';
 import { FileDocumentStore } from './document-store';
-import { inUse, unusable } from './failures';
-import { createFolder, folderMode, unlessMissing } from './files';
-import { checkFormat, writeFormat } from './format';
+import { unusable } from './failures';
+import { createFolder, folderMode, isDiskFault, unlessMissing } from './files';
+import { FolderLock } from './folder-lock';
+import { checkFormat, ensureFormat, hasFormat, writeFormat } from './format';
+import { takeOver } from './hand-over';
 import { FileInventoryStore } from './inventory-store';
 import { FileKnownClusterStore } from './known-cluster-store';
-import { holderOf, takeLock } from './lock';
-import { replacementsDone } from './replace-file';
+import { holderOf } from './lock';
 import { safeName } from './safe-name';
+import { StateDisk } from './state-disk';
 
 /** The folder in which one service keeps what outlives it. */
 export interface StateFolder {
   readonly path: string;
   readonly stores: Pick<EngineDeps, 'clusters' | 'inventory' | 'audit' | 'documents'>;
+  /** Why it cannot be written, such as `ENOSPC`. `null`: it can. */
+  readonly fault: () => string | null;
   /** Says where this service listens, for other processes that find the folder in use. */
   announce(url: string): void;
   /** Waits for pending writes and releases the lock. The stores refuse later calls. */
@@ -39,39 +44,53 @@ export function defaultStateFolder(name: string, env: NodeJS.ProcessEnv): string
 export async function openStateFolder(
   path: string,
   warn: (text: string) => void,
+  clock: Pick<Clock, 'now' | 'after'> = systemClock(),
 ): Promise<Result<StateFolder, StartFailure>> {
   const folder = resolve(path);
   let announced: string | null = null;
-  let release = () => Promise.resolve();
-  const fail = (failure: StartFailure) => release().then(() => err(failure));
+  const lock = new FolderLock(folder, { url: () => announced, onMessage: (text) => takeOver(folder, text) });
+  const fail = (failure: StartFailure) => lock.release().then(() => err(failure));
   try {
     await createFolder(folder);
-    const refusal = await checkFormat(folder);
-    if (refusal) return err(refusal);
-    const lock = await takeLock(folder, () => announced);
-    if (!lock.ok) return err(inUse(folder, lock.error));
-    release = lock.value;
-    // A newer version may have held the lock until just now.
-    const lateRefusal = await checkFormat(folder);
-    if (lateRefusal) return await fail(lateRefusal);
-    // The root of a volume may belong to someone else. Everything in it is private anyway.
-    await chmod(folder, folderMode).catch(() => undefined);
-    await writeFormat(folder, warn);
+    const refusal = (await checkFormat(folder)) ?? (await prepare(folder, lock, warn));
+    if (refusal) return await fail(refusal);
     const stores = await openStores(folder, warn);
+    const disk = new StateDisk({ folder, clock, warn, lock: () => lock.require() });
+    // Shows a failing disk now, and not at the first action.
+    await writeFormat(folder).catch(() => undefined);
     return ok({
       path: folder,
       stores,
+      fault: () => disk.fault,
       announce: (url) => void (announced = url),
       async close() {
         await Promise.all([stores.audit.close(), stores.clusters.close().then(() => stores.inventory.close())]);
         await stores.documents.close();
-        await replacementsDone(folder);
-        await release();
+        await disk.close();
+        await lock.release();
       },
     });
   } catch (error) {
     return fail(unusable(folder, error));
   }
+}
+
+/** A failing disk stops only the first start in a folder. Later, people and alerts depend on the service. */
+async function prepare(folder: string, lock: FolderLock, warn: (text: string) => void): Promise<StartFailure | null> {
+  try {
+    const refusal = await lock.take();
+    if (refusal) return refusal;
+    // The root of a volume may belong to someone else. Everything in it is private anyway.
+    await chmod(folder, folderMode).catch(() => undefined);
+    await ensureFormat(folder, warn);
+    for (const name of ['audit', 'inventory']) {
+      await createFolder(join(folder, name));
+      await access(join(folder, name), constants.R_OK | constants.W_OK);
+    }
+  } catch (error) {
+    if (!isDiskFault(error) || !(await hasFormat(folder))) throw error;
+  }
+  return null;
 }
 
 /** The URL that the service which holds this folder has announced; `null` if there is none. Changes nothing. */
@@ -82,8 +101,8 @@ export async function runningAt(path: string): Promise<string | null> {
 
 async function openStores(folder: string, warn: (text: string) => void) {
   const clock = systemClock();
-  const audit = new FileAuditStore({ folder: await writableFolder(join(folder, 'audit')), clock, warn });
-  const inventory = new FileInventoryStore({ folder: await writableFolder(join(folder, 'inventory')), clock, warn });
+  const audit = new FileAuditStore({ folder: join(folder, 'audit'), clock, warn });
+  const inventory = new FileInventoryStore({ folder: join(folder, 'inventory'), clock, warn });
   const clusters = new FileKnownClusterStore({
     path: join(folder, 'clusters.json'),
     // The audit log and the documents are kept, because they record what people did.
@@ -99,10 +118,4 @@ async function removeHistory(folder: string, cluster: string): Promise<void> {
   for (const name of (await unlessMissing(readdir(history))) ?? []) {
     if (name.startsWith(`${safeName(cluster)}.`)) await rm(join(history, name), { force: true });
   }
-}
-
-async function writableFolder(path: string): Promise<string> {
-  await createFolder(path);
-  await access(path, constants.R_OK | constants.W_OK);
-  return path;
 }

@@ -56,4 +56,12 @@ export default {
       'Report the error as a bug in Conclave, with the version of your servers.\nReload the page, or restart the Conclave service.',
     avoid: 'Do not change the cluster because of this: the fault is in Conclave.',
   },
+  stateUnwritable: {
+    title: 'The Conclave service cannot write its state folder',
+    evidence: 'Its disk may be full or read-only. The error: {{error}}',
+    risk: 'Actions are refused while their audit entries cannot be saved. New sign-ins, sign-outs, decisions and history are only in memory.',
+    steps:
+      'Find the state folder in the output of the Conclave service.\nFree space on its disk, or make it writable again. The service then saves everything within seconds.',
+    avoid: 'Do not restart the service unless the repair needs it: what is only in memory would be lost.',
+  },
 } as const;

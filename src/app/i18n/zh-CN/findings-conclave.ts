@@ -52,4 +52,12 @@ export default {
     steps: '请将此错误连同服务器版本作为 Conclave 的缺陷报告。\n请重新加载页面，或重启 Conclave 服务。',
     avoid: '不要因此更改集群：问题出在 Conclave。',
   },
+  stateUnwritable: {
+    title: 'Conclave 服务无法写入状态目录',
+    evidence: '其磁盘可能已满或为只读。错误：{{error}}',
+    risk: '审计记录无法保存期间，操作会被拒绝。新的登录、退出登录、处置决定和历史记录只保存在内存中。',
+    steps:
+      '请在 Conclave 服务的输出中找到状态目录。\n请释放其磁盘空间，或使其恢复可写。服务随后会在数秒内保存全部内容。',
+    avoid: '除非修复需要，否则不要重启服务：只在内存中的内容会丢失。',
+  },
 } as const;

@@ -18,6 +18,8 @@ export interface RuleSources extends AccountSources {
   readonly facts: ClusterFacts;
   /** The installation's. Read those of a stream or consumer with `thresholdFor`. */
   readonly thresholds: Thresholds;
+  /** Why the service cannot write its state folder, such as `ENOSPC`. */
+  readonly stateFault?: string | null;
   /** `null` until its code is loaded. */
   readonly trends: TrendHistory | null;
   /** One reply for each process that responded. */

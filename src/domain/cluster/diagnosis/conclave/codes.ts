@@ -6,4 +6,5 @@ export const conclaveCodes = [
   'repliesUnreadable',
   'requestsDenied',
   'ruleFailed',
+  'stateUnwritable',
 ] as const;

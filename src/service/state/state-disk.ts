@@ -1,0 +1,118 @@
+import { existsSync } from 'node:fs';
+import { utimes } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import type { Cancel, Clock } from '../../domain/base/clock';
+import type { DurationMs } from '../../domain/base/time';
+import { causeOf } from './files';
+import { putFile, replacementsDone, type FileContent } from './put-file';
+
+export const diskRetryPeriod: DurationMs = 5000;
+
+interface HeldChange {
+  readonly content: FileContent;
+  readonly at: number;
+}
+
+export interface StateDiskDeps {
+  readonly folder: string;
+  readonly clock: Pick<Clock, 'now' | 'after'>;
+  /** Resolves once this process has the folder's lock, which a failing disk can delay. Nothing is written without it. */
+  readonly lock: () => Promise<void>;
+  readonly warn: (text: string) => void;
+}
+
+/** By folder. */
+const disks = new Map<string, StateDisk>();
+
+/** Of the innermost state folder that contains the path, if this process has it open. */
+export function diskOf(path: string): StateDisk | undefined {
+  const full = resolve(path);
+  return disks.get(full) ?? (dirname(full) === full ? undefined : diskOf(dirname(full)));
+}
+
+/** Sees every write to a state folder. What the disk refuses is held in memory, and tried again until it is written. */
+export class StateDisk {
+  readonly #deps: StateDiskDeps;
+  readonly #held = new Map<string, HeldChange>();
+  /** By path, why its latest write failed. A nearly full disk takes some files and not others. */
+  readonly #faults = new Map<string, string>();
+  #cancelRetry: Cancel | null = null;
+
+  constructor(deps: StateDiskDeps) {
+    this.#deps = deps;
+    disks.set(deps.folder, this);
+  }
+
+  /** By path, the latest change that is not on disk. */
+  get held(): ReadonlyMap<string, HeldChange> {
+    return this.#held;
+  }
+
+  /** Why something cannot be written, such as `ENOSPC`. `null`: all is well. */
+  get fault(): string | null {
+    return this.#faults.values().next().value ?? null;
+  }
+
+  change(path: string, content: FileContent): Promise<void> {
+    const change = { content, at: this.#deps.clock.now() };
+    this.#held.set(path, change);
+    return this.#write(path, change);
+  }
+
+  /** For a write that its caller repeats until it succeeds. */
+  async attempt(path: string, write: () => Promise<void>): Promise<void> {
+    const { folder, lock, warn } = this.#deps;
+    try {
+      await lock();
+      await write();
+    } catch (error) {
+      if (this.fault === null)
+        warn(`The state folder ${folder} cannot be written (${causeOf(error)}). Changes wait in memory until it can.`);
+      this.#faults.set(path, causeOf(error));
+      this.#retryLater();
+      throw error;
+    }
+    if (this.#faults.delete(path) && this.fault === null) warn(`The state folder ${folder} can be written again.`);
+  }
+
+  /** Tries once more to write what is held, and says what is lost. */
+  async close(): Promise<void> {
+    const { folder, warn } = this.#deps;
+    if (disks.get(folder) !== this) return;
+    await replacementsDone(folder);
+    await this.#writeHeld();
+    disks.delete(folder);
+    this.#cancelRetry?.();
+    if (this.fault === null) return;
+    warn(`The latest changes to ${folder} are lost (${this.fault}).`);
+    const unremoved = [...this.#held].filter(([path, { content }]) => content === null && existsSync(path));
+    for (const [path] of unremoved) warn(`Remove ${path}, or the sign-in that it stands for is valid again.`);
+  }
+
+  #write(path: string, change: HeldChange): Promise<void> {
+    return this.attempt(path, async () => {
+      await putFile(path, change.content);
+      if (this.#held.get(path) === change) this.#held.delete(path);
+    });
+  }
+
+  async #writeHeld(): Promise<void> {
+    for (const [path, change] of this.#held) {
+      // A secret expires by the time of its file.
+      const backdate = () => utimes(path, new Date(change.at), new Date(change.at));
+      await this.#write(path, change)
+        .then(backdate)
+        .catch(() => undefined);
+    }
+  }
+
+  #retryLater(): void {
+    if (disks.get(this.#deps.folder) !== this) return;
+    this.#cancelRetry ??= this.#deps.clock.after(diskRetryPeriod, () => {
+      void this.#writeHeld().then(() => {
+        this.#cancelRetry = null;
+        if (this.fault !== null) this.#retryLater();
+      });
+    });
+  }
+}
