@@ -91,6 +91,10 @@ export const parts = {
     what: 'What the pages show while servers are killed, frozen or cut off, streams are full and consumers stall',
     ...checks('truth.check'),
   },
+  emergency: {
+    what: 'Repairs without the audit stream, a rescue after real ten minutes, and a full and a read-only state disk',
+    ...checks('checks/emergency/'),
+  },
   calm: {
     what: 'No replica is wrongly shown as lagging in ten minutes of normal traffic',
     ...checks('calm.check'),

@@ -1,0 +1,111 @@
+import type { Page } from '@playwright/test';
+import { request } from '../../../scripts/cluster/request.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { rescueAfter } from '../../../src/domain/actions/rules/meta-rescue';
+import { auditedAccounts } from '../../../src/testing/account-worlds';
+import { expectCleanInBothThemes } from '../../support/axe';
+import { goTo, saveExpected } from '../../support/console';
+import { afterServices, clientUrl, startService } from '../../support/service';
+import { expect, test } from '../../support/test';
+import { startWorld } from '../../support/world';
+
+const patient = { timeout: 120_000 };
+const names = ['n1', 'n2', 'n3'];
+
+/** Three servers with an R3 audit stream, and a service that requires it. */
+async function setUp(page: Page) {
+  const { accounts, system, audit } = auditedAccounts();
+  if (system.kind !== 'password' || audit.kind !== 'password') throw new Error('these accounts have passwords');
+  const world = await startWorld({ fill: false, websocket: false, accounts, names });
+  afterServices(() => world.dispose());
+  const { cluster } = world;
+  const api = (what: string, body: object) => request(cluster.server('n1').clientPort, audit, `$JS.API.${what}`, body);
+  const stream = { name: 'AUDIT', subjects: ['audit.>'], num_replicas: 3, deny_delete: true, deny_purge: true };
+  await waitFor(async () => !('error' in ((await api('STREAM.CREATE.AUDIT', stream)) as object)), { what: 'AUDIT' });
+  const service = await startService({
+    urls: [clientUrl(cluster.server('n1'))],
+    login: system,
+    accounts: [audit],
+    config: { audit: { policy: 'required' } },
+  });
+  await page.goto(service.address);
+  await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'ok', patient);
+
+  /** The different records of emergencies that the stream has. */
+  async function emergencies() {
+    const found = new Set<string>();
+    for (let seq = 1; ; seq += 1) {
+      const { message } = (await api('STREAM.MSG.GET.AUDIT', { seq }).catch(() => ({}))) as {
+        message?: { data: string };
+      };
+      if (message === undefined) return [...found];
+      const record = JSON.parse(atob(message.data)) as { action: string; phase: string; emergency?: true };
+      if (record.emergency) found.add(`${record.action} ${record.phase}`);
+    }
+  }
+  return { cluster, service, emergencies };
+}
+
+test('a lost quorum is rescued after ten minutes despite a restart, and recorded after another', async ({
+  page,
+}, info) => {
+  test.setTimeout(2 * rescueAfter);
+  const { cluster, service, emergencies } = await setUp(page);
+  await goTo(page, 'meta');
+  for (const name of ['n2', 'n3']) await cluster.kill(name);
+  const lostAt = Date.now();
+  await page.getByRole('button', { name: 'Rescue…' }).click(patient);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('The audit stream is down', patient);
+  await expectCleanInBothThemes(page);
+  await expect(dialog).toContainText(/\b2\smin/, { timeout: 180_000 });
+  await service.stop('SIGKILL');
+  await service.start();
+
+  await page.reload();
+  await page.getByRole('button', { name: 'Rescue…' }).click(patient);
+  const emergency = dialog.getByRole('checkbox', { name: 'This is an emergency' });
+  await expect(emergency).toBeVisible(patient);
+  for (const box of await dialog.getByRole('checkbox').all()) await box.check();
+  await dialog.getByRole('textbox').fill(cluster.clusterName);
+  await page.screenshot({ path: info.outputPath('plan.png') });
+  const send = dialog.getByRole('button', { name: /^Rescue/ });
+  await expect(send).toBeEnabled({ timeout: rescueAfter });
+  const waited = Date.now() - lostAt;
+  console.log(`The rescue was allowed ${Math.round(waited / 1000)} s after the loss.`);
+  expect(waited).toBeGreaterThan(rescueAfter - 10_000);
+  expect(waited).toBeLessThan(rescueAfter + 60_000);
+  await emergency.uncheck();
+  await expect(send).toBeDisabled();
+  await emergency.check();
+  await send.click();
+  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);
+
+  await page.close();
+  await service.stop('SIGKILL');
+  await service.start();
+  await cluster.start('n2');
+  await expect.poll(emergencies, patient).toEqual(['metaRescue intent', 'metaRescue result']);
+});
+
+test('the audit stream is created again after all disks were lost, and records that', async ({ page }, info) => {
+  test.setTimeout(400_000);
+  const { cluster, emergencies } = await setUp(page);
+  await goTo(page, 'expected');
+  await saveExpected(page);
+  for (const name of names) await cluster.kill(name);
+  for (const name of names) cluster.wipe(name);
+  await Promise.all(names.map((name) => cluster.start(name)));
+
+  await page.getByTestId('expected-row').getByRole('link', { name: 'Create again…' }).click(patient);
+  await page.getByTestId('expected-details').getByRole('button', { name: 'Create again…' }).click();
+  await page.getByRole('checkbox', { name: 'This is an emergency' }).check();
+  await page.screenshot({ path: info.outputPath('plan.png') });
+  await page.getByRole('button', { name: 'Create AUDIT' }).click(patient);
+  await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);
+  await expect.poll(emergencies, patient).toEqual(['streamCreate intent', 'streamCreate result']);
+  await page.keyboard.press('Escape');
+  await goTo(page, 'activity');
+  await expect(page.getByText('emergency, recorded later')).toBeVisible();
+  await page.screenshot({ path: info.outputPath('log.png') });
+});

@@ -1,0 +1,76 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startReceiver } from '../../../src/testing/webhook-receiver';
+import { expectCleanInBothThemes } from '../../support/axe';
+import { goTo } from '../../support/console';
+import { signInAs } from '../../support/people';
+import { afterServices, clientUrl, startService } from '../../support/service';
+import { ask, signIn, type RequestHeaders } from '../../support/service-client';
+import { expect, test } from '../../support/test';
+import { startWorld } from '../../support/world';
+import { smallDisk } from './small-disk';
+
+const patient = { timeout: 60_000 };
+const title = 'The Conclave service cannot write its state folder';
+
+for (const code of ['ENOSPC', 'EROFS'] as const) {
+  test(`a state disk that fails with ${code} locks nobody out, also at the start`, async ({ page }, info) => {
+    test.setTimeout(400_000);
+    const world = await startWorld({ fill: false, websocket: false, names: ['n1', 'n2', 'n3'] });
+    const [disk, receiver] = [await smallDisk(), await startReceiver()];
+    afterServices(() => Promise.all([world.dispose(), receiver.close()]).then(disk.dispose));
+    const stateFolder = join(disk.path, 'state');
+    writeFileSync(info.outputPath('url'), receiver.url);
+    const service = await startService({
+      urls: world.cluster.servers.map(clientUrl),
+      login: world.cluster.logins.admin,
+      args: ['--state', stateFolder, '--webhook-file', info.outputPath('url')],
+    });
+    const open = () => signInAs({ url: service.url, stateFolder }, 'viewer');
+    const statusOf = async (headers: RequestHeaders) => (await ask(service, 'GET', '/session', headers)).status;
+    const alerts = () => receiver.accepted().filter((message) => message.title.includes(title));
+    const saved = (folder: string) =>
+      readdirSync(join(stateFolder, folder), { recursive: true, encoding: 'utf8' })
+        .filter((name) => /\.jsonl?$/.test(name))
+        .map((name) => readFileSync(join(stateFolder, folder, name), 'utf8'))
+        .join();
+    await page.goto(service.address);
+    await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'ok', patient);
+    const earlier = await open();
+
+    await disk.fail(code);
+    const meanwhile = await open();
+    const metrics = async () => (await ask(service, 'GET', '/metrics', meanwhile)).body;
+    await ask(service, 'DELETE', '/session', earlier);
+    expect([await statusOf(earlier), await statusOf(meanwhile)]).toEqual([401, 200]);
+    await expect.poll(alerts, patient).toHaveLength(1);
+    expect(await metrics()).toContain('conclave_state_failing 1');
+    await page.getByRole('link', { name: title }).first().click();
+    await page.getByRole('button', { name: 'Acknowledge' }).click();
+    await expect(page.getByText(/Acknowledged .* by/).first()).toBeVisible();
+    await expectCleanInBothThemes(page);
+    await page.screenshot({ path: info.outputPath('incident.png') });
+    await goTo(page, 'meta');
+    await page.getByRole('button', { name: 'Step down…' }).click();
+    await page.getByRole('button', { name: /^Step down n/ }).click();
+    await expect(page.getByTestId('outcome')).toContainText('The audit entry could not be saved');
+
+    await disk.repair();
+    await expect.poll(metrics, patient).toContain('conclave_state_failing 0');
+    await expect.poll(() => saved('audit'), patient).toContain('auditNotSaved');
+    expect(saved('documents')).toContain('acknowledged');
+    await expect.poll(() => alerts().at(-1)?.status, { timeout: 180_000 }).toBe('resolved');
+
+    await service.stop();
+    await disk.fail(code);
+    await service.start();
+    const late = await signIn(service, service.address);
+    expect(await Promise.all([earlier, meanwhile, late].map(statusOf))).toEqual([401, 200, 200]);
+    if (code === 'EROFS') await expect(open()).rejects.toThrow('is full or read-only');
+    await expect.poll(() => alerts().at(-1)?.status, patient).not.toBe('resolved');
+    await disk.repair();
+    await expect.poll(metrics, patient).toContain('conclave_state_failing 0');
+    expect(await statusOf(await open())).toBe(200);
+    expect(service.output()).not.toContain('Internal error');
+  });
+}
