@@ -26,7 +26,10 @@ async function planAfterRestart(written: readonly (number | null)[]) {
   const ago = (minutes: number) => localMs(clock.now() - minutes * minute);
   spans.push(
     { kind: 'gap', from: ago(40), to: ago(30), why: 'noQuorum' },
-    { kind: 'reign', from: ago(30), to: ago(12), leader: { server: null, peer: null }, begin: 'seen' },
+    { kind: 'reign', from: ago(30), to: ago(20), leader: { server: null, peer: null }, begin: 'seen' },
+    // A first poll, which proves nothing.
+    { kind: 'gap', from: ago(20), to: ago(19.99), why: 'noQuorum' },
+    { kind: 'unseen', from: ago(19.99), to: ago(12) },
     { kind: 'gap', from: ago(12), to: ago(4), why: 'noQuorum' },
     { kind: 'unseen', from: ago(4), to: ago(0) },
     { kind: 'gap', from: ago(0), to: null, why: 'noQuorum' },

@@ -1,8 +1,11 @@
 import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
 import type { ServerId } from '../domain/base/ids';
-import { localMs } from '../domain/base/time';
+import { localMs, type DurationMs } from '../domain/base/time';
 import { metaLogAgeReply, metaLogBody } from '../wire/ops/meta-log';
 import type { CommandDeps } from './deps';
+
+/** A shorter gap may be an election, or a first poll whose replies were still arriving (ms). */
+const shortestLoss: DurationMs = 15_000;
 
 /**
  * Since when a meta group has had no leader, including times in which Conclave was not running or not connected. Every
@@ -24,6 +27,6 @@ export async function leaderlessPreflight(
   const ages = replies.flatMap((reply) => (reply.ok ? (reply.value ?? []) : []));
   if (ages.length < peers.length) return noPreflightResult;
   const writtenAt = clock.now() - Math.min(...ages);
-  const first = gaps.find(({ to }) => to === null || to > writtenAt);
+  const first = gaps.find(({ from, to }) => to !== null && to - Math.max(from, writtenAt) >= shortestLoss);
   return first ? { kind: 'leaderless', since: localMs(Math.max(first.from, writtenAt)) } : noPreflightResult;
 }
