@@ -36,6 +36,7 @@ export interface DownloadsOptions {
 export class Downloads {
   /** By address, oldest first. */
   readonly #kept = new Map<string, KeptDownload>();
+  #isClosed = false;
 
   private constructor(private readonly options: DownloadsOptions) {}
 
@@ -65,6 +66,7 @@ export class Downloads {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     for (const { cancelExpiry } of this.#kept.values()) cancelExpiry();
     this.#kept.clear();
     await removeDownload(this.options.folder, this.options.warn);
@@ -80,7 +82,7 @@ export class Downloads {
   async #makeRoom(bytes: number): Promise<boolean> {
     const { folder, freeBytes = freeOnDisk } = this.options;
     // The disk may have been full or read-only at the start.
-    await createFolder(folder);
+    if (!this.#isClosed) await createFolder(folder);
     while ((await freeBytes(folder)) - bytes < reservedBytes) {
       const [oldest] = [...this.#kept].find(([, { isSaved }]) => isSaved) ?? [];
       if (oldest === undefined) return false;

@@ -7,6 +7,7 @@ import { fakeClock } from '../../testing/fakes/fake-clock';
 import { releasedAuditLog } from '../../testing/first-release';
 import { temporaryFolder } from '../../testing/state-folder';
 import { browserTokens, oneTimeCodes } from '../access/secrets';
+import { Downloads } from '../files/downloads';
 import { openAddress } from '../open-address';
 import { takeLock } from './lock';
 import { replaceFile } from './replace-file';
@@ -116,6 +117,14 @@ it('a service that started without the lock never writes after another has had i
   await expect(replaceFile(join(path, 'file'), '')).rejects.toThrow('another service');
   if (other.ok) await other.value();
   await expect(replaceFile(join(path, 'file'), '')).rejects.toThrow('another service');
+});
+
+it('downloads work once a disk that was read-only at the start is repaired', async () => {
+  const folder = join(temporaryFolder(), 'downloads');
+  const repair = failDisk(folder, 'EROFS');
+  const downloads = await Downloads.open({ folder, clock: fakeClock(), warn: () => undefined });
+  repair();
+  expect(await downloads.openDownload('operator').finish()).toMatchObject({ ok: true });
 });
 
 it('a stop names the file of a sign-out that could not be saved', async () => {

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import type { Cancel, Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import { causeOf } from './files';
-import { putFile, replacementsDone, type FileContent } from './put-file';
+import { putFile, type FileContent } from './put-file';
 
 export const diskRetryPeriod: DurationMs = 5000;
 
@@ -79,7 +79,6 @@ export class StateDisk {
   async close(): Promise<void> {
     const { folder, warn } = this.#deps;
     if (disks.get(folder) !== this) return;
-    await replacementsDone(folder);
     await this.#writeHeld();
     disks.delete(folder);
     this.#cancelRetry?.();

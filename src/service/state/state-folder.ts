@@ -16,6 +16,7 @@ import { takeOver } from './hand-over';
 import { FileInventoryStore } from './inventory-store';
 import { FileKnownClusterStore } from './known-cluster-store';
 import { holderOf } from './lock';
+import { replacementsDone } from './replace-file';
 import { safeName } from './safe-name';
 import { StateDisk } from './state-disk';
 
@@ -66,6 +67,7 @@ export async function openStateFolder(
       async close() {
         await Promise.all([stores.audit.close(), stores.clusters.close().then(() => stores.inventory.close())]);
         await stores.documents.close();
+        await replacementsDone(folder);
         await disk.close();
         await lock.release();
       },
