@@ -18,7 +18,7 @@ for (const code of ['ENOSPC', 'EROFS'] as const) {
     test.setTimeout(400_000);
     const world = await startWorld({ fill: false, websocket: false, names: ['n1', 'n2', 'n3'] });
     const [disk, receiver] = [await smallDisk(), await startReceiver()];
-    afterServices(() => Promise.all([world.dispose(), receiver.close()]).then(disk.dispose));
+    afterServices(() => Promise.all([world.dispose(), receiver.close()]).then(() => disk.dispose()));
     const stateFolder = join(disk.path, 'state');
     writeFileSync(info.outputPath('url'), receiver.url);
     const service = await startService({

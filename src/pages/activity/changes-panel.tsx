@@ -171,7 +171,7 @@ function publishedColumn(t: Translate): Column<AuditEntry> {
   return {
     id: 'published',
     header: t('audit:published'),
-    width: 'minmax(8rem, 1.2fr)',
+    width: 'minmax(8rem, 3.5fr)',
     priority: 2,
     value: ({ published }) => published ?? null,
     cell: ({ published, emergency }) =>
