@@ -96,6 +96,12 @@ async function adoptById(
   if (chosen === undefined) return err({ problem: `${folder.path} has no state with this id.`, next: seeIds });
   if (chosen.name === safeName(to)) return err({ problem: 'This is the current state already.', next: seeIds });
   await adoptState(folder, { from: chosen.key, to }, warn);
+  const fault = folder.fault();
+  if (fault !== null)
+    return err({
+      problem: `${folder.path} cannot be written (${fault}).`,
+      next: 'Check its disk, and run this again.',
+    });
   return ok(
     `The cluster now has the audit log, activity and past incidents of ${id}, and any list of expected assets. Start the service.`,
   );

@@ -87,8 +87,9 @@ export class Announcer {
   /** Any P1 is news. A lesser finding is only if it names an unreported incident, or its group has grown. */
   #additions(due: readonly Incident[], { incidents, open, now }: Outlook): readonly Addition[] {
     const told = this.announced.flatMap((one) => one.told);
+    // The question adds nothing to the loss, and its end would read as a recovery.
     const isWorthTelling = (finding: Finding, incident: Incident) =>
-      finding.severity === 'P1' ||
+      (finding.severity === 'P1' && finding.code !== 'clusterUnrecognised') ||
       (finding.severity === this.level &&
         this.announced.some(({ cause, report }) => isSameKind({ id: cause, code: report.name }, finding))) ||
       (finding === leadFinding(incident) && !this.#isCovered(incident, incidents));

@@ -1,7 +1,7 @@
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import { isLasting } from '../../domain/cluster/diagnosis/lasting';
 import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { isInService } from '../../domain/cluster/model/presence';
@@ -14,8 +14,6 @@ import { findAgainWithin, Recoveries } from './told';
 const clearTime: DurationMs = 30_000;
 /** No page lists an incident that is out of view, so no one could close it (ms). */
 const expiresAfter: DurationMs = 86_400_000;
-
-const lostDataCodes: readonly string[] = ['streamsDropped', 'streamRewound'] satisfies FindingCode[];
 
 /** What the rules show at one moment. */
 export interface Outlook {
@@ -53,7 +51,9 @@ export class Follower {
     const since = known?.isVisible === isVisible ? known.since : now;
     if (now - since >= timeToFindAgain(one, model)) {
       if (isVisible) return { ...endOf(one, 'resolved', since), endEstimated: true };
-      if (now - (one.unseenSince ?? now) >= expiresAfter) return endOf(one, 'expired', now);
+      // The service stores a loss. If it no longer has it, it is watching another cluster.
+      if (isLasting(one.report.name) || now - (one.unseenSince ?? now) >= expiresAfter)
+        return endOf(one, 'expired', now);
     }
     this.#missing.set(one.key, { since, isVisible });
     return isVisible || one.unseenSince !== null ? one : { ...one, unseenSince: now };
@@ -101,7 +101,7 @@ function endOf({ key, report }: Announcement, status: 'resolved' | 'expired', at
 /** Nothing is found about what is gone, and a stream that has lost its messages looks well. */
 function isRecoveryVisible({ report, servers, streams }: Announcement, model: ClusterModel): boolean {
   const areIn = (listed: ReadonlyMap<string, unknown>, keys: readonly string[]) => keys.every((key) => listed.has(key));
-  return !lostDataCodes.includes(report.name) && areIn(model.servers, servers) && areIn(model.streams, streams);
+  return !isLasting(report.name) && areIn(model.servers, servers) && areIn(model.streams, streams);
 }
 
 /** Whether the rules have the data to find it. Only then does it mean anything that they do not. */

@@ -106,6 +106,14 @@ describe('a P1', () => {
     expect(aboutLoss()).toEqual(['firing streamsDropped', 'resolved streamsDropped']);
   });
 
+  const question: Finding = { ...loss, id: 'question', code: 'clusterUnrecognised', causedBy: [loss.id] };
+
+  it.each([loss, question])('about a wiped cluster is not resolved by the answer, if $code came first', (first) => {
+    const service = withoutRules().keep(cluster, 20_000, [first]).keep(cluster, 20_000, [loss, question]);
+    service.keep(cluster, 2 * minute, [loss]);
+    expect(service.sent).toEqual([...new Set([`firing ${first.code}`, 'firing streamsDropped'])]);
+  });
+
   it('is announced although it was reported as a P2', () => {
     const service = withoutRules('P2').keep(cluster, 10_000, [{ ...full, severity: 'P2' }]);
     service.keep(cluster, minute, [full]).keep(cluster, 10_000, []);
@@ -123,9 +131,12 @@ describe('an incident that vanishes from view', () => {
       .skip(30 * minute)
       .keep(after, 10_000);
 
+  it('is never resolved if it was a loss, although a stream of that name exists', () => {
+    expect(vanished(loss).sent).toEqual(['firing streamsDropped', 'expired streamsDropped']);
+  });
+
   it.each([
     ['its stream is gone', full, empty],
-    ['it was a loss, and a stream of that name exists', loss, cluster],
     ['its server is no longer listed', { ...full, subjects: [serverSubject(serverName('n9'))] }, cluster],
   ] as const)('is never resolved if %s, but expires after a day', (_, finding, after) => {
     const service = vanished(finding, after);

@@ -12,7 +12,11 @@ export function openQuestionOf({ findings }: Incident): Finding | undefined {
   return findings.find(({ code, phase }) => phase === 'open' && code === 'clusterUnrecognised');
 }
 
-/** Whether only a person ends this incident, unless the data comes back. */
-export function needsPerson(incident: Incident): boolean {
-  return (openLossOf(incident) ?? openQuestionOf(incident)) !== undefined;
+/** Whether only a person ends such a finding, unless the data comes back. */
+export function isLasting(code: string): boolean {
+  return isLossCode(code) || code === 'clusterUnrecognised';
+}
+
+export function needsPerson({ findings }: Incident): boolean {
+  return findings.some(({ code, phase }) => phase === 'open' && isLasting(code));
 }
