@@ -32,6 +32,7 @@ export function describeMoveFailure(t: Translate, failure: MoveFailure): string 
 }
 
 export function describeObstacle(t: Translate, obstacle: ChannelObstacle): string {
+  if (obstacle.kind === 'streamAhead') return t('streaming-plan:obstacle.channelReplaced');
   if (obstacle.kind === 'byteLimit')
     return t('streaming-plan:obstacle.byteLimit', { limit: formatBytes(obstacle.limit) });
   const values = Object.entries<string | number>(obstacle).map(

@@ -96,7 +96,9 @@ export type ChannelObstacle =
   | { readonly kind: 'servedTwice' }
   /** Its name is not allowed as a stream's subject. */
   | { readonly kind: 'badSubject' }
-  /** The channel does not have the stream's last message, nor has it expired: it has started over, or was set back. */
+  /** The stream has later sequences than the channel, which has started over or was set back. */
+  | { readonly kind: 'streamAhead' }
+  /** The same, once the channel has another message at the stream's last sequence. */
   | { readonly kind: 'channelReplaced' }
   /** Somebody has edited this field of the copy, so that it could lose or refuse messages. */
   | { readonly kind: 'streamEdited'; readonly field: string }

@@ -13,7 +13,7 @@ export function streamObstacle(
   copy: TargetStream | undefined,
   target: TargetAccount,
 ): ChannelObstacle | null {
-  if (copy !== undefined && copy.lastSeq > plan.lastSeq) return { kind: 'channelReplaced' };
+  if (copy !== undefined && copy.lastSeq > plan.lastSeq) return { kind: 'streamAhead' };
   return (
     nameObstacle(plan, copy, target.streams) ??
     (copy && editObstacle(plan, copy)) ??

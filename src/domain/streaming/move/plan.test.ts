@@ -101,7 +101,7 @@ describe('the plan of a move', () => {
     ['subjectTaken', [channel('a.b')], [stream({ name: 'S', subjects: ['a.*'] })]],
     ['subjectTaken', [channel('a')], [stream({ name: 'S', subjects: ['conclave.>'] })]],
     ['servedTwice', [channel('a'), channel('a', { monitor: 'http://b' })], []],
-    ['channelReplaced', [channel('a')], [copyOf(channel('a'), { lastSeq: 21 })]],
+    ['streamAhead', [channel('a')], [copyOf(channel('a'), { lastSeq: 21 })]],
     ['badSubject', [channel('$SYS.x')], []],
     ['badSubject', [channel('a.$1')], []],
     ['badSubject', [channel('conclave.copy.a')], []],
@@ -115,6 +115,15 @@ describe('the plan of a move', () => {
     ['badSubject', [channel('a.{{wildcard(1)}}')], []],
   ])('names the obstacle %s', (kind, channels, streams) => {
     expect(plan(channels, streams)).toMatchObject([{ obstacle: { kind } }]);
+  });
+
+  it('is not blocked by a client that has to stop anyway, for a durable that moves', () => {
+    const channels = [
+      channel('a', { subscriptions: [subscription({ clientId: 'busy', pending: 1 })] }),
+      channel('b', { subscriptions: [subscription({ clientId: 'busy', isOffline: false })] }),
+    ];
+    expect(plan(channels)[0]?.obstacle).toBeNull();
+    expect(plan(channels, [], { skipped: ['b'] })[0]?.obstacle).toEqual({ kind: 'clientConnected', client: 'busy' });
   });
 
   it('leaves a stream alone whose proof is unreadable', () => {

@@ -29,6 +29,10 @@ export function planChannels(
   const distinct = [...byName.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   const names = distinctNames(distinct.map(({ name }) => ({ identity: name, text: prefix + name })));
   const leftOut = new Set(skipped);
+  const staying = withoutOnlineDurables(
+    connected,
+    distinct.filter(({ name }) => !leftOut.has(name)),
+  );
   const budget = new MoveBudget(target, replicas);
   const plans = distinct.map((channel, at) => {
     const { name, messages, bytes, firstSeq, lastSeq, limits } = channel;
@@ -56,7 +60,7 @@ export function planChannels(
     const obstacle =
       streamObstacle(plan, copy?.stream, target) ??
       (plan.isSkipped ? null : budget.take(plan, copy?.stream)) ??
-      durableObstacle(plan, channel, target, connected);
+      durableObstacle(plan, channel, target, staying);
     return { ...plan, obstacle };
   });
   return plans.map((plan) =>
@@ -64,6 +68,14 @@ export function planChannels(
       ? plan
       : budget.withByteLimit(plan, copies.get(plan.channel)?.stream),
   );
+}
+
+/** Leaves out the clients that the switch waits for anyway, because one of their durables is online. */
+function withoutOnlineDurables(clients: ReadonlySet<string>, moved: readonly StreamingChannel[]): ReadonlySet<string> {
+  const others = new Set(clients);
+  for (const { clientId, durable, isOffline } of moved.flatMap(({ subscriptions }) => subscriptions))
+    if (durable !== null && !isOffline) others.delete(clientId);
+  return others;
 }
 
 function maxBytesOf({ name, messages, limits }: StreamingChannel, allowance: StreamAllowance): number {
