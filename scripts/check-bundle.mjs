@@ -21,6 +21,7 @@ const budgets = {
   lag: 9,
   incidents: 5,
   diagnosis: 90,
+  expected: 9,
   trends: 14,
   clientActivity: 14,
   clusterStorage: 7,
@@ -65,6 +66,8 @@ budget('diagnosis, both engines', startingWith('diagnosis-view-'), budgets.diagn
 budget('trends, both engines', startingWith('trend-view-'), budgets.trends);
 budget('client activity, both engines', startingWith('client-activity-'), budgets.clientActivity);
 budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
+// Loaded if the cluster has a list of expected assets.
+budget('expected assets, both engines', startingWith('expected-code-'), budgets.expected);
 // Loaded by the full engine when the first plan is requested.
 budget('commands', startingWith('create-commands-'), budgets.commands);
 // Loaded by the commands chunk on the first evacuation.

@@ -1,9 +1,6 @@
-import { checkList } from '../domain/actions/expected/check';
-import { listDocument, readList, restoreTraces, tracesDocument } from '../domain/actions/expected/documents';
-import { editList, type EditRefusal, type ListEdit } from '../domain/actions/expected/edit';
+import type { EditRefusal, ListEdit } from '../domain/actions/expected/edit';
 import type { ExpectedList } from '../domain/actions/expected/expected-list';
-import { unreadStreams } from '../domain/actions/expected/knowledge';
-import { deviationsOf, expectedAssets, type ExpectedAsset, type ExpectedStatus } from '../domain/actions/expected/rows';
+import type { ExpectedAsset, ExpectedStatus } from '../domain/actions/expected/rows';
 import type { ActivityRow } from '../domain/actions/audit/activity';
 import type { Clock } from '../domain/base/clock';
 import { keepIdentity } from '../domain/base/equality';
@@ -13,6 +10,7 @@ import type { Deviation } from '../domain/cluster/diagnosis/expected/deviation';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { randomId } from '../lib/random-id';
 import type { ClusterDocuments } from './document-store';
+import type * as expectedCode from './expected-code';
 import { listKind, revisionKind, tracesKind } from './expected-kinds';
 
 /** In ms. */
@@ -38,6 +36,8 @@ export class ExpectedView {
   status: ExpectedStatus | null = null;
   deviations: readonly Deviation[] = [];
   readonly #deps: ExpectedViewDeps;
+  /** Set before there is a list. */
+  #code: typeof expectedCode | null = null;
   #list: ExpectedList | null = null;
   #revision: unknown = null;
   #model: ClusterModel | null = null;
@@ -62,7 +62,8 @@ export class ExpectedView {
     this.#model = model;
     if (!this.#isReading && isDue(now, this.#readAt, revisionPeriod)) this.#readSoon(documents, now);
     const list = this.#list;
-    if (list === null || model.link !== 'live') return;
+    if (list === null || this.#code === null || model.link !== 'live') return;
+    const { checkList, deviationsOf, tracesDocument } = this.#code;
     // Every model for a short list, and every 9 s for 30,000 entries.
     if (!isDue(now, this.#checkedAt, 0.3 * (list.streams.size + list.consumers.size))) return;
     this.#checkedAt = now;
@@ -82,7 +83,7 @@ export class ExpectedView {
     if (this.status === null) return null;
     if (this.#rows?.isCurrent) return this.#rows.byKey;
     const byKey = new Map<string, ExpectedAsset>();
-    for (const row of this.#list && this.#model ? expectedAssets(this.#list, this.#model) : [])
+    for (const row of this.#code && this.#list && this.#model ? this.#code.expectedAssets(this.#list, this.#model) : [])
       byKey.set(row.key, keepIdentity(this.#rows?.byKey.get(row.key), row));
     this.#rows = { byKey, isCurrent: true };
     return byKey;
@@ -92,7 +93,8 @@ export class ExpectedView {
   edit(edit: ListEdit, by: string | null): Promise<EditRefusal | null> {
     return this.#inTurn(async () => {
       const { clock, documents, freshModel, onError } = this.#deps;
-      const model = await freshModel(this.#accountsToPoll(edit));
+      const { editList, listDocument } = await this.#load();
+      const model = await freshModel(await this.#accountsToPoll(edit));
       const store = documents();
       if (store === null || model === null) return { reason: model?.link === 'live' ? 'reading' : 'notLive' };
       await this.#read(store);
@@ -112,7 +114,12 @@ export class ExpectedView {
     });
   }
 
-  #accountsToPoll(edit: ListEdit): readonly AccountId[] {
+  async #load(): Promise<typeof expectedCode> {
+    return (this.#code ??= await import('./expected-code'));
+  }
+
+  async #accountsToPoll(edit: ListEdit): Promise<readonly AccountId[]> {
+    const { unreadStreams } = await this.#load();
     if (edit.kind === 'drop' || this.#model?.link !== 'live') return [];
     if (edit.kind === 'keep') return [streamPlace(edit.stream).account];
     const streams = [...unreadStreams(this.#model), ...this.#model.streams.values()];
@@ -138,9 +145,7 @@ export class ExpectedView {
       const revision = await store.read(revisionKind);
       if (this.status !== null && this.status.kind !== 'unreadable' && revision === this.#revision) return;
       const document = await store.read(listKind);
-      const list = document === null ? null : readList(document);
-      if (list) restoreTraces(list, await store.read(tracesKind));
-      if (list && this.#list) restoreTraces(list, tracesDocument(this.#list));
+      const list = document === null ? null : await this.#restore(document, store);
       this.#revision = revision;
       this.#adopt(list);
     } catch (error) {
@@ -152,10 +157,18 @@ export class ExpectedView {
     }
   }
 
+  async #restore(document: unknown, store: ClusterDocuments): Promise<ExpectedList> {
+    const { readList, restoreTraces, tracesDocument } = await this.#load();
+    const list = readList(document);
+    restoreTraces(list, await store.read(tracesKind));
+    if (this.#list) restoreTraces(list, tracesDocument(this.#list));
+    return list;
+  }
+
   #adopt(list: ExpectedList | null): void {
     this.#list = list;
     this.status = list ? { kind: 'saved', saved: list.saved, edited: list.edited } : { kind: 'none' };
-    this.deviations = list ? deviationsOf(list) : [];
+    this.deviations = list && this.#code ? this.#code.deviationsOf(list) : [];
     this.#checkedAt = -Infinity;
     this.#rows = null;
     this.#deps.onChange();
