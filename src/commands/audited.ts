@@ -90,7 +90,7 @@ export async function publish(deps: PipelineDeps, entry: AuditEntry): Promise<bo
 }
 
 /** Sorts by time, with a random suffix to tell pages apart. `crypto.randomUUID` only exists in secure contexts. */
-function newId(now: number): string {
+export function newId(now: number): string {
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
   return `${String(now).padStart(14, '0')}-${random.toString(16).padStart(8, '0')}`;
 }

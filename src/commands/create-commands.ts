@@ -10,7 +10,7 @@ import { AccountConnections } from './account-connections';
 import { AuditCatchUp } from './audit-catch-up';
 import { asConfirmed, withAuditOutage } from './audit-emergency';
 import { actingFor, runAudited } from './audited';
-import type { CommandDeps } from './deps';
+import type { CommandDeps, OperationRunner } from './deps';
 import type { EvacuationDriver } from './evacuation-driver';
 import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
@@ -27,6 +27,7 @@ type AccountPort = {
     signal: AbortSignal,
     page: QueryingPage,
   ) => Promise<Result<unknown, AccountQueryFailure>>;
+  readonly runOperation: OperationRunner;
 } & Pick<AccountConnections, 'connections' | 'stop'>;
 
 /** Notifies when a plan's request is sent. */
@@ -55,6 +56,7 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
   const whole = { ...given, senders };
   const pipelineOf = tenantPipelines(whole);
   const catchUp = new AuditCatchUp(whole);
+  const pipelineFor = ({ service }: QueryingPage) => actingFor(pipelineOf(service?.tenant), service?.person);
   const listeners = new WeakMap<ConfirmedPlan, () => void>();
   const state: { driver?: EvacuationDriver; mover?: Mover; stopped: boolean } = { stopped: false };
   const commands: ReturnType<typeof createCommands> = {
@@ -64,12 +66,12 @@ export function createCommands(given: CommandDeps): CommandPort & Sending & Acco
     isOwn: (server, cid) => senders.isOwn(server, cid),
     // Loaded on the first query, because most sessions only view the model.
     accountQuery: async (request, signal, page) =>
-      (await import('./account/run-query')).runAccountQuery(
-        actingFor(pipelineOf(page.service?.tenant), page.service?.person),
-        request,
-        signal,
-        page,
-      ),
+      (await import('./account/run-query')).runAccountQuery(pipelineFor(page), request, signal, page),
+    runOperation: async (call) =>
+      (await import('./audit/run-operation')).runOperation(pipelineFor(call.page), {
+        ...call,
+        refuse: (reason) => ({ code: 'refused', reason }) as const,
+      }),
     stop: () => {
       state.stopped = true;
       state.driver?.stop();

@@ -6,10 +6,19 @@ import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
+import type { OpError } from '../domain/session/access/errors';
 import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
 import type { AccountConnections } from './account-connections';
+import type { OperationCall } from './audit/run-operation';
+
+export type { RecordedOperation } from './audit/table';
+
+/** Runs one of a page's operations with its entry in the audit log. */
+export type OperationRunner = <Value>(
+  call: Omit<OperationCall<Value, OpError>, 'refuse'>,
+) => Promise<Result<Value, OpError>>;
 
 /** Which data to re-read for a command. */
 export type RereadScope = { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId };

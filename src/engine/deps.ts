@@ -1,4 +1,4 @@
-import type { CommandDeps } from '../commands/deps';
+import type { CommandDeps, OperationRunner } from '../commands/deps';
 import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
 import type { CommandPort, ConfirmedPlan } from '../domain/actions/commands/command';
@@ -74,6 +74,7 @@ export interface Commands extends CommandPort {
     signal: AbortSignal,
     page: QueryingPage,
   ): Promise<Result<unknown, AccountQueryFailure>>;
+  readonly runOperation: OperationRunner;
   /** Closes the account connections. */
   stop(): void;
   /** Controls a server's evacuation. Resolves with the reason for a refusal, or `null` on success. */

@@ -206,7 +206,7 @@ export class EngineSession {
     if (load === null || this.#identity?.role === 'observer' || this.request.readOnly === true) return null;
     const create = await load();
     if (this.#stopped) return null;
-    this.#commands ??= create(this.#commandDeps());
+    this.#commands ??= create(this.commandDeps());
     return this.#commands;
   }
 
@@ -249,7 +249,7 @@ export class EngineSession {
     return accessReport(this.#collector, this.request.accountPrefix, connections);
   }
 
-  #commandDeps(): CommandDeps {
+  commandDeps(): CommandDeps {
     return commandDeps({
       ...this.#deps,
       ...{ collector: this.#collector, host: this.host, history: this.history, exclusively: this.#exclusively },

@@ -5,7 +5,11 @@ import { describe } from './fault';
 import type { FromEngine, OpName, Ops, RequestMessage } from './protocol';
 import type { SessionHolder } from './session-holder';
 
-type OpHandler<Args, Value> = (args: Args, signal: AbortSignal, sent: () => void) => Promise<Result<Value, OpError>>;
+export type OpHandler<Args, Value> = (
+  args: Args,
+  signal: AbortSignal,
+  sent: () => void,
+) => Promise<Result<Value, OpError>>;
 
 export type OpHandlers = { readonly [Name in OpName]: OpHandler<Ops[Name]['args'], Ops[Name]['value']> };
 

@@ -1,6 +1,7 @@
 import type { QueryingPage } from '../domain/account/queries/querying-page';
 import { isReadOnlyUser } from '../domain/session/access/rights';
 import { err, ok } from '../lib/result';
+import { auditedOps } from './audited-ops';
 import type { OpHandlers } from './op-server';
 import type { SessionHolder } from './session-holder';
 import type { SignInOp } from './sign-in-ops';
@@ -22,7 +23,7 @@ function editorOf(
 export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHandlers, SignInOp> {
   const { person, tenant } = page.service ?? {};
   const commands = () => holder.session?.commands();
-  return {
+  const ops: Omit<OpHandlers, SignInOp> = {
     refresh: async () => {
       await holder.session?.refresh();
       return holder.session ? ok(null) : notAvailable;
@@ -92,4 +93,5 @@ export function sessionOps(holder: SessionHolder, page: QueryingPage): Omit<OpHa
       return port ? ok(await port.accountQuery(request, signal, page)) : notAvailable;
     },
   };
+  return { ...ops, ...auditedOps(holder, page, ops) };
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { AuditEntry } from '../domain/actions/audit/entry';
+import type { Command } from '../domain/actions/commands/command';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { isRecord } from '../lib/is-record';
 
@@ -18,12 +19,12 @@ interface StoredTableRow<Value> {
 
 const { tables } = JSON.parse(releasedText('indexed-db.json'), revive) as {
   readonly tables: {
-    readonly audit: readonly StoredTableRow<AuditEntry>[];
+    readonly audit: readonly StoredTableRow<AuditEntry & { readonly command: Command }>[];
     readonly inventory: readonly StoredTableRow<{ readonly key: string; readonly block: ReadonlyMap<never, never> }>[];
   };
 };
 
-export const releasedAuditLog: readonly AuditEntry[] = tables.audit.map(({ value }) => value);
+export const releasedAuditLog = tables.audit.map(({ value }) => value);
 export const releasedInventory: Inventory = {
   blocks: new Map(tables.inventory.map(({ value: { key, block } }) => [key, block])),
 };

@@ -49,6 +49,8 @@ function describeVerified(t: Translate, result: VerifiedResult, tookMs: number):
       return t('actions:verified.evacuated', { server: literal(result.server), took });
     case 'deleted':
       return t('actions:verified.deleted', { took });
+    case 'done':
+      return t('audit:end.done');
     case 'settled':
       return t('actions:verified.settled', { took });
     case 'configured':

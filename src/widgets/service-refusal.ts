@@ -4,5 +4,7 @@ import type { Translate } from '../ui/translate';
 /** Why the service has not run a request, as a sentence. `null`: the error is of another kind. */
 export function describeServiceRefusal(t: Translate, error: OpError): string | null {
   if (error.code === 'forbidden') return t(`shell:needsRole.${error.role}`);
+  if (error.code === 'refused' && (error.reason === 'auditNotSaved' || error.reason === 'auditNotTaken'))
+    return t(`client:notSent.${error.reason}`);
   return error.code === 'malformed' || error.code === 'tooMany' ? t(`shell:notRun.${error.code}`) : null;
 }

@@ -55,7 +55,9 @@ export function backupJob(
       report: () => ({ report: backup.report }),
       run: () =>
         untilExpiry(transport.value, () =>
-          withSink(page, (sink) => backup.run(transport.value, deps.clock, build(...tokens), args, sink, signal)),
+          withSink(page, { stream: args.stream, entry: null }, (sink) =>
+            backup.run(transport.value, deps.clock, build(...tokens), args, sink, signal),
+          ),
         ),
       link: transport.value,
     };

@@ -36,7 +36,7 @@ export function downloadJob(
       report: () => ({ report: transfer.report }),
       run: () =>
         untilExpiry(transport, () =>
-          withSink(page, (sink) => download(transport, place, args, { transfer, sink }, signal)),
+          withSink(page, args, (sink) => download(transport, place, args, { transfer, sink }, signal)),
         ),
       link: transport,
     };

@@ -1,4 +1,4 @@
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { DownloadSource, QueryingPage } from '../../domain/account/queries/querying-page';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { FileSink } from '../../domain/base/files';
 import { ok } from '../../lib/result';
@@ -9,9 +9,10 @@ const partSize = 8 * 1024 * 1024;
 /** Runs a job that makes a file for the page. Unless the job is done, what it has written is discarded. */
 export async function withSink(
   { service }: QueryingPage,
+  source: DownloadSource,
   fill: (sink: FileSink) => Promise<AccountQueryFailure | 'done'>,
 ): Promise<AccountQueryFailure | 'done'> {
-  const sink = service?.openDownload() ?? blobSink();
+  const sink = service?.openDownload(source) ?? blobSink();
   let end: AccountQueryFailure | 'done' | null = null;
   try {
     end = await fill(sink);

@@ -44,6 +44,10 @@ export function stopJob(deps: PipelineDeps, job: JobId, page: QueryingPage): Res
   return ok(null);
 }
 
+export async function lastUpdate(page: QueryingPage, job: JobId): Promise<JobUpdate | null> {
+  return (await pages.get(page)?.lastUpdate(job)) ?? null;
+}
+
 function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Result<JobStarter, AccountQueryFailure> {
   switch (order.kind) {
     case 'publishMany':

@@ -112,6 +112,20 @@ export class Jobs {
     return { revision: upTo, report, end: upTo === revision ? end : null };
   }
 
+  /** Resolves when the job has ended, also if its page is gone by then. `null`: there is no such job. */
+  async lastUpdate(id: JobId): Promise<JobUpdate | null> {
+    const job = this.#jobs.get(id);
+    if (job === undefined) return null;
+    await new Promise<void>((resolve) => {
+      const check = () => {
+        if (job.end !== null) resolve();
+      };
+      job.news.add(check);
+      check();
+    });
+    return { revision: job.revision, report: job.begun.report(job.revision).report, end: job.end };
+  }
+
   stop(id: JobId): void {
     this.#jobs.get(id)?.stop({ kind: 'stopped' });
   }

@@ -8,6 +8,7 @@ import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { streamPlace } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
+import { runOperation } from '../audit/run-operation';
 import type { PipelineDeps } from '../deps';
 import { requestApi } from './api-request';
 
@@ -57,7 +58,7 @@ const handlers: QueryHandlers = {
   subjects: async (deps, args, signal) => (await import('./subjects')).subjects(deps, args, signal),
 };
 
-/** Runs an account query. */
+/** Runs an account query, with its entry in the audit log if it has one. */
 export function runAccountQuery(
   deps: PipelineDeps,
   { name, args }: AccountQueryRequest,
@@ -72,5 +73,11 @@ export function runAccountQuery(
     signal: AbortSignal,
     page: QueryingPage,
   ) => QueryResponse<AccountQueryName>;
-  return handler(deps, args, signal, page);
+  return runOperation(deps, {
+    name: `query:${name}`,
+    args,
+    page,
+    run: () => handler(deps, args, signal, page),
+    refuse: (reason): AccountQueryFailure => ({ kind: 'notSent', reason }),
+  });
 }

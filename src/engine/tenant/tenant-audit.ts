@@ -1,14 +1,15 @@
 import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { subjectOf } from '../../domain/actions/commands/subject';
+import { auditedSubject, isOperation, natureOf } from '../../domain/actions/audit/operation';
 import type { AccountId } from '../../domain/base/ids';
 import { groupedOnce } from '../../lib/grouped-once';
 
 type Entries = ReadonlyMap<string, AuditEntry>;
 
-/** An entry that may be of another cluster is no tenant's. */
+/** An entry that may be of another cluster is no tenant's, nor is one about Conclave's own state. */
 const entriesOf = groupedOnce(
   (all: Entries) => all.values(),
-  ({ command, clusterUncertain }) => (clusterUncertain ? null : subjectOf(command).account),
+  ({ command, clusterUncertain }) =>
+    clusterUncertain || (isOperation(command) && natureOf(command) === 'own') ? null : auditedSubject(command).account,
 );
 
 /** An unchanged entry keeps its identity. */
@@ -22,7 +23,7 @@ export function tenantAudit(all: Entries, account: AccountId): Entries {
 function tenantEntry(source: AuditEntry): AuditEntry {
   const { id, at, command, request, before, end } = source;
   const { person, tenant } = source.actor;
-  const isOwn = person !== undefined && tenant === subjectOf(command).account;
+  const isOwn = person !== undefined && tenant === auditedSubject(command).account;
   const actor = { ...(isOwn && { person }), user: null, account: null };
   const entry = shown.get(source) ?? { id, at, actor, command, request, before, end };
   shown.set(source, entry);

@@ -38,6 +38,8 @@ export function describeQueryFailure(t: Translate, failure: AccountQueryFailure 
       const plain = explainedErrorCodes.find((one) => one === String(code));
       return plain === undefined ? refusal : joinSentences([t(`client:error.${plain}`), refusal]);
     }
+    case 'notSent':
+      return t(`client:notSent.${failure.reason}`);
     case 'connectionLost':
       return t(failure.isExpired === true ? 'client:failure.expired' : 'client:failure.connectionLost');
     case 'noAccess':

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
+import { isOperation } from '../../domain/actions/audit/operation';
 import { useFrame } from '../../state/frame';
 import { useAccountNames } from '../../state/use-account-names';
 import { Chip } from '../../ui/chip';
@@ -9,12 +10,12 @@ import { EmptyState } from '../../ui/empty-state';
 import { formatMoment, formatNumber, joinSentences } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { commandMessageKey, commandTargetPath, describeOutcome } from '../../widgets/command-text';
 import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
+import { describeEntryEnd, entryName, entryPath } from './entry-text';
 
 interface ChangesPanelProps {
   readonly title: string;
@@ -120,22 +121,24 @@ function changeColumns(
       header: t('audit:what'),
       width: 'minmax(10rem, 2fr)',
       value: { command: ({ command }) => command.kind },
-      cell: ({ command }) => t(`actions:done.${commandMessageKey(command)}`),
+      cell: (entry) => entryName(t, entry),
     },
     {
       id: 'object',
       header: t('audit:object'),
       width: 'minmax(8rem, 2fr)',
       priority: 2,
-      value: { target: ({ command }) => commandTargetPath(command, (id) => id) },
-      cell: ({ command }) => (
-        // Only the meta group without a domain has an empty path.
-        <Name
-          text={commandTargetPath(command, nameOf) || t('meta:title')}
-          full={commandTargetPath(command, (id) => id) || t('meta:title')}
-          className="type-strong"
-        />
-      ),
+      value: { target: (entry) => entryPath(entry, (id) => id) },
+      cell: (entry) => {
+        const unnamed = isOperation(entry.command) ? '' : t('meta:title');
+        return (
+          <Name
+            text={entryPath(entry, nameOf) || unnamed}
+            full={entryPath(entry, (id) => id) || unnamed}
+            className="type-strong"
+          />
+        );
+      },
     },
     {
       id: 'leaders',
@@ -161,7 +164,7 @@ function changeColumns(
       width: 'minmax(14rem, 4fr)',
       priority: 2,
       value: ({ end }) => end?.outcome.kind ?? null,
-      cell: ({ end }) => <Ended t={t} end={end} />,
+      cell: (entry) => <Ended t={t} entry={entry} />,
     },
   ];
 }
@@ -186,9 +189,8 @@ function publishedColumn(t: Translate): Column<AuditEntry> {
   };
 }
 
-function Ended({ t, end }: { readonly t: Translate; readonly end: AuditEntry['end'] }) {
-  const { tone, text } =
-    end === null ? ({ tone: 'unknown', text: t('audit:open') } as const) : describeOutcome(t, end.outcome);
+function Ended({ t, entry }: { readonly t: Translate; readonly entry: AuditEntry }) {
+  const { tone, text } = describeEntryEnd(t, entry);
   // The column cuts off a long outcome, so the title repeats it.
   return (
     <span title={text}>

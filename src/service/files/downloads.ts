@@ -22,6 +22,8 @@ export interface KeptDownload {
   readonly size: number;
   /** A browser has received all of it, so it may make way for a new one. */
   isSaved: boolean;
+  /** Called when a browser first asks for it; `null` from then on. */
+  onFetch: (() => void) | null;
   readonly cancelExpiry: () => void;
 }
 
@@ -50,12 +52,12 @@ export class Downloads {
     return new Downloads(options);
   }
 
-  openDownload(owner: string): FileSink {
+  openDownload(owner: string, onFetch: KeptDownload['onFetch'] = null): FileSink {
     const path = join(this.options.folder, randomUUID());
     return new DiskSink({
       path,
       makeRoom: (bytes) => this.#makeRoom(bytes),
-      offer: (head, size) => this.#offer(owner, path, head, size),
+      offer: (head, size) => this.#offer({ owner, path, head, size, onFetch }),
       warn: this.options.warn,
     });
   }
@@ -72,11 +74,11 @@ export class Downloads {
     await removeDownload(this.options.folder, this.options.warn);
   }
 
-  #offer(owner: string, path: string, head: Uint8Array, size: number): DownloadLink {
+  #offer(download: Omit<KeptDownload, 'isSaved' | 'cancelExpiry'>): DownloadLink {
     const address = newAddress();
     const cancelExpiry = this.options.clock.after(keptFor, () => void this.#remove(address));
-    this.#kept.set(address, { owner, path, head, size, isSaved: false, cancelExpiry });
-    return { address, size };
+    this.#kept.set(address, { ...download, isSaved: false, cancelExpiry });
+    return { address, size: download.size };
   }
 
   async #makeRoom(bytes: number): Promise<boolean> {

@@ -61,6 +61,8 @@ async function sendDownload(
       end(response, 200, 'Available.');
       return;
     }
+    download.onFetch?.();
+    download.onFetch = null;
     response.writeHead(200, {
       'Content-Type': 'application/octet-stream',
       // The page's link names the file, so no name from the cluster reaches a header.

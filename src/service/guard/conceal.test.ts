@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { roles } from '../../domain/session/access/roles';
+import { roles, type Rights } from '../../domain/session/access/roles';
 import { concealFrom } from './conceal';
 
 const detail = 'TypeError: at /srv/conclave/main.js';
@@ -9,4 +9,22 @@ test('an internal error goes to no page, except as the response to an administra
   const told = roles.filter((role) => JSON.stringify(concealFrom({ name: 'ann', role }, failed)).includes(detail));
   expect(told).toEqual(['administrator']);
   expect(concealFrom({ name: 'ann', role: 'administrator' }, { type: 'fault', what: detail })).toBeNull();
+});
+
+test('the audit log names a key only to those who may read keys', () => {
+  const rows = [{ handle: 1, row: { command: { kind: 'keyDelete', stream: 'KV_b', item: 'salary.ann' } } }];
+  const patch = {
+    type: 'patch',
+    watch: 1,
+    topic: 'audit',
+    epoch: 1,
+    seq: 1,
+    count: 1,
+    rows,
+    gone: [],
+    last: true,
+  } as const;
+  const isTold = (rights: Rights) => JSON.stringify(concealFrom({ name: 'bob', ...rights }, patch)).includes('salary');
+  expect(roles.filter((role) => isTold({ role }))).toEqual(['operator', 'administrator']);
+  expect(isTold({ role: 'operator', scopes: ['read', 'publish'] })).toBe(false);
 });

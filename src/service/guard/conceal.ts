@@ -1,5 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import { may, type Person } from '../../domain/session/access/roles';
@@ -16,11 +17,20 @@ export function concealFrom(person: Person, message: FromEngine): FromEngine | n
   if (message.type === 'fault') return null;
   if (message.type === 'res' && !message.ok && message.error.code === 'bug' && !may(person, 'recording'))
     return { ...message, error: { code: 'bug', detail: '' } };
+  if (message.type === 'patch' && message.topic === 'audit' && !may(person, 'query:message'))
+    return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: withoutItem(row) })) };
   // Whoever may not list the clients learns of no user or address in any other way.
   if (may(person, 'clients')) return message;
   if (message.type === 'status') return { ...message, status: anonymousStatus(message.status) };
   if (message.type !== 'patch') return message;
   return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: anonymousRow(message, row) })) };
+}
+
+/** Subjects, keys and the names of objects are an account's contents. */
+function withoutItem(row: unknown): AuditEntry {
+  // oxlint-disable-next-line typescript/consistent-type-assertions -- a patch has the rows of its topic
+  const entry = row as AuditEntry;
+  return 'item' in entry.command ? { ...entry, command: { ...entry.command, item: concealed } } : entry;
 }
 
 function anonymousStatus({ identity, problem, ...rest }: EngineStatus): EngineStatus {

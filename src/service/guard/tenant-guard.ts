@@ -16,6 +16,10 @@ type TenantOps = Pick<
 
 const lasting: readonly Operation[] = [
   'runCommand',
+  'query:publish',
+  'query:fetchNext',
+  'query:keyWrite',
+  'query:objectDelete',
   'query:startJob',
   'query:freeRestoredName',
   'query:removeOwnerless',

@@ -1,4 +1,5 @@
 import type { WebSocket } from 'ws';
+import type { DownloadSource } from '../../domain/account/queries/querying-page';
 import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
 import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
@@ -7,6 +8,7 @@ import { sessionOps } from '../../engine/session-ops';
 import type { Tenant } from '../../engine/tenant/tenant';
 import { tenantOf } from '../../engine/tenant/tenants';
 import { holderKey } from '../access/holder';
+import { auditRoute } from '../audit-route';
 import { PageFiles } from '../files/page-files';
 import { concealFrom } from '../guard/conceal';
 import { limitsOf } from '../guard/limits';
@@ -68,7 +70,8 @@ class SocketPage {
     const service = {
       person: person.name,
       ...(tenant && { tenant: { account: tenant.account, model: () => tenant.view?.model ?? null } }),
-      openDownload: () => downloads.openDownload(holderKey(person)),
+      openDownload: (source: DownloadSource) =>
+        downloads.openDownload(holderKey(person), () => auditRoute(holder, person, 'transferFiles', source)),
     };
     const all = sessionOps(holder, { closed: this.#closed.signal, service });
     const ops = tenant ? tenantGuard.opsOf(tenant.account, all) : all;

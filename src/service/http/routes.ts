@@ -3,6 +3,7 @@ import { may, roleNeededFor, type Operation, type Person } from '../../domain/se
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey } from '../access/holder';
+import { auditRoute } from '../audit-route';
 import { listClusters } from '../clusters/cluster-list';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
@@ -66,7 +67,10 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   else if (path === '/clusters') await guarded('listClusters', () => sendJson(response, listClusters(deps.clusters)));
   else if (path === '/webhook')
     await guarded(isPost ? 'testWebhook' : 'webhookStatus', async ({ person }) => {
-      if (isPost) await cluster.webhook?.test(person.name);
+      if (isPost && cluster.webhook) {
+        auditRoute(cluster.holder, person, 'testWebhook', null);
+        await cluster.webhook.test(person.name);
+      }
       sendJson(response, cluster.webhook?.status ?? null);
     });
   else if (path === '/walls' || path.startsWith('/walls/'))

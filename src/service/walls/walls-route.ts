@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
+import type { WallChange } from '../../commands/audit/own-rules';
 import type { Person } from '../../domain/session/access/roles';
 import {
   provisionedWall,
@@ -12,6 +13,7 @@ import {
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
+import { auditRoute } from '../audit-route';
 import type { PageSockets } from '../http/page-sockets';
 import type { HttpCall } from '../http/place';
 import { refuse, sendJson } from '../http/reply';
@@ -28,7 +30,7 @@ interface WallsRouteDeps {
   readonly clusters: ServedClusters;
 }
 
-type Change = Result<{ readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
+type Change = Result<WallChange & { readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
 
 const maxDraftBytes = 2048;
 
@@ -50,8 +52,13 @@ export async function serveWalls(deps: WallsRouteDeps, call: HttpCall, person: P
     return;
   }
   const changed = await change(deps, call, person);
-  if (!changed.ok) refuse(response, changed.error);
-  else if (await deps.walls.save())
+  if (!changed.ok) {
+    refuse(response, changed.error);
+    return;
+  }
+  const shown = deps.clusters.find(({ id }) => id === changed.value.wall.cluster) ?? call.cluster;
+  auditRoute(shown.holder, person, 'manageWalls', changed.value);
+  if (await deps.walls.save())
     sendJson(response, { wall: listed(deps, changed.value.wall), code: changed.value.code } satisfies ChangedWall);
   else refuse(response, notSaved);
 }
@@ -64,7 +71,7 @@ async function change({ walls, sockets }: WallsRouteDeps, call: HttpCall, person
     if (request.method !== 'POST') return err(noSuchRequest);
     if (draft === null) return err(invalidDraft);
     const wall = walls.create(draft, cluster.id, person.name);
-    return wall === null ? err(tooMany) : ok({ wall, code: walls.issueCode(wall) });
+    return wall === null ? err(tooMany) : ok({ kind: 'wallCreate', wall, code: walls.issueCode(wall) });
   }
   const wall = walls.find(id);
   if (wall === undefined) return err(noSuchWall);
@@ -73,17 +80,17 @@ async function change({ walls, sockets }: WallsRouteDeps, call: HttpCall, person
   if (asked === 'DELETE') {
     walls.revoke(wall);
     sockets.closeAllOf(sessionOfWall(id));
-    return ok({ wall, code: null });
+    return ok({ kind: 'wallRevoke', wall, code: null });
   }
   if (wall.isRevoked) return err(noSuchWall);
   // Its only secret is the one in its file.
   if (id === provisionedWall) return err(noSuchRequest);
-  if (asked === 'POST/address') return ok({ wall, code: walls.issueCode(wall) });
-  if (asked === 'POST/token') return ok({ wall, code: walls.issueToken(wall) });
+  if (asked === 'POST/address') return ok({ kind: 'wallAddress', wall, code: walls.issueCode(wall) });
+  if (asked === 'POST/token') return ok({ kind: 'wallToken', wall, code: walls.issueToken(wall) });
   if (asked !== 'PUT') return err(noSuchRequest);
   if (draft === null) return err(invalidDraft);
   walls.edit(wall, draft);
-  return ok({ wall, code: null });
+  return ok({ kind: 'wallEdit', wall, code: null });
 }
 
 async function readDraft(request: IncomingMessage): Promise<WallDraft | null> {

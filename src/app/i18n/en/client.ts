@@ -33,6 +33,12 @@ export default {
     lost: 'The background worker could not handle the request.',
     lost_service: 'The Conclave service could not handle the request.',
   },
+  notSent: {
+    auditNotTaken:
+      'Nothing was sent: this installation requires an audit record, and the audit stream did not accept it. Check that stream and the permission to publish to it.',
+    auditNotSaved:
+      'Nothing was sent: the audit entry could not be saved. Check the service’s disk space, or try again in a minute.',
+  },
   error: {
     '10002': 'The account has reached its storage or memory limit.',
     '10023': 'The servers do not have enough resources.',

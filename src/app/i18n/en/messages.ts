@@ -255,6 +255,7 @@ export default {
     nobodyListens: 'The request had no responders.',
     outcomeUnknown: 'The request was sent, but there was no response.',
     denied: 'This user does not have permission for this request.',
+    notSent: 'The request was not sent.',
     sharedSubjects: 'Another JetStream domain has an object store with the same name.',
     unsendable: 'The name, subject or time cannot be used in a request.',
     tooLarge: 'The message exceeds the size limit of {{limit}}.',

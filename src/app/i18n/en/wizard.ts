@@ -40,6 +40,7 @@ export default {
     silent: 'The request timed out.',
     outcomeUnknown: 'The outcome of the request is unknown.',
     denied: 'This user lacks permission for the request.',
+    notSent: 'The request was not sent.',
     sharedSubjects: 'Another JetStream domain has an object store with the same name.',
     unsendable: 'The name cannot be used in a subject.',
     tooLarge: 'The response is too large.',

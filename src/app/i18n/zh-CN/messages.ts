@@ -228,6 +228,7 @@ export default {
     nobodyListens: '该请求没有响应者。',
     outcomeUnknown: '请求已发送，但未收到响应。',
     denied: '当前用户无权发送该请求。',
+    notSent: '请求未发送。',
     sharedSubjects: '另一个 JetStream 域中存在同名的对象存储。',
     unsendable: '该名称、主题或时间无法用于请求。',
     tooLarge: '消息超过了 {{limit}} 的大小上限。',

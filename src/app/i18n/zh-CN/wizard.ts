@@ -39,6 +39,7 @@ export default {
     silent: '请求超时。',
     outcomeUnknown: '请求结果未知。',
     denied: '当前用户无权发送该请求。',
+    notSent: '请求未发送。',
     sharedSubjects: '另一个 JetStream 域中存在同名的对象存储。',
     unsendable: '该名称不能用于主题。',
     tooLarge: '响应过大。',

@@ -1,3 +1,4 @@
+import type { AuditRefusal } from '../../actions/audit/entry';
 import type { StreamKey } from '../../base/ids';
 import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
@@ -63,6 +64,8 @@ export type AccountQueryFailure =
   | { readonly kind: 'nobodyListens' }
   /** The user lacks permission. */
   | { readonly kind: 'denied' }
+  /** Conclave itself refuses a write. */
+  | { readonly kind: 'notSent'; readonly reason: AuditRefusal }
   /** A name cannot be used in a subject. */
   | { readonly kind: 'unsendable' }
   /** An object store in another domain listens on the same subjects, and a write would change both. */

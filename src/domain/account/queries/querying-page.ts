@@ -1,5 +1,6 @@
 import type { ActingTenant } from '../../actions/commands/command';
 import type { FileSink } from '../../base/files';
+import type { StreamKey } from '../../base/ids';
 
 /** The page that sends a query. The jobs that it starts belong to it. */
 export interface QueryingPage {
@@ -10,6 +11,13 @@ export interface QueryingPage {
     /** The name under which the service has admitted the page. */
     readonly person: string;
     readonly tenant?: ActingTenant;
-    readonly openDownload: () => FileSink;
+    readonly openDownload: (source: DownloadSource) => FileSink;
   } | null;
+}
+
+/** What a download holds. */
+export interface DownloadSource {
+  readonly stream: StreamKey;
+  /** Of an object. `null`: it is a backup of the stream. */
+  readonly entry: string | null;
 }

@@ -2,15 +2,16 @@ import { plainJson, printable } from '../../../lib/plain-json';
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Command, Outcome, Plan, PlanBasis } from '../commands/command';
+import type { AuditedOperation, OperationTally } from './operation';
 
-/** One requested action. Recorded before it is sent, and again when its outcome is known. */
+/** One requested action or other operation. Recorded before it is sent, and again when its outcome is known. */
 export interface AuditEntry {
   /** Unique across tabs; sorts chronologically. */
   readonly id: string;
   readonly at: LocalMs;
   readonly actor: Actor;
-  readonly command: Command;
-  /** The request to be sent, with subject tokens joined; `null` if it could not be built. */
+  readonly command: Command | AuditedOperation;
+  /** The request to be sent, with subject tokens joined; `null` if it could not be built, and for an operation. */
   readonly request: { readonly subject: string; readonly body: string; readonly over?: AccountId } | null;
   readonly before: PlanBasis;
   /** `null`: the outcome is unknown. The action is still running, or the page was closed or the engine lost first. */
@@ -39,7 +40,11 @@ export interface AuditEnd {
   readonly at: LocalMs;
   readonly outcome: Outcome;
   readonly after: PlanBasis;
+  readonly tally?: OperationTally;
 }
+
+/** Why a change is not sent: its entry is not on the service's disk, or not in a required audit stream. */
+export type AuditRefusal = 'auditNotSaved' | 'auditNotTaken';
 
 export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, request, basis }: Plan): AuditEntry {
   const sent = request && { ...request, subject: request.subject.join('.') };

@@ -22,5 +22,6 @@ export function auditRecord(entry: AuditEntry, cluster: string): string {
     request,
     before,
     ...(end === null ? {} : { outcome: end.outcome, after: end.after }),
+    ...(end?.tally && { tally: end.tally }),
   });
 }

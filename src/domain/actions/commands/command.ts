@@ -264,6 +264,8 @@ export type VerifiedResult =
   /** All configured replicas exist and are in sync, and the removed one is gone. */
   | { readonly kind: 'copies'; readonly members: readonly ServerName[] }
   | { readonly kind: 'settled' }
+  /** Of an operation that is no action: the server, or Conclave's own store, has confirmed it. */
+  | { readonly kind: 'done' }
   /** The account has no such stream. */
   | { readonly kind: 'deleted' }
   | { readonly kind: 'clientGone'; readonly cid: number }

@@ -1,0 +1,44 @@
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { AuditRefusal } from '../../domain/actions/audit/entry';
+import type { OpError } from '../../domain/session/access/errors';
+import { err, type Result } from '../../lib/result';
+import type { PipelineDeps } from '../deps';
+import { openEntry } from './operation-entry';
+import { outcomeOfFailure, unconfirmed } from './rule';
+import { seriesEntry } from './series';
+import { entryRuleOf, type DeclaredOperation } from './table';
+
+export interface OperationCall<Value, Failure> {
+  readonly name: DeclaredOperation;
+  readonly args: unknown;
+  readonly page: QueryingPage;
+  readonly run: () => Promise<Result<Value, Failure>>;
+  /** The response to a write whose entry cannot be recorded. */
+  readonly refuse: (reason: AuditRefusal) => Failure;
+}
+
+/** Runs an operation with the entry that the table gives it. The response does not wait until the outcome is recorded. */
+export async function runOperation<Value, Failure extends AccountQueryFailure | OpError>(
+  deps: PipelineDeps,
+  { name, args, page, run, refuse }: OperationCall<Value, Failure>,
+): Promise<Result<Value, Failure>> {
+  const rule = entryRuleOf(name);
+  const operation = rule?.entry(args, page);
+  if (!rule || !operation) return run();
+  const { seriesPause } = rule;
+  const entry =
+    seriesPause === undefined ? openEntry(deps, operation) : seriesEntry(deps, page, operation, seriesPause);
+  const reason = await entry.refusal;
+  if (reason !== null) {
+    void entry.end({ outcome: { kind: 'aborted', reason } });
+    return err(refuse(reason));
+  }
+  const response = run();
+  void response
+    .then((result) =>
+      result.ok ? (rule.end?.(result.value, args, page) ?? {}) : { outcome: outcomeOfFailure(result.error) },
+    )
+    .then(entry.end, () => entry.end({ outcome: unconfirmed }));
+  return response;
+}

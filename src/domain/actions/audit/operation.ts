@@ -1,0 +1,95 @@
+import type { Count } from '../../base/count';
+import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+import type { Command } from '../commands/command';
+import { subjectOf, type CommandSubject } from '../commands/subject';
+
+/**
+ * What is audited besides actions. A `write` changes the cluster, and needs its entry first, as an action does. A `copy`
+ * takes data out of it, and `own` changes only Conclave. Those two are needed in an emergency, so nothing holds them up.
+ */
+const natures = {
+  publish: 'write',
+  publishMany: 'write',
+  rollup: 'write',
+  fetch: 'write',
+  ack: 'write',
+  nak: 'write',
+  term: 'write',
+  ackProgress: 'write',
+  keyPut: 'write',
+  keyDelete: 'write',
+  keyPurge: 'write',
+  objectUpload: 'write',
+  objectDelete: 'write',
+  streamingCopy: 'write',
+  streamingSwitch: 'write',
+
+  objectRead: 'copy',
+  objectDownload: 'copy',
+  backup: 'copy',
+  backupDownload: 'copy',
+  messagesSave: 'copy',
+
+  streamingPause: 'own',
+  incidentAcknowledge: 'own',
+  incidentMute: 'own',
+  incidentAccept: 'own',
+  triageWithdraw: 'own',
+  serverMute: 'own',
+  serverUnmute: 'own',
+  expectedSave: 'own',
+  expectedKeep: 'own',
+  expectedDrop: 'own',
+  accountSignIn: 'own',
+  accountSignOut: 'own',
+  wallCreate: 'own',
+  wallEdit: 'own',
+  wallAddress: 'own',
+  wallToken: 'own',
+  wallRevoke: 'own',
+  webhookTest: 'own',
+} as const;
+
+export type OperationKind = keyof typeof natures;
+
+/** What was asked for. It has no field for a body, a header, a value or a secret. */
+export interface AuditedOperation {
+  readonly kind: OperationKind;
+  readonly stream?: StreamKey;
+  readonly consumer?: ConsumerKey;
+  /** Of any other target, such as a server, a wall or an incident. */
+  readonly name?: string;
+  /** A subject, a key or an object's name. Shown only to those who may read messages. */
+  readonly item?: string;
+  /** The end of a mute. */
+  readonly until?: LocalMs;
+}
+
+/** How much an operation has done. */
+export interface OperationTally {
+  readonly messages?: number;
+  readonly bytes?: number;
+  /** The lowest and the highest stream sequence. */
+  readonly sequences?: readonly [Count, Count];
+  /** The messages in a rollup's scope, counted just before it was sent. */
+  readonly purged?: Count;
+}
+
+export function isOperation(asked: Command | AuditedOperation): asked is AuditedOperation {
+  return Object.hasOwn(natures, asked.kind);
+}
+
+export function natureOf({ kind }: AuditedOperation): (typeof natures)[OperationKind] {
+  return natures[kind];
+}
+
+/** What an action or an operation acts on. */
+export function auditedSubject(asked: Command | AuditedOperation): CommandSubject {
+  if (!isOperation(asked)) return subjectOf(asked);
+  const consumer = asked.consumer && consumerPlace(asked.consumer);
+  const key = consumer?.stream ?? asked.stream;
+  const stream = key && streamPlace(key);
+  const names = [stream?.name, consumer?.name, asked.name, asked.item];
+  return { account: stream?.account ?? null, names: names.filter((name) => name !== undefined) };
+}

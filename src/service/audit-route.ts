@@ -1,0 +1,40 @@
+import { AccountConnections } from '../commands/account-connections';
+import { openEntry } from '../commands/audit/operation-entry';
+import { entryRuleOf, type RecordedArgs } from '../commands/audit/table';
+import type { DurationMs } from '../domain/base/time';
+import type { Person } from '../domain/session/access/roles';
+import type { SessionHolder } from '../engine/session-holder';
+
+/** How often an entry looks for the session that it waits for (ms). */
+const sessionCheck: DurationMs = 1000;
+
+/**
+ * Records what a person has done over HTTP. That also works while the service is read-only, and before it has reached the
+ * cluster: the entry then waits in memory.
+ */
+export function auditRoute<Name extends 'manageWalls' | 'testWebhook' | 'transferFiles'>(
+  holder: SessionHolder,
+  { name: person, account: tenant }: Person,
+  name: Name,
+  args: RecordedArgs<Name>,
+): void {
+  const operation = entryRuleOf(name)?.entry(args, { service: null });
+  if (!operation) return;
+  const { clock } = holder.engine;
+  const at = clock.now();
+  const record = () => {
+    const deps = holder.view && holder.session?.commandDeps();
+    if (!deps) {
+      clock.after(sessionCheck, record);
+      return;
+    }
+    const audit = {
+      ...deps.audit,
+      // An observer may publish nothing.
+      target: deps.isReadOnly() ? null : deps.audit.target,
+      actor: () => ({ person, ...(tenant !== undefined && { tenant }), ...deps.audit.actor() }),
+    };
+    void openEntry({ ...deps, audit, senders: new AccountConnections(deps) }, operation, at).end({});
+  };
+  record();
+}
