@@ -191,6 +191,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     'query:sequenceAt': query('sequenceAt', { stream, time: 0 }, 'value: 1'),
     'query:deleted': query('deleted', { stream }),
     'query:subjects': query('subjects', { stream, ...list }, 'label'),
+    'query:rollupPlan': query('rollupPlan', { stream, subject, headers: [['Nats-Rollup', 'sub']] }, 'basis'),
     'query:publish': query('publish', { stream, publication }, 'duplicate: false'),
     'query:fetchNext': query('fetchNext', { consumer, batch: 1, wait: 5000, group: null }, "end: 'complete'"),
     'query:settle': query('settle', { consumer, reply: targets.reply, verdict: { kind: 'acknowledge' } }),

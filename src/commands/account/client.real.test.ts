@@ -116,11 +116,8 @@ describeLines('2.11')('an account client on nats-server %s', (line) => {
     expect(await publish('ONE', { subject: 'ONE.b', lastSubjectSequence: 0 })).toMatchObject({
       error: { kind: 'refused', code: 10071 },
     });
-    // The subject belongs to a different stream than the one this panel shows.
-    expect(await publish('ONE', { subject: 'WORK.a' })).toMatchObject({
-      error: { kind: 'refused', code: 10060 },
-    });
-    expect(await publish('ONE', { subject: 'nowhere' })).toEqual({ ok: false, error: { kind: 'nobodyListens' } });
+    for (const subject of ['WORK.a', 'nowhere'])
+      expect(await publish('ONE', { subject })).toMatchObject({ error: { reason: 'foreignSubject' } });
     for (const subject of ['', 'a b', 'a.*', 'a..b', 'a.>', 'x\r\nPUB y 0'])
       expect(await publish('ONE', { subject })).toEqual({ ok: false, error: { kind: 'unsendable' } });
     expect(await publish('ONE', { subject: 'ONE.c', headers: [['a\r\nb', 'c']] })).toMatchObject({

@@ -1,5 +1,6 @@
 import {
   ackBody,
+  isAckSubjectOf,
   maxFetchBatch,
   maxFetchWaitSeconds,
   parseAckSubject,
@@ -60,7 +61,7 @@ export async function settle(deps: PipelineDeps, args: AckArgs): Promise<Result<
   const { stream } = consumerPlace(args.consumer);
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;
-  const to = args.reply.startsWith('$JS.ACK.') ? subjectOf(args.reply) : null;
+  const to = isAckSubjectOf(args.consumer, args.reply) ? subjectOf(args.reply) : null;
   if (to === null) return err({ kind: 'unsendable' });
   const body = new TextEncoder().encode(ackBody(args.verdict));
   const answer = await sendOnce(transport.value, deps.clock, { subject: to, body, headers: [] }, settleDeadline);

@@ -9,17 +9,21 @@ import {
   type PublishManyArgs,
   type PublishManyReport,
 } from '../../domain/account/queries/publish';
+import { subjectRefusal } from '../../domain/account/queries/publish-subject';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import { streamPlace } from '../../domain/base/ids';
+import { isRollup } from '../../domain/account/queries/rollup';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import type { Transport } from '../../transport/transport';
 import { pubAckReply } from '../../wire/ops/pub-ack';
+import { streamDetailReply } from '../../wire/ops/stream-detail';
 import type { PipelineDeps } from '../deps';
-import { refusalOf } from './api-request';
+import { refusalOf, requestApi } from './api-request';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownConnection } from './own-connection';
+import { planRollup } from './rollup';
 
 /** Leaders acknowledge within about 10 ms, or within a second or two after an election (ms). */
 const ackDeadline: DurationMs = 5000;
@@ -32,11 +36,40 @@ const failurePause: DurationMs = 250;
 
 type Sent = Result<PublishAck, AccountQueryFailure>;
 
+const rollupUnconfirmed = { kind: 'notSent', reason: 'rollupUnconfirmed' } as const;
+
 /** Publishes one message, once. */
-export function publish(deps: PipelineDeps, { stream, publication }: PublishArgs): Promise<Sent> {
+export async function publish(deps: PipelineDeps, { stream, publication, rollupBasis }: PublishArgs): Promise<Sent> {
   const { account, name } = streamPlace(stream);
+  const { subject, headers } = publication;
   const transport = ownConnection(deps, account);
-  return transport.ok ? send(deps, transport.value, name, publication) : Promise.resolve(transport);
+  if (!transport.ok) return transport;
+  const subjects = await subjectsAllowing(deps, stream, subject);
+  if (!subjects.ok) return subjects;
+  if (!isRollup(headers)) return send(deps, transport.value, name, publication);
+  const plan = await planRollup(deps, { stream, subject, headers });
+  if (!plan.ok) return plan;
+  if (plan.value.basis !== rollupBasis) return err(rollupUnconfirmed);
+  const sent = await send(deps, transport.value, name, publication);
+  return sent.ok && !sent.value.duplicate ? ok({ ...sent.value, purged: plan.value.messages }) : sent;
+}
+
+/** The stream's subjects, if they allow this one. The model may not know it yet, so the leader is asked before a refusal. */
+async function subjectsAllowing(
+  deps: PipelineDeps,
+  stream: StreamKey,
+  subject: string,
+): Promise<Result<readonly string[], AccountQueryFailure>> {
+  if (subjectOf(subject) === null) return err({ kind: 'unsendable' });
+  let subjects = deps.model()?.streams.get(stream)?.config?.subjects ?? [];
+  if (subjectRefusal(subjects, subject) === 'foreignSubject') {
+    const place = streamPlace(stream);
+    const info = await requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
+    if (!info.ok) return info;
+    subjects = info.value.config.subjects;
+  }
+  const reason = subjectRefusal(subjects, subject);
+  return reason === null ? ok(subjects) : err({ kind: 'notSent', reason });
 }
 
 async function send(deps: PipelineDeps, transport: Transport, stream: string, publication: Publication): Promise<Sent> {
@@ -61,13 +94,23 @@ export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<J
     const series = new PublishSeries(args, changed);
     return {
       report: () => ({ report: series.report }),
-      run: () =>
-        series.run(
+      run: async () => {
+        // What a series of rollups removes cannot be counted beforehand.
+        if (isRollup(args.headers)) return rollupUnconfirmed;
+        const subjects = await subjectsAllowing(
+          deps,
+          args.stream,
+          series.publication(args.from, deps.clock.now()).subject,
+        );
+        if (!subjects.ok) return subjects.error;
+        return series.run(
+          subjects.value,
           (publication) => send(deps, transport.value, name, publication),
           () => deps.clock.now(),
           pause,
           signal,
-        ),
+        );
+      },
       link: transport.value,
     };
   });
@@ -97,6 +140,7 @@ class PublishSeries {
   }
 
   async run(
+    subjects: readonly string[],
     send: (publication: Publication) => Promise<Sent>,
     now: () => number,
     pause: (ms: DurationMs) => Promise<void>,
@@ -108,7 +152,13 @@ class PublishSeries {
       const startedAt = now();
       while (this.#waiting.size >= maxUnacknowledged) await Promise.race(this.#waiting);
       if (isOver()) break;
-      this.#send(send(this.#publication(from + index, now())));
+      const publication = this.publication(from + index, now());
+      const reason = subjectRefusal(subjects, publication.subject);
+      if (reason !== null) {
+        await Promise.all(this.#waiting);
+        return { kind: 'notSent', reason };
+      }
+      this.#send(send(publication));
       this.#counts = { ...this.#counts, next: from + index + 1 };
       const rest = Math.max(every - (now() - startedAt), this.#failures > 0 ? failurePause : 0);
       if (rest > 0 && index + 1 < this.#counts.count) await pause(rest);
@@ -117,7 +167,7 @@ class PublishSeries {
     return this.#failures >= maxFailures ? this.#lastFailure : null;
   }
 
-  #publication(n: number, now: number): Publication {
+  publication(n: number, now: number): Publication {
     const { subject, body, headers, id } = this.args;
     const marks = { n, time: new Date(now).toISOString() };
     const fill = (text: string) => fillTemplate(text, marks);

@@ -33,6 +33,7 @@ const handlers: QueryHandlers = {
   streamConsumers: async (deps, args, signal) => (await import('./account')).streamConsumers(deps, args, signal),
   consumerDetail: async (deps, { consumer }) => (await import('./consumer')).requestConsumerInfo(deps, consumer),
   publish: async (deps, args) => (await import('./publish')).publish(deps, args),
+  rollupPlan: async (deps, args) => (await import('./rollup')).planRollup(deps, args),
   fetchNext: async (deps, args, signal) => (await import('./consume')).fetchNext(deps, args, signal),
   settle: async (deps, args) => (await import('./consume')).settle(deps, args),
   keyHistory: async (deps, args) => (await import('./keys')).keyHistory(deps, args),

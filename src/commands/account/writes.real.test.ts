@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import type { JobRequest } from '../../domain/account/queries/client-queries';
@@ -78,5 +79,85 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
         end: { outcome: { kind: 'verified' } },
       });
     expect(auditLines(entries, '')).not.toContain('secret');
+  });
+
+  it('publishing reaches only the stream’s own subjects', async () => {
+    await world.create('NEAR', { subjects: ['NEAR.1', 'NEAR.imported.>'] });
+    const client = await world.open('NEAR');
+    const stream = appStream('NEAR');
+    const service = world.outside().subscribe('NEAR.2');
+    await world.outside().flush();
+    for (const [subject, reason] of [
+      ['$JS.API.INFO', 'serverSubject'],
+      ['NEAR.imported.STREAM.LEADER.STEPDOWN.NONE', 'serverSubject'],
+      ['NEAR.2', 'foreignSubject'],
+    ] as const) {
+      const error = { kind: 'notSent', reason };
+      expect(await client.ask('publish', { stream, publication: publicationTo(subject) })).toMatchObject({ error });
+      const many = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject } });
+      expect(many).toMatchObject({ end: { failure: error }, report: { sent: 0 } });
+    }
+    const straying = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject: 'NEAR.{{n}}' } });
+    expect(straying).toMatchObject({ end: { failure: { reason: 'foreignSubject' } }, report: { sent: 1 } });
+    expect(service.getReceived()).toBe(0);
+  });
+
+  it('an acknowledgement reaches only the consumer that it names', async () => {
+    await world.create('TWO');
+    const [consumer, other] = [await addConsumer('TWO', 'A', 'explicit'), await addConsumer('TWO', 'B', 'explicit')];
+    await world.publish('TWO', 1);
+    const { ask, value } = await world.open('TWO');
+    const { deliveries } = await value('fetchNext', { consumer, batch: 1, wait: 20_000, group: null });
+    const settled = await ask('settle', {
+      consumer: other,
+      reply: deliveries[0]!.reply!,
+      verdict: { kind: 'acknowledge' },
+    });
+    expect(settled).toMatchObject({ error: { kind: 'unsendable' } });
+  });
+
+  it('a rollup is counted, and sent only as confirmed', async () => {
+    await world.create('ROLL');
+    await world.publish('ROLL', 5);
+    const client = await world.open('ROLL');
+    const { page, ask, value } = client;
+    const stream = appStream('ROLL');
+    // Servers know the header in one spelling only.
+    await value('publish', { stream, publication: publicationTo('ROLL.y', [['nats-rollup', 'all']]) });
+    for (const [scope, before, purged, after] of [
+      ['Sub', 6, 5, 2],
+      ['all', 2, 2, 1],
+    ] as const) {
+      const publication = publicationTo('ROLL.x', [['Nats-Rollup', scope]]);
+      const { subject, headers } = publication;
+      const error = { reason: 'rollupUnconfirmed' };
+      expect(await ask('publish', { stream, publication })).toMatchObject({ error });
+      expect(await ask('publish', { stream, publication, rollupBasis: 'of another stream' })).toMatchObject({ error });
+      const many = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject, headers } });
+      expect(many.end).toMatchObject({ failure: error });
+      expect(await world.messagesIn('ROLL')).toBe(before);
+
+      const plan = await value('rollupPlan', { stream, subject, headers });
+      expect(plan).toMatchObject({ messages: purged, of: before });
+      await value('publish', { stream, publication, rollupBasis: plan.basis });
+      await expect.poll(() => world.messagesIn('ROLL')).toBe(after);
+      const entries = await page.watch('audit').until((rows) => rows.at(-1)?.end != null, 'the outcome');
+      expect(entries.at(-1)).toMatchObject({ command: { kind: 'rollup' }, end: { tally: { purged } } });
+    }
+  });
+
+  it.runIf(isAtLeast(line, 2, 12))('a schedule is a rollup of its subject', async () => {
+    await world.create('LATER', { allow_msg_schedules: true });
+    await world.publish('LATER', 3);
+    const { ask, value } = await world.open('LATER');
+    const stream = appStream('LATER');
+    const publication = publicationTo('LATER.x', [
+      ['Nats-Schedule', '@at 2099-01-01T00:00:00Z'],
+      ['Nats-Schedule-Target', 'LATER.y'],
+    ]);
+    expect(await ask('publish', { stream, publication })).toMatchObject({ error: { reason: 'rollupUnconfirmed' } });
+    const { basis } = await value('rollupPlan', { stream, ...publication });
+    expect(await value('publish', { stream, publication, rollupBasis: basis })).toMatchObject({ purged: 3 });
+    await expect.poll(() => world.messagesIn('LATER')).toBe(1);
   });
 });

@@ -4,6 +4,7 @@ import { parseAckSubject, type FetchEnd } from '../../domain/account/queries/con
 import { nameOfEntry } from '../../domain/account/queries/object-entry';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
 import type { DownloadSource } from '../../domain/account/queries/querying-page';
+import { isRollup } from '../../domain/account/queries/rollup';
 import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
 import { compare, subtract, type Count } from '../../domain/base/count';
 import type { MoveRefusal, MoveRequest } from '../../domain/streaming/move/move';
@@ -15,8 +16,14 @@ export type QueryEntryRule<Name extends AccountQueryName> = EntryRule<
 >;
 
 export const publish: QueryEntryRule<'publish'> = {
-  entry: ({ stream, publication }) => ({ kind: 'publish', stream, item: publication.subject }),
-  end: ({ sequence, duplicate }) => ({ tally: tallyOf(duplicate ? [] : [sequence]) }),
+  entry: ({ stream, publication }) => ({
+    kind: isRollup(publication.headers) ? 'rollup' : 'publish',
+    stream,
+    item: publication.subject,
+  }),
+  end: ({ sequence, duplicate, purged }) => ({
+    tally: { ...tallyOf(duplicate ? [] : [sequence]), ...(purged !== undefined && { purged }) },
+  }),
 };
 
 const ordinaryEnds: readonly FetchEnd[] = ['complete', 'empty', 'expired'];

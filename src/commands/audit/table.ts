@@ -82,6 +82,7 @@ export const auditTable = {
   'query:sequenceAt': 'readsOnly',
   'query:deleted': 'readsOnly',
   'query:subjects': 'readsOnly',
+  'query:rollupPlan': 'readsOnly',
   'query:keyHistory': 'readsOnly',
   'query:objectList': 'readsOnly',
   'query:orphanedChunks': 'readsOnly',

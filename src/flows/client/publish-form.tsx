@@ -1,7 +1,8 @@
 import { X } from 'lucide-react';
 import { useId } from 'react';
 import { maxPublishCount } from '../../domain/account/queries/publish';
-import { matchesStreamSubjects, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
+import { firstSubject, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
+import { subjectRefusal } from '../../domain/account/queries/publish-subject';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { Button, IconButton } from '../../ui/button';
 import { TextArea, TextField } from '../../ui/field';
@@ -51,7 +52,7 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
   const subjects = model?.config?.subjects ?? [];
   const { subject } = draft;
   const wrong = subject !== '' && faults.fields.subject !== undefined;
-  const foreign = !wrong && subject !== '' && subjects.length > 0 && !matchesStreamSubjects(subjects, subject);
+  const refusal = subject === '' ? null : subjectRefusal(model?.config?.subjects ?? null, firstSubject(draft));
   const hint =
     subjects.length === 0
       ? t('client:publish.noSubjects')
@@ -66,7 +67,7 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
         value={subject}
         list={list}
         {...(model?.config == null ? {} : { hint })}
-        error={wrong ? t('client:publish.subjectInvalid') : foreign ? t('client:publish.subjectForeign') : undefined}
+        error={wrong ? t('client:publish.subjectInvalid') : refusal ? t(`client:notSent.${refusal}`) : undefined}
         onChange={(event) => onChange({ subject: event.target.value })}
       />
       <datalist id={list}>

@@ -3,13 +3,17 @@ import * as v from 'valibot';
 import type { StreamMessage } from '../../domain/account/queries/messages';
 import {
   faultsOf,
+  firstSubject,
+  headerLinesOf,
   isFaultless,
   publicationOf,
   publishManyArgsOf,
   type DraftFaults,
   type PublishDraft,
 } from '../../domain/account/queries/publish-draft';
+import { subjectRefusal } from '../../domain/account/queries/publish-subject';
 import { draftFrom, republicationOf, republishRefusal, withEditedId } from '../../domain/account/queries/republish';
+import { isRollup } from '../../domain/account/queries/rollup';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
@@ -19,8 +23,9 @@ import { useOwnConnection } from '../../state/use-access';
 import { useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
 import { useJob } from '../../state/use-job';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useMayRun } from '../../state/use-person';
 import { useStoreKey, useStream } from '../../state/use-rows';
-import { ButtonLink } from '../../ui/button';
+import { Button, ButtonLink } from '../../ui/button';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
@@ -37,6 +42,7 @@ import { PublishForm } from './publish-form';
 import { PublishProgress } from './publish-progress';
 import { PublishResults, readBack, type PublishResultEntry } from './publish-results';
 import { RepublishPanel } from './republish-panel';
+import { RollupDialog } from './rollup-dialog';
 import { firstDraft, usePublishDraft } from './use-publish-draft';
 
 /** Maximum results kept on screen. */
@@ -120,14 +126,17 @@ function Publisher({
     setDraft(original === null ? part : withEditedId(original, draft, part, randomId().slice(0, 8)));
   const [answers, setAnswers] = useState<readonly PublishResultEntry[]>([]);
   const [sending, setSending] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
+  const mayPurge = useMayRun('streamPurge');
+  const headers = headerLinesOf(draft);
   const faults = faultsOf(draft);
   const question = useQuestion({ stream });
   const questionFor = (count: number) => question('publish', 'guard:publish', { count, subject: named(draft.subject) });
-  const send = async () => {
+  const send = async (confirmed: { readonly rollupBasis?: string } = {}) => {
     if (sending) return;
     setSending(true);
     const publication = original === null ? publicationOf(draft) : republicationOf(original, draft);
-    const result = await ask('publish', { stream, publication });
+    const result = await ask('publish', { stream, publication, ...confirmed });
     const check = original !== null && result.ok ? await readBack(ask, stream, result.value, publication) : null;
     setSending(false);
     setAnswers((before) =>
@@ -139,7 +148,9 @@ function Publisher({
     bulkJob.start({ kind: 'publishMany', args: { stream, ...publishManyArgsOf(draft), ...part } });
   const obstacle = original === null ? null : republishRefusal(model?.config ?? null, draft.subject);
   const refused =
-    obstacle === null ? refusalOf(t, { canSend, isRunning, faults }) : t(`messages:again.refusal.${obstacle}`);
+    obstacle === null
+      ? (refusalOf(t, { canSend, isRunning, faults }) ?? prohibitionOf(t, draft, model, mayPurge))
+      : t(`messages:again.refusal.${obstacle}`);
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
       {original !== null && (
@@ -151,20 +162,42 @@ function Publisher({
         <form noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
           <PublishForm draft={draft} faults={faults} model={model} onChange={change} isSingle={original !== null} />
           <div className="flex flex-wrap gap-2">
-            <GuardedButton
-              type="submit"
-              look="primary"
-              data-testid="publish-send"
-              refused={refused}
-              question={() => questionFor(draft.mode === 'one' ? 1 : publishManyArgsOf(draft).count)}
-              onConfirm={() => (draft.mode === 'one' ? void send() : start())}
-            >
-              {draft.mode === 'many'
-                ? t('client:publish.start')
-                : t(sending ? 'client:publish.sending' : 'client:publish.send')}
-            </GuardedButton>
+            {isRollup(headers) ? (
+              <Button
+                type="submit"
+                look="primary"
+                refused={refused}
+                disabled={sending}
+                onClick={() => setConfirming(true)}
+              >
+                {t('client:rollup.open')}
+              </Button>
+            ) : (
+              <GuardedButton
+                type="submit"
+                look="primary"
+                data-testid="publish-send"
+                refused={refused}
+                question={() => questionFor(draft.mode === 'one' ? 1 : publishManyArgsOf(draft).count)}
+                onConfirm={() => (draft.mode === 'one' ? void send() : start())}
+              >
+                {draft.mode === 'many'
+                  ? t('client:publish.start')
+                  : t(sending ? 'client:publish.sending' : 'client:publish.send')}
+              </GuardedButton>
+            )}
           </div>
         </form>
+        {isConfirming && (
+          <RollupDialog
+            rollup={{ stream, subject: draft.subject, headers }}
+            onClose={() => setConfirming(false)}
+            onConfirm={({ basis }) => {
+              setConfirming(false);
+              void send({ rollupBasis: basis });
+            }}
+          />
+        )}
       </Panel>
       <div className="flex min-w-0 flex-col gap-4 @4xl:sticky @4xl:top-4">
         {bulkJob.view.state !== 'idle' && (
@@ -191,4 +224,18 @@ function refusalOf(
   if (now.isRunning) return t('client:publish.running');
   if (now.faults.fields.subject !== undefined) return t('client:publish.subjectInvalid');
   return isFaultless(now.faults) ? undefined : t('client:publish.faulty');
+}
+
+/** Returns why a valid draft is not allowed, or `undefined` if it is. */
+function prohibitionOf(
+  t: Translate,
+  draft: PublishDraft,
+  model: StreamModel | null,
+  mayPurge: boolean,
+): string | undefined {
+  const refusal = subjectRefusal(model?.config?.subjects ?? null, firstSubject(draft));
+  if (refusal !== null) return t(`client:notSent.${refusal}`);
+  if (!isRollup(headerLinesOf(draft))) return undefined;
+  if (!mayPurge) return t('client:rollup.forbidden');
+  return draft.mode === 'many' ? t('client:rollup.inSeries') : undefined;
 }

@@ -1,6 +1,7 @@
 import type { StreamMessage } from '../../domain/account/queries/messages';
 import { publicationHeaders, type HeaderLines } from '../../domain/account/queries/publish';
-import { matchesStreamSubjects, type PublishDraft } from '../../domain/account/queries/publish-draft';
+import type { PublishDraft } from '../../domain/account/queries/publish-draft';
+import { matchesStreamSubjects } from '../../domain/account/queries/publish-subject';
 import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '../../domain/account/queries/republish';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useConsumers, useStream } from '../../state/use-rows';

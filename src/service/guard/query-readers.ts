@@ -7,7 +7,9 @@ import { maxMatches, maxSearchTextLength } from '../../domain/account/queries/me
 import type { MessageAt } from '../../domain/account/queries/messages';
 import { maxPublishCount, type Publication, type PublishManyArgs } from '../../domain/account/queries/publish';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
+import { isRollup } from '../../domain/account/queries/rollup';
 import type { Command } from '../../domain/actions/commands/command';
+import { mayRun } from '../../domain/actions/commands/command-rights';
 import type { FileSource } from '../../domain/base/files';
 import { isPageFile } from '../files/page-files';
 import { command, confirmedPlan } from './command-reader';
@@ -43,17 +45,12 @@ const restore = v.pipe(
   v.guard((one): one is Extract<Command, { kind: 'streamRestore' }> => one.kind === 'streamRestore'),
 );
 
-/** A message to the servers' own subjects is a request, which would pass by scopes and the audit log. */
-const published = limited(
-  text,
-  ({ account: own, scopes }, subject) =>
-    (own === undefined && scopes === undefined) || !/(^|\.)\$(JS|JSC|SYS|NRG)(\.|$)/.test(subject),
-);
+const publishedHeaders = limited(headers, (rights, lines) => !isRollup(lines) || mayRun(rights, 'streamPurge'));
 
 const anyJob = byKind<JobRequest>({
   publishMany: {
     args: shape<PublishManyArgs>({
-      ...{ stream, subject: published, body: v.string(), headers, id: v.nullable(v.string()) },
+      ...{ stream, subject: text, body: v.string(), headers: publishedHeaders, id: v.nullable(v.string()) },
       ...{ from: whole, count: upTo(maxPublishCount), every: finite },
     }),
   },
@@ -109,11 +106,13 @@ export const queryRules: { readonly [Name in AccountQueryName]: QueryRule<Args<N
   publish: own<Args<'publish'>>({
     stream,
     publication: shape<Publication>({
-      ...{ subject: published, body: bytes, headers, id: v.nullable(v.string()) },
+      ...{ subject: text, body: bytes, headers: publishedHeaders, id: v.nullable(v.string()) },
       ...{ lastSequence: v.nullable(count), lastSubjectSequence: v.nullable(count) },
       ttl: v.nullable(v.union([finite, v.literal('never')])),
     }),
+    rollupBasis: v.exactOptional(text),
   }),
+  rollupPlan: own<Args<'rollupPlan'>>({ stream, subject: text, headers }),
   fetchNext: own<Args<'fetchNext'>>({
     consumer,
     batch: upTo(maxFetchBatch),

@@ -85,9 +85,9 @@ it('a watch may be filtered only by a stream of the tenant’s account', () => {
   expect([watch(own).kind, watch(other).kind]).toEqual(['pass', 'refuse']);
 });
 
-it('with an account or scopes, nothing is published to the servers’ own subjects', () => {
-  const send = (rights: Rights, subject: string) => {
-    const common = { subject, headers: [], id: null };
+it('a message that removes others needs the scope of a purge', () => {
+  const send = (rights: Rights, header: string) => {
+    const common = { subject: 'a', headers: [[header, 'sub']], id: null };
     const publication = { ...common, body: new Uint8Array(), lastSequence: null, lastSubjectSequence: null, ttl: null };
     const series = { ...common, stream: '\nOWN\nS', body: '', from: 1, count: 1, every: 0 };
     const { query } = pageOf(rights);
@@ -96,10 +96,10 @@ it('with an account or scopes, nothing is published to the servers’ own subjec
       query('startJob', { kind: 'publishMany', args: series }),
     ];
   };
-  for (const rights of [tenant, { role: 'operator', scopes: ['publish'] } as const]) {
-    for (const subject of ['$JS.API.INFO', 'A.$JS.API.INFO', '$SYS.REQ.USER.INFO'])
-      expect(send(rights, subject)).toEqual(['notAvailable', 'notAvailable']);
-    for (const subject of ['orders.new', '$KV.a.b', 'a.$JSON']) expect(send(rights, subject)).toEqual(['pass', 'pass']);
+  expect(send({ role: 'operator', scopes: ['publish'] }, 'X-Trace')).toEqual(['pass', 'pass']);
+  for (const header of ['Nats-Rollup', 'Nats-Schedule', 'Nats-Scheduler']) {
+    expect(send({ role: 'operator', scopes: ['publish'] }, header)).toEqual(['notAvailable', 'notAvailable']);
+    expect(send({ role: 'operator', scopes: ['publish', 'stream-delete'] }, header)).toEqual(['pass', 'pass']);
   }
 });
 

@@ -34,10 +34,25 @@ export default {
     lost_service: 'The Conclave service could not handle the request.',
   },
   notSent: {
+    serverSubject: 'Conclave does not publish to the servers’ own subjects, such as the JetStream API.',
+    foreignSubject: 'This subject matches none of the stream’s subjects. Use one that does.',
+    rollupUnconfirmed:
+      'Nothing was sent: this message would purge others, which was not confirmed for the stream as it is now. Publish it again.',
     auditNotTaken:
       'Nothing was sent: this installation requires an audit record, and the audit stream did not accept it. Check that stream and the permission to publish to it.',
     auditNotSaved:
       'Nothing was sent: the audit entry could not be saved. Check the service’s disk space, or try again in a minute.',
+  },
+  rollup: {
+    open: 'Publish and purge…',
+    confirm: 'Publish and purge',
+    title: 'Publish and purge {{stream}}?',
+    all: 'This message’s headers can purge earlier messages on every subject. This cannot be undone.',
+    subjects: 'This message’s headers purge all earlier messages on {{subjects}}. This cannot be undone.',
+    scheduled:
+      'The target subject is purged each time the schedule fires, including messages that are not counted here yet.',
+    forbidden: 'These headers purge other messages, which needs the scope stream-delete.',
+    inSeries: 'These headers purge other messages. Publish such messages one at a time.',
   },
   error: {
     '10002': 'The account has reached its storage or memory limit.',
@@ -96,7 +111,6 @@ export default {
     streamSubjects: 'Stream subjects: {{subjects}}',
     noSubjects: 'The stream has no subjects of its own: it is a mirror or only has sources.',
     subjectInvalid: 'Enter a valid subject: tokens separated by dots, no spaces or wildcards, at most 2,048 bytes.',
-    subjectForeign: 'This subject matches none of the stream’s subjects, so the message would not be stored here.',
     body: 'Body',
     bodyHint: '{{size}} as UTF-8',
     file: 'Or load the body from a file',

@@ -1,5 +1,5 @@
 import { count as exact, type Count } from '../../base/count';
-import type { ConsumerKey } from '../../base/ids';
+import { consumerPlace, streamPlace, type ConsumerKey } from '../../base/ids';
 import { serverMs, type DurationMs, type ServerMs } from '../../base/time';
 import type { ConsumerConfig } from '../../config/consumer/fields';
 import { second } from '../../config/schema/duration';
@@ -152,4 +152,12 @@ export function parseAckSubject(
     at: serverMs(Number(at / 1_000_000n)),
     pending: exact(pending),
   };
+}
+
+/** Whether this is the ack subject of a delivery by that consumer. */
+export function isAckSubjectOf(consumer: ConsumerKey, reply: string): boolean {
+  const place = consumerPlace(consumer);
+  const tokens = reply.split('.');
+  const [stream, name] = tokens.slice(tokens.length === 9 ? 2 : 4);
+  return parseAckSubject(reply) !== null && stream === streamPlace(place.stream).name && name === place.name;
 }

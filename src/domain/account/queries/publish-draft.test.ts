@@ -6,11 +6,11 @@ import {
   faultsOf,
   isFaultless,
   isPublishable,
-  matchesStreamSubjects,
   publicationOf,
   publishManyArgsOf,
   type PublishDraft,
 } from './publish-draft';
+import { matchesStreamSubjects } from './publish-subject';
 
 const draft = (part: Partial<PublishDraft>): PublishDraft => ({ ...emptyDraft, subject: 'foo', ...part });
 const faults = (part: Partial<PublishDraft>) => faultsOf(draft(part)).fields;

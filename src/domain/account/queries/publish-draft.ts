@@ -1,7 +1,13 @@
 import { count, type Count } from '../../base/count';
-import { patternMatches } from '../../session/access/rights';
 import { bodyOf, lacksContent, type BodyFile } from './body-file';
-import { headerFault, maxPublishCount, type HeaderLines, type Publication, type PublishManyArgs } from './publish';
+import {
+  fillTemplate,
+  headerFault,
+  maxPublishCount,
+  type HeaderLines,
+  type Publication,
+  type PublishManyArgs,
+} from './publish';
 
 /** The raw input of the publish form. */
 export interface PublishDraft {
@@ -46,8 +52,9 @@ export function isPublishable(subject: string): boolean {
   );
 }
 
-export function matchesStreamSubjects(subjects: readonly string[], subject: string): boolean {
-  return subjects.some((pattern) => patternMatches(pattern, subject.split('.')));
+/** The subject of the draft's first message. The time in a template is only an example, of the right form. */
+export function firstSubject({ mode, subject, from }: PublishDraft): string {
+  return mode === 'one' ? subject : fillTemplate(subject, { n: Number(from), time: '2000-01-01T00:00:00.000Z' });
 }
 
 export function faultsOf(draft: PublishDraft): DraftFaults {
@@ -76,7 +83,7 @@ export function publicationOf(draft: PublishDraft): Publication {
   return {
     subject: draft.subject,
     body: bodyOf(draft.body, draft.file),
-    headers: linesOf(draft),
+    headers: headerLinesOf(draft),
     id: draft.id === '' ? null : draft.id,
     lastSequence: sequence(draft.lastSequence) ?? null,
     lastSubjectSequence: sequence(draft.lastSubjectSequence) ?? null,
@@ -88,14 +95,14 @@ export function publicationOf(draft: PublishDraft): Publication {
 export function publishManyArgsOf(draft: PublishDraft): Omit<PublishManyArgs, 'stream'> {
   const { subject, body } = draft;
   return {
-    ...{ subject, body, headers: linesOf(draft), id: draft.id === '' ? null : draft.id },
+    ...{ subject, body, headers: headerLinesOf(draft), id: draft.id === '' ? null : draft.id },
     from: parseInteger(draft.from) ?? 1,
     count: parseInteger(draft.count) ?? 1,
     every: parseInteger(draft.every) ?? 0,
   };
 }
 
-function linesOf({ headers }: PublishDraft): HeaderLines {
+export function headerLinesOf({ headers }: PublishDraft): HeaderLines {
   return headers.map(({ name, value }) => [name.trim(), value] as const);
 }
 

@@ -26,6 +26,8 @@ export interface Publication {
 export interface PublishArgs {
   readonly stream: StreamKey;
   readonly publication: Publication;
+  /** Of the plan that the user has confirmed. A rollup is not sent without it. */
+  readonly rollupBasis?: string;
 }
 
 /** The stream stored the message. A lost acknowledgement is a failure: `outcomeUnknown`. */
@@ -34,6 +36,8 @@ export interface PublishAck {
   readonly sequence: Count;
   /** The stream already had a message with this id; `sequence` is that message's. */
   readonly duplicate: boolean;
+  /** Only of a rollup: the messages in its scope just before. */
+  readonly purged?: Count;
 }
 
 /** A bulk publish. `{{n}}` and `{{time}}` expand to the message's number and send time. */

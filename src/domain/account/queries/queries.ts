@@ -10,6 +10,8 @@ import type { ConsumerQueries } from './consumer';
 import type { MessageSearchQueries } from './message-search';
 import type { MessageQueries } from './messages';
 import type { ChunkQueries } from './orphaned-chunks';
+import type { SubjectRefusal } from './publish-subject';
+import type { RollupArgs, RollupPlan } from './rollup';
 import type { SubjectQueries } from './subjects';
 
 /**
@@ -28,6 +30,7 @@ export interface AccountQueries
     ChunkQueries,
     RestoreLeftoverQueries,
     SubjectQueries {
+  readonly rollupPlan: { readonly args: RollupArgs; readonly value: RollupPlan };
   readonly streamConfig: { readonly args: { readonly stream: StreamKey }; readonly value: StreamConfigResult };
 }
 export type AccountQueryName = keyof AccountQueries;
@@ -65,7 +68,7 @@ export type AccountQueryFailure =
   /** The user lacks permission. */
   | { readonly kind: 'denied' }
   /** Conclave itself refuses a write. */
-  | { readonly kind: 'notSent'; readonly reason: AuditRefusal }
+  | { readonly kind: 'notSent'; readonly reason: AuditRefusal | SubjectRefusal | 'rollupUnconfirmed' }
   /** A name cannot be used in a subject. */
   | { readonly kind: 'unsendable' }
   /** An object store in another domain listens on the same subjects, and a write would change both. */

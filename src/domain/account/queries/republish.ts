@@ -3,7 +3,8 @@ import { ok } from '../../../lib/result';
 import { isReadable, textOf } from '../bodies/utf8';
 import type { StreamMessage } from './messages';
 import type { HeaderLines, Publication } from './publish';
-import { emptyDraft, matchesStreamSubjects, publicationOf, type PublishDraft } from './publish-draft';
+import { emptyDraft, publicationOf, type PublishDraft } from './publish-draft';
+import { matchesStreamSubjects } from './publish-subject';
 
 /** A longer text makes a text area unusable, so it is treated like a file. */
 const maxEditedBytes = 1024 * 1024;

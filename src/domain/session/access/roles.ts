@@ -41,7 +41,7 @@ const operator = [
   ...(['planCommand', 'runCommand', 'evacuate', 'triage', 'editExpected'] as const),
   ...(['query:streamConfig', 'query:streamConsumers', 'query:accountStreams', 'query:accountLimits'] as const),
   ...(['query:message', 'query:messagePage', 'query:sequenceAt', 'query:deleted', 'query:subjects'] as const),
-  ...(['query:messageSearch', 'query:messageLines'] as const),
+  ...(['query:messageSearch', 'query:messageLines', 'query:rollupPlan'] as const),
   ...(['query:publish', 'query:fetchNext', 'query:settle', 'query:keyHistory', 'query:keyWrite'] as const),
   ...(['query:objectList', 'query:objectDelete', 'query:orphanedChunks', 'query:removeOwnerless'] as const),
   ...(['query:readBackup', 'query:restoreRemains', 'query:freeRestoredName'] as const),
@@ -140,6 +140,7 @@ const kept: Readonly<Record<Operation, Kept>> = {
   'query:objectList': ofAccount('messages'),
   'query:orphanedChunks': ofAccount('messages'),
 
+  'query:rollupPlan': ofAccount('stream-delete'),
   'query:publish': ofAccount('publish'),
   'query:fetchNext': ofAccount('publish'),
   'query:settle': ofAccount('publish'),

@@ -1,0 +1,85 @@
+import { useState } from 'react';
+import { isScheduledRollup, type RollupArgs, type RollupPlan } from '../../domain/account/queries/rollup';
+import { streamPlace } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { useAccountQuery } from '../../state/use-account-query';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { TextField } from '../../ui/field';
+import { formatList } from '../../ui/locale';
+import { Notice } from '../../ui/notice';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { formatCount } from '../../widgets/format';
+import { literal, shorten } from '../../widgets/literal';
+import { GuardedButton } from '../guard/guarded-button';
+import { useQuestion } from '../guard/questions';
+import { describeQueryFailure } from './failure-text';
+
+const recountEvery: DurationMs = 3000;
+
+interface RollupDialogProps {
+  readonly rollup: RollupArgs;
+  readonly onConfirm: (plan: RollupPlan) => void;
+  readonly onClose: () => void;
+}
+
+/** Confirms a message that removes others, as a purge is confirmed. */
+export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) {
+  const { t } = useTranslation();
+  const { stream, headers } = rollup;
+  const { name } = streamPlace(stream);
+  const answer = useAccountQuery('rollupPlan', rollup, { every: recountEvery, keep: false });
+  const plan = answer?.ok === true ? answer.value : null;
+  const question = useQuestion({ stream });
+  const [typed, setTyped] = useState('');
+  const hint = t('actions:type', { text: literal(name) });
+  return (
+    <Dialog
+      title={t('client:rollup.title', { stream: shorten(literal(name), 40) })}
+      closeLabel={t('actions:close')}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{t('actions:cancel')}</Button>
+          {plan !== null && (
+            <GuardedButton
+              look="danger"
+              isDestructive
+              refused={typed.trim() === name ? undefined : hint}
+              question={() => question('streamPurge', 'guard:purge', { count: plan.messages })}
+              onConfirm={() => onConfirm(plan)}
+            >
+              {t('client:rollup.confirm')}
+            </GuardedButton>
+          )}
+        </>
+      }
+    >
+      <div className="flex flex-col gap-3 wrap-anywhere">
+        {answer === null && <Skeleton label={t('ui:loading')} lines={2} />}
+        {answer?.ok === false && <Notice tone="crit" announce title={describeQueryFailure(t, answer.error)} />}
+        {plan !== null && (
+          <>
+            <p>
+              {plan.subjects === null
+                ? t('client:rollup.all')
+                : t('client:rollup.subjects', { subjects: formatList(plan.subjects.map(literal)) })}
+            </p>
+            <p className="type-strong">
+              {t('effects:purgeAtMost', { count: plan.messages, of: formatCount(plan.of) })}
+            </p>
+          </>
+        )}
+        {isScheduledRollup(headers) && <p>{t('client:rollup.scheduled')}</p>}
+        <TextField
+          label={t('actions:confirmation')}
+          hint={hint}
+          mono
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+      </div>
+    </Dialog>
+  );
+}
