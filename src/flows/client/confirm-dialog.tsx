@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
@@ -14,6 +14,7 @@ export interface ConfirmDialogProps {
   readonly title: string;
   /** Explains the consequences. */
   readonly body: string;
+  readonly warning?: ReactNode;
   readonly confirm: string;
   readonly question: () => HostQuestion;
   /** Runs once per click. The dialog stays open on failure. */
@@ -22,7 +23,7 @@ export interface ConfirmDialogProps {
 }
 
 /** Confirms an irreversible operation. */
-export function ConfirmDialog({ title, body, confirm, question, onConfirm, onClose }: ConfirmDialogProps) {
+export function ConfirmDialog({ title, body, warning, confirm, question, onConfirm, onClose }: ConfirmDialogProps) {
   const { t } = useTranslation();
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
@@ -51,6 +52,7 @@ export function ConfirmDialog({ title, body, confirm, question, onConfirm, onClo
       <div className="flex flex-col gap-3">
         {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <p className="text-text-2">{body}</p>
+        {warning}
       </div>
     </Dialog>
   );

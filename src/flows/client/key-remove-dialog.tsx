@@ -3,6 +3,7 @@ import type { StreamKey } from '../../domain/base/ids';
 import { useRunAccountQuery } from '../../state/use-account-query';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../../widgets/literal';
+import { AckAllNotice } from '../ack-all-notice';
 import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
 
@@ -24,6 +25,7 @@ export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRe
     <ConfirmDialog
       title={t(`buckets:keys.${kind}Title`, { key: shorten(literal(name), 40) })}
       body={t(`buckets:keys.${kind}Body`)}
+      warning={<AckAllNotice stream={stream} />}
       confirm={t(`buckets:keys.${kind}Do`)}
       question={() =>
         question(kind === 'purge' ? 'keyPurge' : 'keyDelete', `guard:keyWrite.${kind}`, { name: named(name) })

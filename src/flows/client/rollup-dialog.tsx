@@ -1,5 +1,10 @@
 import { useState } from 'react';
-import { isScheduledRollup, type RollupArgs, type RollupPlan } from '../../domain/account/queries/rollup';
+import {
+  isScheduledRollup,
+  rolledUpSubjects,
+  type RollupArgs,
+  type RollupPlan,
+} from '../../domain/account/queries/rollup';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { useAccountQuery } from '../../state/use-account-query';
@@ -12,6 +17,7 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
+import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
 import { useQuestion } from '../guard/questions';
 import { describeQueryFailure } from './failure-text';
@@ -72,6 +78,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
           </>
         )}
         {isScheduledRollup(headers) && <p>{t('client:rollup.scheduled')}</p>}
+        {rolledUpSubjects(rollup) !== null && <AckAllNotice stream={stream} />}
         <TextField
           label={t('actions:confirmation')}
           hint={hint}

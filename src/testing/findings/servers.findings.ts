@@ -287,6 +287,19 @@ describe.concurrent('servers', { timeout }, () => {
     });
   });
 
+  it('run a version that skips messages of a consumer with the ack policy `all`', async (context) => {
+    const { path: faulty } = await ensureNatsServer({ line: '2.12' });
+    const { create, api, prove } = await start(context, { binary: faulty, topology: 'single' });
+    await create('S');
+    const consumer = { stream_name: 'S', config: { durable_name: 'C', ack_policy: 'all' } };
+    await prove({
+      code: 'versionSkipsMessages',
+      severity: 'advice',
+      cause: () => api('CONSUMER.DURABLE.CREATE.S.C', consumer),
+      repair: () => api('CONSUMER.DELETE.S.C'),
+    });
+  });
+
   it('run a version with a known fault, and sync lazily', async (context) => {
     const { path: faulty } = await ensureNatsServer({ line: '2.10' });
     const launcher = new Launcher(join(dir, 'versions'), binary);

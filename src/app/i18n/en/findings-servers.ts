@@ -258,6 +258,16 @@ export default {
       'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
     avoid: 'Do not upgrade more than one server at a time.',
   },
+  versionSkipsMessages: {
+    title_one: '{{subject}} runs a version with a known fault',
+    title_other: '{{subject}} run versions with a known fault',
+    evidence:
+      '{{server}} runs {{version}}, in which its consumers with the ack policy “all” can skip messages. This is fixed in {{fixed}}.',
+    risk: 'When a message that awaits its ack is removed, all earlier ones count as acknowledged and are never redelivered.',
+    steps:
+      'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
+    avoid: 'Do not delete single messages or purge subjects while such a consumer has outstanding acks.',
+  },
   versionDiverges: {
     title_one: '{{subject}} runs a version with a known fault',
     title_other: '{{subject}} run versions with a known fault',

@@ -230,6 +230,13 @@ export default {
     steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '不要同时升级多台服务器。',
   },
+  versionSkipsMessages: {
+    title_other: '{{subject}} 运行的版本存在已知缺陷',
+    evidence: '{{server}} 运行 {{version}}，其上确认策略为“all”的消费者可能跳过消息。已在 {{fixed}} 中修复。',
+    risk: '待确认的消息被删除时，更早的消息都会被视为已确认，不再重新投递。',
+    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
+    avoid: '此类消费者有待确认消息时，不要删除单条消息或按主题清除。',
+  },
   versionDiverges: {
     title_other: '{{subject}} 运行的版本存在已知缺陷',
     evidence: '{{server}} 运行 {{version}}，该版本的副本可能出现不一致。已在 {{fixed}} 中修复。',

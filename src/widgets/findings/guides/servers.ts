@@ -44,4 +44,5 @@ export const serverGuides: Guides<(typeof serverCodes)[number]> = {
   versionLosesAssets: upgrade,
   versionLosesMessages: upgrade,
   versionDiverges: upgrade,
+  versionSkipsMessages: upgrade,
 };

@@ -31,5 +31,6 @@ export const serverCodes = [
   'versionLosesAssets',
   'versionLosesMessages',
   'versionDiverges',
+  'versionSkipsMessages',
   'lazySync',
 ] as const;

@@ -1,10 +1,11 @@
-import { isAtLeast, parseVersion } from '../../../base/version';
+import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import type { FindingRule } from '../finding-rule';
+import { ackAllVersions, acksAllOn, isInRange, type VersionRange } from './ack-all-fault';
 import { serversRule, type Complaint } from './servers-rule';
 
-interface KnownFault extends Pick<Complaint, 'code' | 'severity'> {
-  readonly from: string;
-  readonly fixed: string;
+interface KnownFault extends Pick<Complaint, 'code' | 'severity'>, VersionRange {
+  /** Whether the server uses what is faulty. Default: every server does. */
+  readonly applies?: (server: ServerModel, model: ClusterModel) => boolean;
 }
 
 /**
@@ -26,16 +27,25 @@ const faults: readonly KnownFault[] = [
   // 8413: a server misses that a stream or consumer was created again.
   { from: '2.12.12', fixed: '2.12.14', code: 'versionDiverges', severity: 'advice' },
   { from: '2.14.3', fixed: '2.14.4', code: 'versionDiverges', severity: 'advice' },
+  ...ackAllVersions.map((range): KnownFault => ({
+    ...range,
+    code: 'versionSkipsMessages',
+    severity: 'advice',
+    applies: hasAckAll,
+  })),
 ];
 
+function hasAckAll(server: ServerModel, { consumers }: ClusterModel): boolean {
+  for (const consumer of consumers.values()) if (acksAllOn(consumer, server)) return true;
+  return false;
+}
+
 export function knownFault(): FindingRule {
-  return serversRule('knownFault', ({ server: { version, jetstream } }) => {
+  return serversRule('knownFault', ({ server }, { model }) => {
+    const { version, jetstream } = server;
     if (version === null) return 'unknown';
-    const has = (release: string) => {
-      const parsed = parseVersion(release);
-      return parsed !== null && isAtLeast(version, parsed);
-    };
-    const fault = jetstream === true ? faults.find(({ from, fixed }) => has(from) && !has(fixed)) : undefined;
+    const has = (one: KnownFault) => isInRange(version, one) && (one.applies?.(server, model) ?? true);
+    const fault = jetstream === true ? faults.find(has) : undefined;
     return fault ? { code: fault.code, severity: fault.severity, values: { version, fixed: fault.fixed } } : 'good';
   });
 }

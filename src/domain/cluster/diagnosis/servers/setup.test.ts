@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, clockSkew } from '../../../../testing/builders';
 import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import { n3Dead, reporting, three } from '../../../../testing/server-states';
+import { worker } from '../../../../testing/work-states';
 import { serverMs } from '../../../base/time';
 import { serverRules } from './rules';
 
@@ -17,6 +18,8 @@ function expiring(days: number) {
 }
 
 const running = (version: string) => three.changeServer('n3', { version });
+const consuming = (version: string, ackPolicy: string) =>
+  running(version).withStream('S', ['n3'], { consumers: [worker({}, { ackPolicy })], consumerCount: 1 });
 const largePayload = { settings: new Map([['max_payload', '8388608']]) };
 
 const cases: readonly RuleCase[] = [
@@ -73,6 +76,15 @@ const cases: readonly RuleCase[] = [
   },
   { ...common, code: 'versionLosesMessages', severity: 'advice', says: /fixed in 2\.14\.3/, bad: running('2.14.1') },
   { ...common, code: 'versionDiverges', severity: 'advice', says: /fixed in 2\.10\.28/, bad: running('2.10.27') },
+  {
+    ...common,
+    code: 'versionSkipsMessages',
+    severity: 'advice',
+    says: /fixed in 2\.15\.4/,
+    bad: consuming('2.15.3', 'all'),
+    repaired: consuming('2.15.4', 'all'),
+    harmless: { 'explicit acks': consuming('2.15.3', 'explicit') },
+  },
   {
     ...common,
     code: 'versionsDiffer',
