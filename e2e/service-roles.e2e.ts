@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import type { Page } from '@playwright/test';
@@ -15,6 +16,7 @@ import type { ActivityRow } from '../src/domain/actions/audit/activity';
 import type { AuditEntry } from '../src/domain/actions/audit/entry';
 import type { Incident } from '../src/domain/cluster/diagnosis/incident';
 import type { Person, Role } from '../src/domain/session/access/roles';
+import type { ChangedWall } from '../src/domain/session/access/walls';
 import { Codec } from '../src/engine/codec';
 import type { TopicName } from '../src/engine/protocol';
 import { documentedOperations, tableRoles } from '../src/testing/role-table';
@@ -128,10 +130,26 @@ async function everything() {
   return {
     streams: states.map(({ messages, last_seq }) => ({ messages, last_seq })),
     consumer: { delivered: (delivered as { consumer_seq: number }).consumer_seq, num_ack_pending },
-    rows: (['audit', 'evacuation', 'expectedStatus'] as const).map((topic) => witness.rows(topic)),
+    // It is an administrator who creates the wall that is tested.
+    audit: new Set(
+      witness.rows<AuditEntry>('audit').flatMap(({ id, command }) => (command.kind === 'wallCreate' ? [] : id)),
+    ),
+    rows: (['evacuation', 'expectedStatus'] as const).map((topic) => witness.rows(topic)),
     triage: witness.rows<Incident>('incidents').filter(({ triage }) => triage !== null),
     connections: inspect(await witness.value('accountAccess'), { depth: 4 }).match(/own: \S+/g),
   };
+}
+
+/** What the audit file says that a person has done. */
+function doneBy(person: string): readonly string[] {
+  const folder = join(service.stateFolder, 'audit');
+  const lines = readdirSync(folder).flatMap((file) =>
+    readFileSync(join(folder, file), 'utf8').split('\n').slice(0, -1),
+  );
+  return lines
+    .map((line) => JSON.parse(line) as AuditEntry)
+    .filter(({ actor, end }) => actor.person === person && end?.outcome.kind === 'verified')
+    .map(({ command }) => command.kind);
 }
 
 /** Asks for every operation, and compares the answers with the manual. */
@@ -186,6 +204,20 @@ for (const role of tableRoles.slice(2)) {
     await expect.poll(() => events().map(({ kind }) => kind)).toContain('action');
     const deletion = witness.rows<AuditEntry>('audit').findLast(({ command }) => command.kind === 'messageDelete');
     expect(deletion).toMatchObject({ actor: { person, user: 'admin' }, end: { outcome: { kind: 'verified' } } });
+    const recorded = [
+      'incidentAcknowledge',
+      'expectedSave',
+      'messagesSave',
+      'publish',
+      'fetch',
+      'ack',
+      'keyPut',
+      'objectDelete',
+      'backup',
+      'backupDownload',
+      ...(role === 'administrator' ? ['accountSignIn', 'accountSignOut'] : []),
+    ];
+    await expect.poll(() => doneBy(person)).toEqual(expect.arrayContaining(recorded));
     await expect.poll(() => witness.rows('expectedStatus').at(-1)).toMatchObject({ saved: { by: person } });
     await expect
       .poll(() => witness.rows<Incident>('incidents').findLast(({ id }) => id === incident)?.triage?.by)
@@ -201,6 +233,18 @@ test('a wall learns no name of a person', async () => {
   expect(wall.rows<ActivityRow>('activity').map(({ kind }) => kind)).toContain('action');
   expect(wall.rows<Incident>('incidents').map(({ triage }) => triage?.kind)).toContain('acknowledged');
   expect(inspect(wall.messages, { depth: null, maxArrayLength: null })).not.toMatch(/'(Otto|Ada)'/);
+});
+
+test('each change of a wall is audited, without its secrets', { tag: '@verify' }, async () => {
+  const draft = JSON.stringify({ name: 'Hall', query: '' });
+  const { wall, code } = JSON.parse((await witness.http('POST', '/walls', draft)).body) as ChangedWall;
+  await witness.http('PUT', `/walls/${wall.id}`, draft);
+  for (const part of ['address', 'token']) await witness.http('POST', `/walls/${wall.id}/${part}`);
+  await witness.http('DELETE', `/walls/${wall.id}`);
+  await expect
+    .poll(() => doneBy('Witness').filter((kind) => kind.startsWith('wall')))
+    .toEqual(['wallCreate', 'wallEdit', 'wallAddress', 'wallToken', 'wallRevoke']);
+  expect(JSON.stringify(witness.rows('audit')).includes(code!)).toBe(false);
 });
 
 test('a job belongs to its page, and a viewer’s message must be small', async () => {

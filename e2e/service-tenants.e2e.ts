@@ -68,9 +68,9 @@ for (const [own, other] of pairs) {
     for (const targets of [foreign, absent])
       expect(await askForAll(page, targets, namesAccount)).toEqual(foreignAnswers(expected));
     expect((await page.http('GET', `/${foreign.download}`)).status).toBe(404);
-    expect((await pages[other.mark].http('GET', `/${foreign.download}`)).status).toBe(200);
     await witness.value('refresh');
     expect(audited()).toEqual(before.audit);
+    expect((await pages[other.mark].http('GET', `/${foreign.download}`)).status).toBe(200);
 
     const targets = { ...(await world.prepare(own, page)), download: foreign.download };
     expect(await askForAll(page, targets)).toEqual(expected);
