@@ -1,3 +1,5 @@
+import { connectAs } from '../scripts/demo/client.mjs';
+import { ackAllVersions, isInRange } from '../src/domain/cluster/diagnosis/servers/ack-all-fault';
 import { configuredAccounts } from '../src/testing/account-worlds';
 import { sampleServers } from '../src/testing/monitoring';
 import { askAs, createStream } from './support/account';
@@ -97,4 +99,45 @@ test('messages are published singly and in bulk, then fetched and acknowledged m
   await expect(delivery.first()).toContainText('delivered 2 times');
   await page.getByTestId('acknowledge-all').click();
   await expect(page.locator('[data-testid="delivery"][data-state="acknowledge"]')).toHaveCount(3);
+});
+
+test('a rollup is confirmed as a purge, and the audit log shows it', { tag: '@verify' }, async ({ page }) => {
+  const name = 'LEDGER_OF_ALL_PAYMENTS_IN_THE_EUROPEAN_REGION_2026';
+  const subject = 'ledger.payments.europe.customer-0123456789-0123456789-0123456789-0123456789.balance';
+  await createStream(world.cluster, { name, subjects: ['ledger.>'], allow_rollup_hdrs: true }, 'orders');
+  const reader = { stream_name: name, config: { durable_name: 'batcher', ack_policy: 'all', ack_wait: 3600e9 } };
+  await askAs(world.cluster, 'orders', `CONSUMER.DURABLE.CREATE.${name}.batcher`, reader);
+  await logIn(page, world, system);
+  await goTo(page, `streams/ORDERS/${name}/publish`);
+  await page.getByTestId('needs-connection').click();
+  await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
+  const app = await connectAs(world.cluster, 'orders');
+  for (const to of ['ledger.other', subject, subject, subject]) await app.request(to);
+  await (await app.jetstream().consumers.get(name, 'batcher')).next();
+  await app.close();
+
+  await goTo(page, `streams/ORDERS/${name}/publish`);
+  await page.getByLabel('Subject', { exact: true }).fill('$JS.API.INFO');
+  await expect(page.getByTestId('publish-send')).toHaveAttribute('title', /the servers’ own subjects/);
+  await page.getByLabel('Subject', { exact: true }).fill(subject);
+  await page.getByRole('button', { name: 'Add header' }).click();
+  await page.getByLabel('Name of header 1').fill('Nats-Rollup');
+  await page.getByLabel('Value of header 1').fill('sub');
+  await page.getByRole('button', { name: 'Publish and purge…' }).click();
+  const dialog = page.getByRole('dialog');
+  const confirm = dialog.getByRole('button', { name: 'Publish and purge' });
+  await expect(dialog).toContainText('Deletes at most 3 messages out of 4');
+  const { version } = (await world.cluster.monitor('n1', '/varz')) as { version: string };
+  const isFaulty = ackAllVersions.some((range) => isInRange(version, range));
+  await expect(dialog.getByText('Consumer batcher has the ack policy “all”')).toHaveCount(Number(isFaulty));
+  await expect(confirm).toHaveAttribute('aria-disabled', 'true');
+  await expectCleanAtRest(page);
+  await dialog.getByRole('textbox').fill(name);
+  await confirm.click();
+  await expect(page.getByTestId('publish-answer')).toHaveAttribute('data-state', 'stored');
+  await expect
+    .poll(() => askAs(world.cluster, 'orders', `STREAM.INFO.${name}`))
+    .toMatchObject({ state: { messages: 2 } });
+  await goTo(page, `activity?account=ORDERS&stream=${name}&filter=balance`);
+  await expect(page.locator('[data-command="rollup"]')).toContainText('purges up to 3 messages');
 });

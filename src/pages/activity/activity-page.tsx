@@ -1,21 +1,25 @@
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
-import { auditLines } from '../../domain/actions/audit/entry';
+import { auditLines, type AuditEntry } from '../../domain/actions/audit/entry';
+import { useAccountNames } from '../../state/use-account-names';
 import { useStatus } from '../../state/use-engine-state';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useMay } from '../../state/use-person';
 import { useAudit, useIsRecognised } from '../../state/use-rows';
 import { Button } from '../../ui/button';
+import { filterRows } from '../../ui/data-table/column';
 import { Page } from '../../ui/page';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { ChangesPanel } from './changes-panel';
+import { entryName, entryPath } from './entry-text';
 import { EventFilters } from './event-filters';
 import { eventSearch, isFiltered } from './event-search';
 import { EventsPanel } from './events-panel';
 import { IncidentsPanel } from './incidents-panel';
+import { selectOperations } from './operation-search';
 
-/** Shows the cluster's incidents, who did what, and the changes made with Conclave. A filter leaves only the events. */
+/** Shows the cluster's incidents, who did what, and the changes made with Conclave. */
 export function ActivityPage() {
   const { t } = useTranslation();
   const hasIncidents = useMay('watch:incidentRecords');
@@ -29,9 +33,23 @@ export function ActivityPage() {
     >
       {showsAll && hasIncidents && <IncidentsPanel />}
       <EventsPanel />
-      {showsAll && <AuditLog />}
+      {showsAll ? <AuditLog /> : <MatchingOperations />}
     </Page>
   );
+}
+
+/** No event tells of a deleted key or a rollup, so a filter finds them in the audit log. */
+function MatchingOperations() {
+  const { t } = useTranslation();
+  const [search] = usePageSearch(eventSearch);
+  const nameOf = useAccountNames();
+  const { rows } = useAudit();
+  const entries = useMemo(() => {
+    const textOf = (entry: AuditEntry) =>
+      [entryName(t, entry), entryPath(entry, nameOf), entry.actor.person, entry.actor.user].join('\n');
+    return filterRows(selectOperations(rows, search), textOf, search.filter);
+  }, [rows, search, t, nameOf]);
+  return entries.length > 0 && <ChangesPanel title={t('audit:changes')} entries={entries} isRead />;
 }
 
 function AuditLog() {

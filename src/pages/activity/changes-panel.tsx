@@ -126,7 +126,7 @@ function changeColumns(
     {
       id: 'object',
       header: t('audit:object'),
-      width: 'minmax(8rem, 2fr)',
+      width: 'minmax(8rem, 3fr)',
       priority: 2,
       value: { target: (entry) => entryPath(entry, (id) => id) },
       cell: (entry) => {

@@ -41,11 +41,12 @@ function describeOperationOutcome(t: Translate, outcome: Outcome): Described {
 
 function describeTally(t: Translate, { messages, bytes, sequences, purged }: OperationTally): readonly string[] {
   const [from = '', to = ''] = sequences?.map(String) ?? [];
+  const isSingle = sequences !== undefined && from === to;
   return [
     purged !== undefined && t('audit:tally.purged', { count: purged }),
-    messages !== undefined && t('audit:tally.messages', { count: messages }),
+    messages !== undefined && !isSingle && t('audit:tally.messages', { count: messages }),
     bytes !== undefined && formatBytes(bytes),
     sequences !== undefined &&
-      (from === to ? t('audit:tally.sequence', { from }) : t('audit:tally.sequences', { from, to })),
+      (isSingle ? t('audit:tally.sequence', { from }) : t('audit:tally.sequences', { from, to })),
   ].filter((fact) => fact !== false);
 }
