@@ -94,8 +94,8 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     ] as const) {
       const error = { kind: 'notSent', reason };
       expect(await client.ask('publish', { stream, publication: publicationTo(subject) })).toMatchObject({ error });
-      const many = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject } });
-      expect(many).toMatchObject({ end: { failure: error }, report: { sent: 0 } });
+      const job = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject } });
+      expect(job).toMatchObject({ end: { failure: error }, report: { sent: 0 } });
     }
     const straying = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject: 'NEAR.{{n}}' } });
     expect(straying).toMatchObject({ end: { failure: { reason: 'foreignSubject' } }, report: { sent: 1 } });
@@ -133,8 +133,8 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
       const error = { reason: 'rollupUnconfirmed' };
       expect(await ask('publish', { stream, publication })).toMatchObject({ error });
       expect(await ask('publish', { stream, publication, rollupBasis: 'of another stream' })).toMatchObject({ error });
-      const many = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject, headers } });
-      expect(many.end).toMatchObject({ failure: error });
+      const job = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject, headers } });
+      expect(job.end).toMatchObject({ failure: error });
       expect(await world.messagesIn('ROLL')).toBe(before);
 
       const plan = await value('rollupPlan', { stream, subject, headers });

@@ -43,13 +43,13 @@ export const disconnectAccount: EntryRule<AccountId, null> = {
   entry: (account, { service }) => service && { kind: 'accountSignOut', name: account },
 };
 
-export interface WallChange {
+export interface AuditedWallChange {
   readonly kind: Extract<OperationKind, `wall${string}`>;
   readonly wall: { readonly id: string; readonly name: string };
 }
 
 /** With the id, because a wall's name can change and need not be unique. */
-export const manageWalls: EntryRule<WallChange, null> = {
+export const manageWalls: EntryRule<AuditedWallChange, null> = {
   entry: ({ kind, wall }) => ({ kind, name: `${wall.name} (${wall.id})` }),
 };
 

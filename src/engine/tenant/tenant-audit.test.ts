@@ -17,3 +17,15 @@ it.each<[string, Actor, string | undefined]>([
   const entry: AuditEntry = { id: '1', at: at(0), actor, command, request: null, before, end: null };
   expect(tenantAudit(new Map([['1', entry]]), acme).get('1')?.actor).toEqual({ person, user: null, account: null });
 });
+
+it.each([
+  ['keyDelete', 'ACME', 1],
+  ['backup', 'ACME', 1],
+  ['keyDelete', 'OTHER', 0],
+  ['expectedDrop', 'ACME', 0],
+] as const)('of %s in %s, a tenant of ACME sees %i entry', (kind, account, count) => {
+  const command = { kind, stream: streamKey(domainName(''), accountId(account), streamName('S')) };
+  const before = { leader: null, members: [] };
+  const entry: AuditEntry = { id: '1', at: at(0), actor: service, command, request: null, before, end: null };
+  expect(tenantAudit(new Map([['1', entry]]), acme).size).toBe(count);
+});

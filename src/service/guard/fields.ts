@@ -11,7 +11,7 @@ import {
 import { localMs, serverMs } from '../../domain/base/time';
 import { isToken } from '../../domain/base/token';
 import type { Rights } from '../../domain/session/access/roles';
-import { maxTextLength } from './limits';
+import { maxKeyLength, maxTextLength } from './limits';
 import { limited, type Reader } from './reading';
 
 /** A reader for every field, the optional ones included, so that a new field cannot be dropped unnoticed. */
@@ -52,14 +52,16 @@ export function isOwnStream({ account: own }: Rights, key: StreamKey): boolean {
   return own === undefined || (place.account === own && isDomain(place.domain));
 }
 
-export const anyStream = v.custom<StreamKey>((key) => v.is(text, key));
+const keyText = v.pipe(v.string(), v.maxLength(maxKeyLength));
+
+export const anyStream = v.custom<StreamKey>((key) => v.is(keyText, key));
 
 // No other reader gives these types, so every field that names an account, now or later, is held to the asker's.
 export const account = limited(named(accountId), ({ account: own }, id) => own === undefined || id === own);
 export const domain = limited(named(domainName), (_, name) => isDomain(name), 'malformed');
 export const stream = limited(anyStream, isOwnStream);
 export const consumer = limited(
-  v.custom<ConsumerKey>((key) => v.is(text, key)),
+  v.custom<ConsumerKey>((key) => v.is(keyText, key)),
   (rights, key) => isOwnStream(rights, consumerPlace(key).stream),
 );
 

@@ -29,6 +29,8 @@ export interface PageLimits {
 
 /** Of names, subjects and filters (characters). */
 export const maxTextLength = 16 * KiB;
+/** Of the key of a stream or consumer, which the audit log stores. Servers allow 255 bytes for each of the two names. */
+export const maxKeyLength = 2 * KiB;
 export const maxConfigLength = MiB;
 
 const looking: PageLimits = {

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import type { WallChange } from '../../commands/audit/own-rules';
+import type { AuditedWallChange } from '../../commands/audit/own-rules';
 import type { Person } from '../../domain/session/access/roles';
 import {
   provisionedWall,
@@ -30,7 +30,7 @@ interface WallsRouteDeps {
   readonly clusters: ServedClusters;
 }
 
-type Change = Result<WallChange & { readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
+type Change = Result<AuditedWallChange & { readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
 
 const maxDraftBytes = 2048;
 
