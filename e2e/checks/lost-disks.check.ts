@@ -155,6 +155,9 @@ for (const { size, state, fate } of cases)
     await page.getByRole('button', { name: 'Close incident', exact: true }).click();
     await expect.poll(() => ends().length, slowly).toBeGreaterThan(0);
     await expect(lossRow(page)).toBeHidden();
+    await go(page, 'activity');
+    for (const entry of ['Save expected', 'Confirm rebuilt cluster', 'No backup'])
+      await expect(page.getByTestId('change-row').filter({ hasText: entry })).toHaveCount(1);
   });
 
 test('without access to the account; the old disks end both the loss and the question', async ({ page }) => {

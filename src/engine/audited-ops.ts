@@ -12,8 +12,8 @@ export function auditedOps(holder: SessionHolder, page: QueryingPage, ops: Recor
     <Args, Value>(name: keyof RecordedOps, handle: OpHandler<Args, Value>): OpHandler<Args, Value> =>
     async (args, ...call) => {
       const run = () => handle(args, ...call);
-      const commands = await holder.session?.commands();
-      // Without commands, none of them changes anything.
+      const commands = await holder.session?.auditing();
+      // In the read-only engine, none of them changes anything.
       return commands ? commands.runOperation({ name, args, page, run }) : run();
     };
   return {

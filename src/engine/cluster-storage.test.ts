@@ -1,5 +1,6 @@
 import '../testing/engine/websocket';
 import { describe, expect, test } from 'vitest';
+import { createCommands } from '../commands/create-commands';
 import { err } from '../lib/result';
 import { cleanUpAfterEach } from '../testing/clean-up';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
@@ -153,4 +154,19 @@ describe('a URL that now points to a different cluster', () => {
     expect(await keyIn(page)).toBe(key);
     expect(logins()).toBe(before);
   });
+});
+
+it('a read-only service asks about servers that it does not know, and records the answer', async ({ expect }) => {
+  const server = await cluster(1000);
+  const stores = { ...browser(), isLabelled: true, commands: () => Promise.resolve(createCommands) };
+  const page = await visit(server, stores);
+  await page.call('settings', { accountPrefix: '{account}.$JS.API', readOnly: true });
+  const key = await keyIn(page);
+  await expect.poll(async () => (await stores.inventory.load(key)).blocks.size, { timeout: 10_000 }).toBe(1);
+  become(server.cluster, 2000);
+  server.drop(0);
+  await page.watch('incidents').until((rows) => rows.some(({ id }) => id === 'clusterUnrecognised'), 'the question');
+  expect(await page.call('triage', { cluster: 'rebuilt' })).toMatchObject({ ok: true });
+  expect(await keyIn(page)).toBe(key);
+  await expect.poll(() => stores.audit.load(key)).toMatchObject([{ command: { kind: 'clusterRebuilt' } }]);
 });

@@ -40,7 +40,8 @@ export function commandDeps(parts: CommandSources): CommandDeps {
       return collector.attachAccount(account, own);
     },
     audit: {
-      target: request.audit ?? null,
+      // An observer may publish nothing.
+      target: identity()?.role === 'observer' ? null : (request.audit ?? null),
       cluster: parts.clusterName,
       actor: () => actorOf(identity()),
       entries: () => parts.audit()?.certain ?? [],

@@ -1,11 +1,9 @@
 import { Collector } from '../collect/collector';
 import { IntakeRecording } from '../collect/recording';
-import type { Tenancy } from '../collect/tenancy';
 import { unreadStreams } from '../collect/unread-configurations';
 import type { CommandDeps } from '../commands/deps';
 import type { ActingTenant, ConfirmedPlan } from '../domain/actions/commands/command';
 import type { AccountId } from '../domain/base/ids';
-import type { Inventory } from '../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { deploymentName } from '../domain/cluster/model/deployment-name';
 import type { AccessReport } from '../domain/session/access/account-route';
@@ -14,40 +12,26 @@ import type { Identity } from '../domain/session/access/identity';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import { accessReport } from './account-access';
-import { Audit } from './audit';
+import type { Audit } from './audit';
 import type { ClientActivity } from './client-activity';
 import type { ClusterStorage } from './cluster-storage';
 import { commandDeps } from './command-deps';
-import type { Commands, EngineDeps } from './deps';
+import type { Commands } from './deps';
 import type { DiagnosisView } from './diagnosis-view';
 import { detailOf } from './discovery-detail';
 import { exclusiveRunner } from './exclusive';
 import { Lazy } from './lazy';
 import { ModelHost } from './model-host';
+import { openStorage } from './open-storage';
 import type { ClusterRow, ConnectRequest, EngineStatus } from './protocol';
 import type { RuleSourcesDeps } from './rule-sources';
+import type { SessionDeps } from './session-deps';
 import { SessionHistory } from './session-history';
 import type { StreamingView } from './streaming-view';
-import { clusterKey, clusterRow, type EngineView } from './topics';
-import type { TrendView } from './trend-view';
+import { clusterRow } from './topics';
 import type { UsageView } from './usage-view';
 import type { WatchedData } from './watch-board';
 import { pollWatched } from './watched-polls';
-
-export interface SessionDeps {
-  readonly engine: EngineDeps;
-  readonly transport: Transport;
-  readonly request: ConnectRequest;
-  /** Set if the user sees only its own account. */
-  readonly tenancy?: Tenancy;
-  readonly trends?: TrendView;
-  readonly onView: (view: EngineView) => void;
-  /** Part of {@link EngineSession.status} changed. */
-  readonly onStatus: () => void;
-  /** The address now leads to a different cluster, so this session's model is wrong. */
-  readonly onOther: () => void;
-  readonly onError: (error: unknown) => void;
-}
 
 const noEntries: ReadonlyMap<string, never> = new Map<string, never>();
 
@@ -202,8 +186,17 @@ export class EngineSession {
 
   /** Loaded on first use. `null`: this engine or this user is read-only. */
   async commands(): Promise<Commands | null> {
+    return this.#identity?.role === 'observer' || this.request.readOnly === true ? null : this.#loadCommands();
+  }
+
+  /** Also for a read-only user, who can close an incident. */
+  auditing(): Promise<Pick<Commands, 'runOperation'> | null> {
+    return this.#loadCommands();
+  }
+
+  async #loadCommands(): Promise<Commands | null> {
     const load = this.#deps.engine.commands;
-    if (load === null || this.#identity?.role === 'observer' || this.request.readOnly === true) return null;
+    if (load === null) return null;
     const create = await load();
     if (this.#stopped) return null;
     this.#commands ??= create(this.commandDeps());
@@ -332,23 +325,16 @@ export class EngineSession {
   }
 
   #recall(): void {
-    const { engine, onOther, onStatus, onError } = this.#deps;
-    const onChange = () => this.host.flush();
-    const shared = clusterKey(this.#name ?? '');
-    const audit = new Audit({ store: engine.audit, shared, onChange, onError });
-    const recall = (inventory: Inventory) => this.host.recall(inventory);
-    this.#audit = audit;
-    const onStored = () => {
-      onStatus();
-      onChange();
-    };
-    const deps = { engine, history: this.history, shared, audit, recall, onChange: onStored, onOther, onError };
-    const load = async () =>
-      new (await import('./cluster-storage')).ClusterStorage({
-        ...deps,
-        handOver: (to) => this.diagnosis?.handOver(to),
-      });
-    this.#storage = new Lazy(load, onChange, onError);
-    this.host.flush();
+    const { host, history } = this;
+    const opened = openStorage({
+      ...this.#deps,
+      host,
+      history,
+      name: this.#name ?? '',
+      diagnosis: () => this.diagnosis,
+    });
+    this.#audit = opened.audit;
+    this.#storage = opened.storage;
+    host.flush();
   }
 }

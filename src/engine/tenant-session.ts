@@ -4,9 +4,9 @@ import type { ConnectProblem } from '../domain/session/access/errors';
 import { ok, type Result } from '../lib/result';
 import { memoryAuditStore } from './audit-store';
 import { memoryDocumentStore } from './document-store';
-import type { SessionDeps } from './engine-session';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
+import type { SessionDeps } from './session-deps';
 import { TenantTrends } from './tenant/tenant-trends';
 
 /**

@@ -30,8 +30,6 @@ export function auditRoute<Name extends 'manageWalls' | 'testWebhook' | 'transfe
     }
     const audit = {
       ...deps.audit,
-      // An observer may publish nothing.
-      target: deps.isReadOnly() ? null : deps.audit.target,
       actor: () => ({ person, ...(tenant !== undefined && { tenant }), ...deps.audit.actor() }),
     };
     void openEntry({ ...deps, audit, senders: new AccountConnections(deps) }, operation, at).end({});

@@ -2,7 +2,7 @@
 import type { OperationKind } from '../../domain/actions/audit/operation';
 import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
 import { consumerKey, type AccountId } from '../../domain/base/ids';
-import type { TriageRequest } from '../../domain/cluster/diagnosis/incident';
+import { maxReasonLength, type TriageRequest } from '../../domain/cluster/diagnosis/incident';
 import type { AccountSignIn } from '../../domain/session/access/identity';
 import { failed, type EntryRule } from './rule';
 
@@ -14,9 +14,12 @@ export const triage: EntryRule<TriageRequest, null> = {
       const { server: name, mute } = request;
       return mute === null ? { kind: 'serverUnmute', name } : { kind: 'serverMute', name, until: mute.until };
     }
-    const { incident, decision } = request;
+    if ('cluster' in request) return { kind: request.cluster === 'rebuilt' ? 'clusterRebuilt' : 'clusterAnother' };
     // An id may contain the key of a stream, whose parts are lines.
-    const name = incident.replace(':\n', ':').replaceAll('\n', '/');
+    const name = request.incident.replace(':\n', ':').replaceAll('\n', '/');
+    if ('close' in request)
+      return { kind: 'incidentClose', name, reason: request.close.reason.slice(0, maxReasonLength) };
+    const { decision } = request;
     if (decision === null) return { kind: 'triageWithdraw', name };
     return { kind: decisions[decision.kind], name, ...('until' in decision && { until: decision.until }) };
   },

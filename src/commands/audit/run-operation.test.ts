@@ -76,6 +76,8 @@ describe.each([
   it.each([
     ['incidentAcknowledge', 'triage', { incident: 'a', decision: { kind: 'acknowledged' } }, null],
     ['incidentMute', 'triage', { incident: 'a', decision: { kind: 'muted', reason: '', until: 1 } }, null],
+    ['incidentClose', 'triage', { incident: 'a', close: { reason: 'No backup', seenAt: 1 } }, null],
+    ['clusterRebuilt', 'triage', { cluster: 'rebuilt' }, null],
     ['triageWithdraw', 'triage', { incident: 'a', decision: null }, null],
     ['serverUnmute', 'triage', { server: 'n1', mute: null }, null],
     ['expectedSave', 'editExpected', { kind: 'save' }, null],

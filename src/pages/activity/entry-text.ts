@@ -24,7 +24,10 @@ export function describeEntryEnd(t: Translate, { command, end }: AuditEntry): De
   if (!isOperation(command)) return describeOutcome(t, end.outcome);
   const { tone, text } = describeOperationOutcome(t, end.outcome);
   const until = command.until === undefined ? [] : [t('audit:tally.until', { time: formatMoment(command.until) })];
-  return { tone, text: joinFacts([text, ...until, ...describeTally(t, end.tally ?? {})]) };
+  return {
+    tone,
+    text: joinFacts([text, literal(command.reason ?? ''), ...until, ...describeTally(t, end.tally ?? {})]),
+  };
 }
 
 function describeOperationOutcome(t: Translate, outcome: Outcome): Described {

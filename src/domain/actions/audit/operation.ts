@@ -35,6 +35,9 @@ const natures = {
   incidentAcknowledge: 'own',
   incidentMute: 'own',
   incidentAccept: 'own',
+  incidentClose: 'own',
+  clusterRebuilt: 'own',
+  clusterAnother: 'own',
   triageWithdraw: 'own',
   serverMute: 'own',
   serverUnmute: 'own',
@@ -62,6 +65,8 @@ export interface AuditedOperation {
   readonly name?: string;
   /** A subject, a key or an object's name. Shown only to those who may read messages. */
   readonly item?: string;
+  /** Why a person has closed an incident. */
+  readonly reason?: string;
   /** The end of a mute. */
   readonly until?: LocalMs;
 }
