@@ -45,7 +45,7 @@ export class FileKnownClusterStore implements KnownClusterStore {
       const evicted = clustersToEvict(known, chosen);
       // First, so that a crash leaves no files that nothing refers to.
       for (const { store } of evicted) await evict(store);
-      const others = known.filter((one) => one.store !== chosen.store && !evicted.includes(one));
+      const others = listed.filter((one) => one.store !== chosen.store && !evicted.includes(one));
       await replaceOrHold(path, `${JSON.stringify([chosen, ...others])}\n`);
       return chosen;
     });
