@@ -273,6 +273,8 @@ export default {
     calledOff: 'The action was cancelled.',
     unsendable: 'A name in the request cannot be used in a subject.',
     nameInUse: 'This name is already in use.',
+    forwardsToServers:
+      'Messages could be republished or delivered to a subject of the servers. Choose a destination that begins with a token of your own.',
     nameMissing: 'A name is required.',
     configInvalid: 'The server would reject this configuration.',
     unchanged: 'Nothing would change.',

@@ -258,6 +258,7 @@ export default {
     calledOff: '操作已取消。',
     unsendable: '请求中有名称不能用于主题。',
     nameInUse: '此名称已被使用。',
+    forwardsToServers: '消息可能被重新发布或投递到服务器自己的主题。请选择以自定义前缀开头的目标。',
     nameMissing: '必须填写名称。',
     configInvalid: '服务器会拒绝此配置。',
     unchanged: '不会有任何变化。',

@@ -87,6 +87,7 @@ export type RefusalReason =
   | 'nameInUse'
   /** A name is required to verify the result. */
   | 'nameMissing'
+  | 'forwardsToServers'
   /** The configuration is malformed, or a server would reject it; the effect lists the fields. */
   | 'configInvalid'
   /** The current state already matches the request. */

@@ -9,6 +9,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { basisOf } from '../preconditions/group';
 import { assetPlan, configRefusal } from './asset';
 import { consumerAddress, consumerRefusal, factsIn } from './consumer-asset';
+import { forwardsToServers } from './forwarding';
 import { currentConfigText, isOutdated, verifyConfig } from './stream-config';
 
 type ConsumerCreateCommand = Extract<Command, { kind: 'consumerCreate' }>;
@@ -78,6 +79,7 @@ function createRefusal(
   if (reason !== null) return reason;
   if (comparison === null) return context.preflight?.kind === 'streamGone' ? 'notReported' : 'configUnread';
   if (comparison.present !== null) return 'nameInUse';
+  if (forwardsToServers(comparison)) return 'forwardsToServers';
   if (comparison.body === null || comparison.problems.length > 0) return 'configInvalid';
   return comparison.name === '' ? 'nameMissing' : null;
 }
@@ -86,6 +88,7 @@ function updateRefusal({ present }: ConsumerUpdateCommand, comparison: ConfigCom
   if (comparison === null) return 'configUnread';
   if (comparison.present === null) return 'consumerGone';
   if (isOutdated(present, comparison)) return 'changedMeanwhile';
+  if (forwardsToServers(comparison)) return 'forwardsToServers';
   if (comparison.body === null || comparison.problems.length > 0) return 'configInvalid';
   return comparison.changes.length === 0 ? 'unchanged' : null;
 }

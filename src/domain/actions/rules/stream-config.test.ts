@@ -162,6 +162,8 @@ describe('creating or updating a consumer', () => {
       request: { subject: ['APP', '$JS', 'API', 'CONSUMER', 'CREATE', 'S', 'C'] },
     });
     expect(plan(consumerCreate, consumerHeld({ present: null, name: '' })).permit).toEqual(refused('nameMissing'));
+    const forwarding = consumerHeld({ present: null, body: '{"deliver_subject":"$JS.a"}' });
+    expect(plan(consumerCreate, forwarding).permit).toEqual(refused('forwardsToServers'));
     expect(plan(consumerCreate, consumerHeld()).permit).toEqual(refused('nameInUse'));
   });
 

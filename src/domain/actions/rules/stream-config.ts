@@ -16,6 +16,7 @@ import { basisOf, isChanging, isInSync, isSingleReplicaAtRisk, peersOf } from '.
 import { durableMoveSince } from '../preconditions/min-versions';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, isSystemMade, type AssetParts } from './asset';
+import { forwardsToServers } from './forwarding';
 import { replicasRefusal } from './stream-scale';
 
 type StreamCreateCommand = Extract<Command, { kind: 'streamCreate' }>;
@@ -149,6 +150,7 @@ function createRefusal(
   if (administration !== null) return administration;
   if (comparison === null) return 'configUnread';
   if (comparison.present !== null) return 'nameInUse';
+  if (forwardsToServers(comparison)) return 'forwardsToServers';
   return comparison.body === null || comparison.problems.length > 0 ? 'configInvalid' : null;
 }
 
@@ -164,6 +166,7 @@ function updateRefusal(
   if (comparison === null) return 'configUnread';
   if (comparison.present === null) return 'notReported';
   if (isOutdated(present, comparison)) return 'changedMeanwhile';
+  if (forwardsToServers(comparison)) return 'forwardsToServers';
   if (comparison.body === null || comparison.problems.length > 0) return 'configInvalid';
   if (comparison.changes.length === 0) return 'unchanged';
   if (comparison.seals && isSystemMade(key)) return 'systemMade';
