@@ -133,7 +133,10 @@ module.exports = {
     {
       name: 'commands-only-in-the-full-engine',
       severity: 'error',
-      from: { path: `${root}/`, pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs)\\.` },
+      from: {
+        path: `${root}/`,
+        pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings)\\.`,
+      },
       to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
     },
     {

@@ -120,7 +120,7 @@ const cases = [1, 3].flatMap((size) =>
 );
 
 for (const { size, state, fate } of cases)
-  test(`${size} wiped, service ${state}, streams ${fate}`, async ({ page }, { title }) => {
+  test(`${size} wiped, service ${state}, streams ${fate}`, async ({ page }) => {
     const { cluster, service, sent } = await watched(page, size);
     if (state === 'stopped') await service.stop();
     await wipeAll(cluster);
@@ -143,10 +143,6 @@ for (const { size, state, fate } of cases)
     await createAgain(page, `${streams[0]} / billing`, 'billing');
     await go(page, 'overview');
     await lossRow(page).getByRole('link').first().click();
-    console.log(
-      title,
-      sent().map(({ status, name }) => `${status} ${name}`),
-    );
     const ends = () => sent().filter(({ status }) => status === 'resolved');
     expect(ends()).toEqual([]);
 
@@ -178,7 +174,6 @@ test('without access to the account; the old disks end both the loss and the que
   await expectCleanInBothThemes(page);
   await page.keyboard.press('Escape');
 
-  console.log(sent().map(({ status, name }) => `${status} ${name}`));
   expect(sent().filter(({ status }) => status === 'resolved')).toEqual([]);
   await restartAll(cluster, (name, store) => {
     cluster.wipe(name);
@@ -202,7 +197,6 @@ test('a server that returns empty under a new name, as a container does', async 
   await expect(page.getByTestId('answered')).toContainText('1/1');
   await go(page, 'expected');
   await expect(page.getByRole('link', { name: 'Create again…' })).not.toHaveCount(0, slowly);
-  console.log(sent().map(({ status, name }) => `${status} ${name}`));
 });
 
 test('without the service, a page tells of the loss that it watched, also after a reload', async ({ page }) => {

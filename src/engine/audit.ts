@@ -24,6 +24,7 @@ export class Audit {
    */
   readonly #places = new Map<string, string>();
   #cluster: string | null = null;
+  #isInDoubt = false;
   #isLoaded = false;
 
   constructor(deps: AuditDeps) {
@@ -41,11 +42,14 @@ export class Audit {
 
   /** The entries that are known to be of the connected cluster. */
   get certain(): readonly AuditEntry[] {
-    return this.#cluster === null ? [] : [...this.#entries.values()].filter((entry) => !entry.clusterUncertain);
+    return this.#cluster === null || this.#isInDoubt
+      ? []
+      : [...this.#entries.values()].filter((entry) => !entry.clusterUncertain);
   }
 
-  /** Assigns new and held-back entries to this cluster. `null`: the cluster is unknown. */
-  setCluster(cluster: string | null): void {
+  /** Assigns new and held-back entries to this cluster. `null`: the cluster is unknown. `isInDoubt`: the servers may be another's. */
+  setCluster(cluster: string | null, isInDoubt = false): void {
+    this.#isInDoubt = isInDoubt;
     this.#cluster = cluster;
     if (cluster === null) return;
     const waiting = [...this.#waiting].flatMap((id) => this.#entries.get(id) ?? []);

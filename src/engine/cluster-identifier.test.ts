@@ -247,6 +247,7 @@ describe('under the label of a service, servers that have nothing of its cluster
     expect(recollection.store).not.toBe(key);
     await audit.keep(entry);
     expect(await stores.audit.load(key)).toHaveLength(1);
+    expect(audit.certain).toEqual([]);
     expect((await restart(namesake)).stranger?.missing).toMatchObject([{ name: 'S' }]);
   });
 

@@ -139,7 +139,7 @@ export class ClusterStorage {
 
   #known({ store, inherited }: KnownCluster): void {
     const { engine, audit, history } = this.#deps;
-    audit.setCluster(store);
+    audit.setCluster(store, this.stranger !== null);
     this.#isMixed = false;
     this.#historyKeeper ??= engine.history?.keep(store, history) ?? null;
     if (this.#latest) this.keep(this.#latest);

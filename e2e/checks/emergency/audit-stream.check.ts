@@ -97,6 +97,11 @@ test('the audit stream is created again after all disks were lost, and records t
   for (const name of names) cluster.wipe(name);
   await Promise.all(names.map((name) => cluster.start(name)));
 
+  await goTo(page, 'overview?incident=clusterUnrecognised');
+  await page.getByRole('button', { name: 'Rebuilt, or another cluster?' }).click(patient);
+  await page.getByRole('radio', { name: 'The same cluster, rebuilt' }).check();
+  await page.getByRole('button', { name: 'Confirm' }).click();
+  await goTo(page, 'expected');
   await page.getByTestId('expected-row').getByRole('link', { name: 'Create again…' }).click(patient);
   await page.getByTestId('expected-details').getByRole('button', { name: 'Create again…' }).click();
   await page.getByRole('checkbox', { name: 'This is an emergency' }).check();

@@ -6,9 +6,13 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { fillDemo } from '../../../scripts/demo/fill.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { createCommands } from '../../commands/create-commands';
 import type { ExpectedAsset } from '../../domain/actions/expected/rows';
 import { startupGracePeriod } from '../../domain/cluster/assembly/forget';
-import { watchFindings, withCommands } from './prove';
+import { watchFindings } from './prove';
+
+/** A read-only engine cannot save a list. */
+const withCommands = { commands: () => Promise.resolve(createCommands) };
 
 test('expected assets that are deleted, expire or are changed', { timeout: 360_000 }, async () => {
   const { path } = await ensureNatsServer({ line: newestLine });

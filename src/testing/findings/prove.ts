@@ -2,7 +2,6 @@ import '../engine/websocket';
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { createCommands } from '../../commands/create-commands';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
@@ -23,9 +22,6 @@ export interface Failure {
   /** In ms. Default: two minutes. */
   readonly clearsWithin?: number;
 }
-
-/** A read-only engine can neither save a list nor close an incident. */
-export const withCommands = { commands: () => Promise.resolve(createCommands) };
 
 /** Connects an engine to a cluster as its system account user. */
 export async function watchFindings(

@@ -9,9 +9,10 @@ import { request } from '../../../scripts/cluster/request.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { createCommands } from '../../commands/create-commands';
 import { localMs } from '../../domain/base/time';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { watchFindings, withCommands, type Failure } from './prove';
+import { watchFindings, type Failure } from './prove';
 import { ReplicaLab, smallBlocks } from './replica-lab';
 
 const names = ['n1', 'n2', 'n3'];
@@ -28,6 +29,9 @@ const thresholds = {
   'ha-assets': 13,
 };
 const nothing = () => Promise.resolve();
+
+/** A read-only engine cannot close an incident. */
+const withCommands = { commands: () => Promise.resolve(createCommands) };
 
 let cluster: Cluster;
 let lab: ReplicaLab;
