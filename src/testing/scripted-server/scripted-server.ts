@@ -78,7 +78,8 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
   };
   const requests: { subject: string; body: string; gzip: boolean }[] = [];
   const clients = new Set<ScriptedClient>();
-  const frozen = new Set<number>();
+  /** For each frozen listener, who has sent each PING. Clients pair PONGs by order, so none may be lost. */
+  const frozen = new Map<number, ScriptedClient[]>();
   const timers = new Set<ReturnType<typeof setTimeout>>();
   let sent = 0;
 
@@ -93,8 +94,10 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     socket.on('close', () => clients.delete(client));
     socket.on('error', () => clients.delete(client));
     socket.on('message', (data: Buffer) => {
-      if (frozen.has(listener)) return;
-      for (const command of parser.push(data)) handle(client, command);
+      for (const command of parser.push(data)) {
+        if (!frozen.has(listener)) handle(client, command);
+        else if (command.kind === 'ping') frozen.get(listener)?.push(client);
+      }
     });
     write(client, `INFO ${JSON.stringify(greeting(listener))}\r\n`);
   }
@@ -234,8 +237,12 @@ export async function startScriptedServer(options: ScriptedServerOptions): Promi
     requests,
     switches,
     bytesOut: () => sent,
-    freeze: (listener) => void frozen.add(listener),
-    thaw: (listener) => void frozen.delete(listener),
+    freeze: (listener) => void frozen.set(listener, frozen.get(listener) ?? []),
+    thaw(listener) {
+      const pings = frozen.get(listener) ?? [];
+      frozen.delete(listener);
+      for (const client of pings) write(client, 'PONG\r\n');
+    },
     drop: (listener) =>
       [...clients].filter((one) => one.listener === listener).forEach((one) => one.socket.terminate()),
     publish,
