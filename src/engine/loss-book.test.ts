@@ -32,6 +32,8 @@ function holding(cluster: TestCluster, { first = 1, last = 100, old = 100 } = {}
   }));
 }
 
+const erased = (cluster: TestCluster) =>
+  reporting(cluster, (_, { state }) => ({ state: { ...state, firstTime: serverTime(1), lastTime: serverMs(0) } }));
 const gone = holding(restarted.withoutStream('ORDERS'));
 const empty = { last: 0, old: 0 };
 
@@ -130,6 +132,7 @@ describe.each(['running', 'stopped'])('with the service %s, a restart', (service
       holding(restarted, empty),
       holding(withOrders, { first: 101 }),
     ],
+    ['reports 1970 for its erased last message', erased(restarted), erased(withOrders)],
     ['is on a server that is still down', holding(restart(single, 'n1', 'n2').kill('n3')), holding(single)],
     ['was deleted while no server restarted', holding(withOrders.withoutStream('ORDERS'))],
     ['was deleted while most of its servers ran', holding(restart(withOrders, 'n3').withoutStream('ORDERS'))],

@@ -186,6 +186,7 @@ describe('replicas on the newest servers', { timeout: 300_000 }, () => {
   });
 
   it('the meta group loses its log', async () => {
+    const streams = await watch.page.watch('streams').until((rows) => rows.length > 0, 'the streams');
     await watch.prove({
       code: 'streamsDropped',
       severity: 'P1',
@@ -194,7 +195,10 @@ describe('replicas on the newest servers', { timeout: 300_000 }, () => {
         for (const name of names) rmSync(join(cluster.dir, name, 'jetstream/$SYS/_js_/_meta_'), { recursive: true });
         await Promise.all(names.map((name) => cluster.start(name)));
       },
-      repair: () => closeLoss('streamsDropped'),
+      repair: async () => {
+        await watch.page.watch('losses').until((rows) => rows.length === streams.length, 'every stream', 90_000);
+        await closeLoss('streamsDropped');
+      },
     });
   });
 });

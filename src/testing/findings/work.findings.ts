@@ -33,7 +33,7 @@ function onServers(line: '2.15' | '2.10', topology: 'one' | 'single') {
   const world = {} as { cluster: Cluster; app: WorkClient; binary: string };
   beforeAll(async () => {
     const binary = (await ensureNatsServer({ line })).path;
-    const cluster = await startCluster({ binary, topology, names: ['n1', 'n2', 'n3'] });
+    const cluster = await startCluster({ binary, topology, ...(topology === 'one' && { names: ['n1', 'n2', 'n3'] }) });
     Object.assign(world, { binary, cluster });
     await cluster.waitUntilHealthy();
     world.app = await workClient(cluster, topology === 'one' ? 3 : 1);

@@ -62,8 +62,9 @@ export function isCutShort(old: StreamState, state: StreamState): boolean {
 }
 
 /** Whether an old sequence has a message that is newer than all the old ones. */
-export function reusesSequences({ lastSeq, lastTime, messages }: StreamState, state: StreamState): boolean {
-  if (lastTime === null || messages === 0 || state.messages === 0) return false;
+export function reusesSequences({ lastSeq, firstTime, lastTime, messages }: StreamState, state: StreamState): boolean {
+  // Once the last message is erased, 2.9 may report 1970 as its time.
+  if (lastTime === null || lastTime < (firstTime ?? 0) || messages === 0 || state.messages === 0) return false;
   return (
     (compare(state.firstSeq, lastSeq) <= 0 && (state.firstTime ?? 0) > lastTime) ||
     (compare(state.lastSeq, lastSeq) <= 0 && (state.lastTime ?? 0) > lastTime)
@@ -86,8 +87,8 @@ function removedSince(old: StreamState, state: StreamState): number {
   return removedFrom(state) - removedFrom(old);
 }
 
-function hasOldMessages({ lastTime }: StreamState, { messages, firstTime }: StreamState): boolean {
-  return messages !== 0 && firstTime !== null && lastTime !== null && firstTime <= lastTime;
+function hasOldMessages(old: StreamState, { messages, firstTime }: StreamState): boolean {
+  return messages !== 0 && firstTime !== null && firstTime <= Math.max(old.firstTime ?? 0, old.lastTime ?? 0);
 }
 
 function endsAsBefore(old: StreamState, state: StreamState): boolean {
