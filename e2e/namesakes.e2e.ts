@@ -98,8 +98,9 @@ test('drafts and audit log entries are hidden from another cluster with the same
   address.leadTo(portOf(first));
   await expect(nameField(page)).toHaveValue('HALF-TYPED', { timeout: 60_000 });
   await goTo(page, 'activity');
-  await expect(changes(page)).toHaveCount(1);
-  await expect(changes(page)).toContainText(time ?? '');
+  // The service has also recorded the answer.
+  await expect(changes(page)).toHaveCount(isServiceMode() ? 2 : 1);
+  await expect(changes(page).last()).toContainText(time ?? '');
 });
 
 test(
