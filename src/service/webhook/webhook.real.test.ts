@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { request } from '../../../scripts/cluster/request.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { createCommands } from '../../commands/create-commands';
 import { operate } from '../../testing/engine/operate';
@@ -25,6 +26,13 @@ it('with no page open, a killed server makes one message, and its return another
   );
   await api('STREAM.CREATE.ORDERS', { name: 'ORDERS', num_replicas: 3 });
   await cluster.waitUntilHealthy(patient.timeout);
+  // An election may outlast the first message, so the server to kill leads nothing.
+  const { clientPort } = cluster.server('n1');
+  const info = (await request(clientPort, cluster.logins.app, '$JS.API.STREAM.INFO.ORDERS')) as {
+    cluster: { leader: string };
+  };
+  const leaders = [info.cluster.leader, await cluster.waitForMetaLeader()];
+  const victim = cluster.servers.find(({ name }) => !leaders.includes(name))!.name;
   const receiver = await startReceiver();
   onTestFinished(receiver.close);
   receiver.responses.next.push(500);
@@ -33,7 +41,7 @@ it('with no page open, a killed server makes one message, and its return another
   for (const [name, content] of Object.entries({ 'index.html': '<head>', 'main.js': 'build', token }))
     writeFileSync(join(folder, name), content);
   const { user, password } = cluster.logins.admin;
-  const server = `nats://127.0.0.1:${String(cluster.server('n1').clientPort)}`;
+  const server = `nats://127.0.0.1:${String(cluster.server(info.cluster.leader).clientPort)}`;
   const flags = { server, user, state, 'metrics-token-file': join(folder, 'token') };
   const env = { NATS_PASSWORD: password, CONCLAVE_WEBHOOK_URL: receiver.url, CONCLAVE_WEBHOOK_AUTH: 'Bearer s3cr3t' };
   const output: string[] = [];
@@ -57,15 +65,15 @@ it('with no page open, a killed server makes one message, and its return another
   const refused = [get('/metrics', 'wrong'), get('/session', token), get('/webhook', token, 'POST')];
   expect((await Promise.all(refused)).map(({ status }) => status)).toEqual([401, 401, 401]);
 
-  await cluster.kill('n3');
+  await cluster.kill(victim);
   await vi.waitFor(() => expect(receiver.accepted()).toHaveLength(1), patient);
   const [first] = receiver.accepted();
-  expect(first).toMatchObject({ status: 'firing', name: 'serverSilent', title: 'n3 is not responding' });
-  expect(first!.url).toBe(`${url}/#/c/${first!.cluster}/overview?incident=serverDown%3An3`);
+  expect(first).toMatchObject({ status: 'firing', name: 'serverSilent', title: `${victim} is not responding` });
+  expect(first!.url).toBe(`${url}/#/c/${first!.cluster}/overview?incident=serverDown%3A${victim}`);
   expect(first!.findings.flatMap(({ subjects }) => subjects)).toContain('APP / ORDERS');
-  await untilMetric('conclave_server_up{server="n3"} 0');
+  await untilMetric(`conclave_server_up{server="${victim}"} 0`);
 
-  await cluster.start('n3');
+  await cluster.start(victim);
   await untilMetric('conclave_webhook_attempts_total{result="success"} 2');
   await untilMetric('conclave_webhook_waiting_messages 0');
   expect(receiver.requests.map(({ status, body }) => [status, body.id])).toEqual([
