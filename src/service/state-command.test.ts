@@ -1,6 +1,6 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { releasedPath } from '../testing/second-release';
 import { temporaryFolder } from '../testing/state-folder';
 import { readStateCommand, runStateCommand } from './state-command';
@@ -14,6 +14,9 @@ const warn = (text: string) => expect.fail(text);
 
 /** By default, of a cluster that the second release took for another one after a rebuild. */
 function released(name = 'state/clusters/staging') {
+  // The audit log is kept for a year.
+  vi.setSystemTime('2026-12-31');
+  onTestFinished(() => void vi.useRealTimers());
   const folder = temporaryFolder();
   cpSync(releasedPath(name), folder, { recursive: true });
   const run = async (adopt: string | null = null) => {
