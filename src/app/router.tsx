@@ -53,14 +53,22 @@ import {
   TopologyPage,
   WithTranslations,
 } from './screens';
+import { ClusterNames } from './shell/cluster-names';
 import { WithGuide } from './shell/with-guide';
 
 /**
  * All three documents share these routes. Search parameters stay plain strings so that URLs can be written by hand;
  * each screen validates its own.
  */
-export function makeRouter(root: () => ReactNode, history: RouterHistory = createHashHistory()) {
-  const rootRoute = createRootRoute({ component: root, notFoundComponent: NotFound });
+export function makeRouter(Root: () => ReactNode, history: RouterHistory = createHashHistory()) {
+  const rootRoute = createRootRoute({
+    component: () => (
+      <ClusterNames>
+        <Root />
+      </ClusterNames>
+    ),
+    notFoundComponent: NotFound,
+  });
   const at = (path: string, Screen: () => ReactNode) =>
     createRoute({
       getParentRoute: () => rootRoute,

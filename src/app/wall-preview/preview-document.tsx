@@ -8,6 +8,7 @@ import { setClockOffset } from '../../ui/use-now';
 import type { WallSettings } from '../../widgets/wall/wall-settings';
 import { preferredLanguage } from '../i18n/language';
 import { loadPageMessages, showLanguage, startI18n } from '../i18n/start';
+import { ClusterNames } from '../shell/cluster-names';
 import { livenessOf } from '../wall/liveness-of';
 import { useCondition } from '../wall/use-condition';
 
@@ -51,7 +52,9 @@ function startPreview(client: EngineClient): RunningPreview {
         document.documentElement.dataset['theme'] = settings.theme;
         root.render(
           <EngineProvider client={client}>
-            <LiveWall settings={settings} />
+            <ClusterNames>
+              <LiveWall settings={settings} />
+            </ClusterNames>
           </EngineProvider>,
         );
       });

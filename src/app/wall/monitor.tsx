@@ -5,6 +5,7 @@ import { useAccessDenial } from '../../state/service-access';
 import { useCluster } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
 import type { ParameterFault, WallSettings } from '../../widgets/wall/wall-settings';
+import { ClusterNames } from '../shell/cluster-names';
 import { useWorstState } from '../shell/use-worst-state';
 import { livenessOf } from './liveness-of';
 import { Denied, NoData } from './obstacles';
@@ -54,7 +55,9 @@ export function Monitor({ settings, faults, signIn = { isStored: true, problem: 
         ) : liveness === null ? (
           <NoData condition={condition} problem={signIn.problem} notices={notices} />
         ) : (
-          <Wall settings={settings} liveness={liveness} notices={notices} />
+          <ClusterNames>
+            <Wall settings={settings} liveness={liveness} notices={notices} />
+          </ClusterNames>
         )}
       </Recovering>
     </Stage>

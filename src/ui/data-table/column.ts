@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { NameReaders } from '../names/name-scope';
 
 /** A table column. Define the column list outside the component or memoise it: a new list re-renders all rows. */
 export interface Column<Row> {
@@ -13,6 +14,8 @@ export interface Column<Row> {
   readonly value: ReadValue<Row> | Readonly<Record<string, ReadValue<Row>>> | null;
   /** The cell of the last row, which sums up the rows that pass the filter. */
   readonly total?: (rows: readonly Row[]) => ReactNode;
+  /** The names in a cell. They are siblings within the table, and get their width before other columns. */
+  readonly names?: NameReaders<Row>;
   /** Not shown until the user chooses it. */
   readonly isHidden?: boolean;
   readonly align?: 'start' | 'end';

@@ -1,6 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { clsx } from 'clsx';
 import { use, useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { NameScope } from '../names/name-scope';
 import { useWidth } from '../use-width';
 import type { Column, RowData, RowTone, Sort } from './column';
 import { useColumnChoice } from './column-choice';
@@ -90,6 +91,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const { shown = noRows, columns = props.columns } = current ?? {};
   const { uniform } = use(TableOriginContext);
   const layout = useMemo(() => arrange(columns, width, choice, uniform), [columns, width, choice, uniform]);
+  const names = useMemo(() => [...layout.line1, ...layout.line2].flatMap((column) => column.names ?? []), [layout]);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);
   const found = activeKey === null ? -1 : shown.findIndex((row) => rowKey(row) === activeKey);
@@ -140,7 +142,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useListEntry(scroller, current?.filter === filter && isDrawn);
 
   return (
-    <>
+    <NameScope rows={rows} names={names}>
       <TableTools
         name={name}
         label={label}
@@ -200,6 +202,6 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         {hasTotals && <TotalsRow rows={shown} layout={layout} />}
         {current?.shown.length === 0 && props.empty}
       </div>
-    </>
+    </NameScope>
   );
 }

@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react';
+import type { AccountModel, ServerModel } from '../../domain/cluster/model/cluster-model';
+import { useCluster, useServers } from '../../state/use-rows';
+import { NameScope, type NameReaders } from '../../ui/names/name-scope';
+import { OneAccountContext } from '../../widgets/one-account';
+
+const serverNames: NameReaders<ServerModel> = { server: ({ name }) => name, cluster: ({ cluster }) => cluster };
+const accountNames: NameReaders<AccountModel> = { account: ({ name }) => name };
+
+/** Gives the names of servers, clusters and accounts the same siblings on every screen. */
+export function ClusterNames({ children }: { readonly children: ReactNode }) {
+  const { accounts = [], tenant } = useCluster() ?? {};
+  return (
+    <NameScope rows={useServers().rows} names={serverNames}>
+      <NameScope rows={accounts} names={accountNames}>
+        <OneAccountContext value={tenant !== undefined || accounts.length === 1}>{children}</OneAccountContext>
+      </NameScope>
+    </NameScope>
+  );
+}

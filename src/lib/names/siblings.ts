@@ -1,0 +1,72 @@
+/** Stands for one or more characters that a label leaves out. */
+export const gap = '…';
+
+/**
+ * The names that a label must not be mistaken for. A prefix tree that grows only along the names that are asked about,
+ * so a screenful of a long list costs little.
+ */
+export class Siblings {
+  readonly names: readonly string[];
+  #fork: Fork | null = null;
+
+  constructor(names: readonly string[]) {
+    this.names = names;
+  }
+
+  /** Each place at which others part from this name, from left to right, with the siblings up to there. */
+  differences(name: string): readonly { readonly at: number; readonly from: Siblings }[] {
+    if (this.names.length === 0) return [];
+    const { stem, branches } = (this.#fork ??= forkOf(this.names));
+    if (!name.startsWith(stem)) return [{ at: sharedStart(name, stem), from: this }];
+    const next = name.charAt(stem.length);
+    const own = branches.get(next);
+    const later = next === '' ? [] : (own?.differences(name) ?? []);
+    return own !== undefined && branches.size === 1 ? later : [{ at: stem.length, from: this }, ...later];
+  }
+
+  /** Whether a label of `name` could also stand for another. */
+  isAmbiguous(label: string, name: string): boolean {
+    const [head = '', ...middle] = label.split(gap);
+    const tail = middle.pop();
+    if (tail === undefined) return false;
+    return this.names.some((other) => {
+      if (!other.endsWith(tail) || !other.startsWith(head) || other === name) return false;
+      let end = head.length;
+      for (const piece of middle) {
+        const start = other.indexOf(piece, end + 1);
+        if (start < 0) return false;
+        end = start + piece.length;
+      }
+      return end < other.length - tail.length;
+    });
+  }
+}
+
+export const noSiblings = new Siblings([]);
+
+interface Fork {
+  /** What all names start with. */
+  readonly stem: string;
+  /** By the character after the stem. */
+  readonly branches: ReadonlyMap<string, Siblings>;
+}
+
+function forkOf(names: readonly string[]): Fork {
+  const stem = names.reduce((shared, name) =>
+    name.slice(0, shared.length) === shared ? shared : shared.slice(0, sharedStart(shared, name)),
+  );
+  const groups = new Map<string, string[]>();
+  for (const name of names) {
+    const next = name.charAt(stem.length);
+    const group = groups.get(next);
+    if (group === undefined) groups.set(next, [name]);
+    else group.push(name);
+  }
+  return { stem, branches: new Map([...groups].map(([next, group]) => [next, new Siblings(group)])) };
+}
+
+function sharedStart(a: string, b: string): number {
+  let length = 0;
+  while (length < a.length && a[length] === b[length]) length += 1;
+  return length;
+}

@@ -1,0 +1,64 @@
+/*
+ * An element keeps its full text, which is what is laid out, found, read aloud and copied. While that overflows, the
+ * class `fitted` paints `data-label` in its place. So a label never changes the room that it was made for.
+ */
+
+type MakeLabel = (fits: (label: string) => boolean) => string;
+
+const fitted = new Map<Element, MakeLabel>();
+let observer: ResizeObserver | null = null;
+let ruler: CanvasRenderingContext2D | null = null;
+
+/** A ref callback's body. Labels are made after layout and before painting, all at once. */
+export function fitLabel(element: HTMLElement, makeLabel: MakeLabel): () => void {
+  observer ??= startObserving();
+  fitted.set(element, makeLabel);
+  observer?.observe(element);
+  return () => {
+    fitted.delete(element);
+    observer?.unobserve(element);
+  };
+}
+
+function startObserving(): ResizeObserver | null {
+  // A document without fonts has no layout.
+  if (!Reflect.has(document, 'fonts')) return null;
+  document.fonts.addEventListener('loadingdone', () => fit([...fitted.keys()]));
+  document.addEventListener('copy', () => selectWholeNames(getSelection()));
+  return new ResizeObserver((entries) => fit(entries.map(({ target }) => target)));
+}
+
+function fit(elements: readonly Element[]): void {
+  for (const [element, label] of elements.map((one) => [one, labelFor(one)] as const)) {
+    if (label === undefined) element.removeAttribute('data-label');
+    else element.setAttribute('data-label', label);
+  }
+}
+
+function labelFor(element: Element): string | undefined {
+  const { clientWidth, scrollWidth, clientHeight, scrollHeight } = element;
+  const style = getComputedStyle(element);
+  const isUpright = style.writingMode === 'horizontal-tb';
+  const [room, needed] = isUpright ? [clientWidth, scrollWidth] : [clientHeight, scrollHeight];
+  if (needed <= room) return undefined;
+  const widthOf = measurer(`${style.fontWeight} ${style.fontSize} ${style.fontFamily}`);
+  // Makes up for what a canvas does not know, such as letter spacing.
+  const scale = Math.max(1, needed / widthOf(element.textContent));
+  return fitted.get(element)?.((label) => widthOf(label) * scale <= room);
+}
+
+/** Returns a function for the width of a text in px. It holds until the next call. */
+export function measurer(font: string): (text: string) => number {
+  const context = (ruler ??= document.createElement('canvas').getContext('2d'));
+  if (context !== null) context.font = font;
+  return (text) => context?.measureText(text).width ?? 0;
+}
+
+/** The part of a shortened name that is selected is not the part that is seen. */
+function selectWholeNames(selection: Selection | null): void {
+  if (selection === null || selection.isCollapsed) return;
+  const range = selection.getRangeAt(0);
+  const isShortened = (node: Node) => node.parentElement?.hasAttribute('data-label') === true;
+  if (isShortened(range.startContainer)) range.setStartBefore(range.startContainer);
+  if (isShortened(range.endContainer)) range.setEndAfter(range.endContainer);
+}

@@ -1,0 +1,11 @@
+import { abbreviate } from '../lib/names/abbreviate';
+import type { Siblings } from '../lib/names/siblings';
+import { literal } from './literal';
+
+/** What `Name` shows of a name in too little room. Drawings call it themselves. */
+export function shortName(name: string, siblings: Siblings, fits: (label: string) => boolean): string {
+  return literal(abbreviate(name, siblings, (label) => label.length <= maxNameLength && fits(literal(label))));
+}
+
+/** The longest name of a stream or consumer that a server accepts. */
+export const maxNameLength = 255;
