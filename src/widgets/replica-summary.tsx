@@ -17,7 +17,8 @@ export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly
           <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />
           <Name
             text={replica.server ?? replica.peer ?? '?'}
-            className={clsx('truncate', leads(replica) ? 'font-medium' : 'text-text-2')}
+            among="server"
+            className={leads(replica) ? 'font-medium' : 'text-text-2'}
           />
           {replica.role === 'leader' && <Crown />}
         </span>

@@ -61,13 +61,14 @@ export function useServerColumns(
   const common = commonVersion(servers);
   const counted = comparableRateKind(servers);
   const hasSeveralClusters = new Set(servers.map(({ cluster }) => cluster)).size > 1;
+  const hasTags = servers.some(({ tags }) => tags.length > 0);
   return useMemo(() => {
     const named = [nameColumn(t), clusterColumn(t, hasSeveralClusters)];
     if (view === 'report') return [...named, ...reportColumns(t)];
-    const described = [...named, versionColumn(t, common), tagsColumn(t)];
+    const described = [...named, versionColumn(t, common), tagsColumn(t, hasTags)];
     if (view === 'tenant') return [...described, ...contentColumns(t).filter(({ id }) => ofStreams.includes(id))];
     return [...described, healthColumn(t), ...contentColumns(t), ...processColumns(t, counted)];
-  }, [t, common, counted, hasSeveralClusters, view]);
+  }, [t, common, counted, hasSeveralClusters, hasTags, view]);
 }
 
 /** Returns the most common version. Other versions are flagged. */

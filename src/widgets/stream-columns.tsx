@@ -12,6 +12,7 @@ import { exportedTime } from './exported';
 import { formatCount, formatTallyParts, unknownText, type FormattedValue } from './format';
 import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time';
 import { Name } from './name';
+import { nameCell } from './name-cell';
 import { provenanceLabel } from './provenance';
 import { Quantity } from './quantity';
 import { ReplicaSummary } from './replica-summary';
@@ -34,13 +35,14 @@ export function nameColumn(id: string, header: string, read: (stream: StreamMode
     width: 'minmax(8.5rem, 2fr)',
     compare: (a, b) => compareNames(a.name, b.name),
     value: { [id]: read, domain: ({ domain }) => domain },
+    names: { stream: read, other: ({ domain }) => domain },
     cell: (stream) =>
       stream.domain === '' ? (
-        <Name text={read(stream)} className="type-strong" />
+        <Name text={read(stream)} among="stream" className="type-strong" />
       ) : (
-        <span className="inline-flex min-w-0 items-baseline gap-2">
-          <Name text={read(stream)} className="type-strong min-w-0 truncate" />
-          <Name text={stream.domain} className="type-mono shrink-0 text-text-3" />
+        <span className="flex items-baseline gap-2">
+          <Name text={read(stream)} among="stream" className="type-strong" />
+          <Name text={stream.domain} among="other" className="type-mono max-w-1/2 shrink-0 text-text-3" />
         </span>
       ),
   };
@@ -74,7 +76,7 @@ export function textColumn(id: string, header: string, read: (stream: StreamMode
     isHidden: true,
     compare: (a, b) => compareNames(read(a) ?? '', read(b) ?? ''),
     value: read,
-    cell: (stream) => <Name text={read(stream) ?? unknownText} className="text-text-2" />,
+    ...nameCell('other', read, 'text-text-2'),
   };
 }
 
@@ -114,7 +116,7 @@ export function commonColumns(t: Translate) {
       priority: 3,
       compare: compareStreams,
       value: ({ accountName }) => accountName,
-      cell: ({ accountName }) => <Name text={accountName} className="text-text-2" />,
+      ...nameCell('account', ({ accountName }: StreamModel) => accountName, 'text-text-2'),
     },
     state: {
       id: 'state',

@@ -1,8 +1,9 @@
 import type { ListedCluster } from '../../domain/session/installation/served-clusters';
+import { Siblings } from '../../lib/names/siblings';
 import { withLabel } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translator';
-import { literal, shorten } from '../../widgets/literal';
+import { shortName } from '../../widgets/name-label';
 
 /** A cluster's state in a word. */
 export function stateWord(t: Translate, { isConnected, mark }: ListedCluster, isStale: boolean): string {
@@ -18,6 +19,8 @@ export function othersSummary(t: Translate, others: readonly ListedCluster[]): {
   if (others.length === 0) return { tone: 'unknown', text: t('clusters:others.unknown') };
   const [worst, ...more] = worstFirst.flatMap((tone) => others.filter(({ mark }) => mark === tone));
   if (worst === undefined) return { tone: 'ok', text: t('clusters:others.healthy') };
-  const text = withLabel(shorten(literal(worst.label), maxLabel), stateWord(t, worst, false));
+  const siblings = new Siblings(others.map(({ label }) => label));
+  const name = shortName(worst.label, siblings, ({ length }) => length <= maxLabel);
+  const text = withLabel(name, stateWord(t, worst, false));
   return { tone: worst.mark, text: more.length === 0 ? text : `${text} +${String(more.length)}` };
 }

@@ -1,24 +1,29 @@
 import { clsx } from 'clsx';
 import { ChevronDown } from 'lucide-react';
 import { useId } from 'react';
+import { labelledName, type ListedCluster } from '../../domain/session/installation/served-clusters';
 import { useServedCluster, useClusterLabel } from '../../state/served-cluster';
 import { useClusterList } from '../../state/use-cluster-list';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
+import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { Popover } from '../../ui/popover';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { Name } from '../../widgets/name';
 import { useWorstState } from '../shell/use-worst-state';
 import { ClusterLinks } from './cluster-links';
 import { othersSummary } from './cluster-state';
+
+const clusterNames: NameReaders<ListedCluster> = { cluster: ({ label, name }) => labelledName(label, name) };
 
 /** Names this cluster, sums up the others, and opens the list of all. `isCompact`: in one line instead of two. */
 export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
   const { t } = useTranslation();
   const note = useId();
   const own = useServedCluster()?.id;
-  const name = literal(useClusterLabel() ?? '');
+  const name = useClusterLabel() ?? '';
   const { mark } = useWorstState();
   const { clusters, isStale } = useClusterList();
   const others = othersSummary(t, isStale ? [] : clusters.filter(({ id }) => id !== own));
@@ -30,7 +35,7 @@ export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
         <button
           type="button"
           {...props}
-          aria-label={joinFacts([t('clusters:switch'), name, t(`clusters:state.${mark}`)])}
+          aria-label={joinFacts([t('clusters:switch'), literal(name), t(`clusters:state.${mark}`)])}
           aria-describedby={note}
           className={clsx(
             'grid w-full items-center gap-x-2.5 gap-y-1 rounded-control border border-line-strong px-2 py-1.5 text-left hover:bg-raised',
@@ -38,7 +43,9 @@ export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
           )}
         >
           <Mark tone={mark} />
-          <span className="type-strong truncate">{name}</span>
+          <NameScope rows={clusters} names={clusterNames}>
+            <Name text={name} among="cluster" className="type-strong" />
+          </NameScope>
           <ChevronDown size={14} aria-hidden className="-col-end-1 row-start-1 text-text-2" />
           <span
             id={note}

@@ -2,14 +2,15 @@ import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { useTenant } from '../../state/use-tenant';
 import { joinFacts } from '../../ui/locale';
+import { literal } from '../../widgets/literal';
 import { crumbsOf, useRouteInfo } from '../shell/route-info';
 import { useScreens } from '../shell/use-screens';
 
 /** Calls back with the address and the title of each page. The title leaves out the cluster, which the host knows. */
 export function RouteReporter({ onPage }: { readonly onPage: (href: string, title: string) => void }) {
   const href = useLocation({ select: (location) => location.href });
-  const [, ...crumbs] = crumbsOf(useRouteInfo(), useScreens().nameOf, { isTenant: useTenant() !== null });
-  const title = joinFacts(crumbs.map(({ text }) => text).toReversed());
+  const [, ...crumbs] = crumbsOf(useRouteInfo(), useScreens().nameOf, { hasOneAccount: useTenant() !== null });
+  const title = joinFacts(crumbs.map(({ text }) => literal(text)).toReversed());
   useEffect(() => onPage(href, title), [onPage, href, title]);
   return null;
 }

@@ -11,6 +11,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { useHasOneAccount } from '../../widgets/one-account';
 import { ErrorBoundary } from './error-boundary';
 import { useRouteInfo } from './route-info';
 
@@ -26,7 +27,7 @@ export function Content() {
   const { CommandHost = Fragment } = useFlows();
   const cluster = row?.key ?? null;
   const isStale = useStaleness() !== null;
-  const uniform = row?.tenant === undefined ? undefined : 'account';
+  const uniform = useHasOneAccount() ? 'account' : undefined;
   const origin = useMemo(() => ({ cluster, isStale, uniform }), [cluster, isStale, uniform]);
   if (row === null) return <Skeleton label={t('shell:waiting')} lines={8} className="p-5" />;
   if (wanted !== null && wanted !== row.key) return <OtherCluster wanted={wanted} actual={row.key} />;

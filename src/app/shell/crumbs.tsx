@@ -1,8 +1,11 @@
 import { useSearch } from '@tanstack/react-router';
+import { clsx } from 'clsx';
 import { Fragment } from 'react';
 import { useClusterLabel } from '../../state/served-cluster';
 import { useCluster } from '../../state/use-rows';
 import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { useHasOneAccount } from '../../widgets/one-account';
 import { crumbsOf, useRouteInfo } from './route-info';
 import { useScreens } from './use-screens';
 
@@ -19,22 +22,23 @@ export function Crumbs() {
   const crumbs = crumbsOf(place, useScreens().nameOf, {
     clusterName: name,
     domain,
-    isTenant: row?.tenant !== undefined,
+    hasOneAccount: useHasOneAccount(),
   });
   return (
     <nav aria-label={t('shell:breadcrumbs')} className="flex min-w-0 items-center gap-1.5 whitespace-nowrap">
-      {crumbs.map(({ text, href }, index) => {
+      {crumbs.map(({ text, kind, href }, index) => {
         const last = index === crumbs.length - 1;
+        const shown = kind === undefined ? text : <Name text={text} among={kind} />;
         return (
           <Fragment key={`${String(index)} ${text}`}>
             {index > 0 && <span className="hidden text-text-3 sm:inline">/</span>}
             {last || href === null ? (
-              <span aria-current={last ? 'page' : undefined} className="truncate text-text">
-                {text}
+              <span aria-current={last ? 'page' : undefined} className="flex min-w-0 overflow-clip text-text">
+                {shown}
               </span>
             ) : (
-              <a href={href} className="hidden truncate text-text-2 hover:text-text sm:inline">
-                {text}
+              <a href={href} className={clsx('hidden text-text-2 hover:text-text sm:flex', kind && 'min-w-0')}>
+                {shown}
               </a>
             )}
           </Fragment>

@@ -92,9 +92,7 @@ function ClusterName({ cluster }: { readonly cluster: string }) {
       <p className="type-label text-text-3">{t('shell:cluster')}</p>
       <p className="type-strong flex items-center gap-3">
         <Mark tone={mark} label={t(`shell:worst.${mark}`)} className="mx-[1.5px]" />
-        <span className="truncate">
-          <Name text={name} />
-        </span>
+        <Name text={name} among="cluster" />
       </p>
     </div>
   );

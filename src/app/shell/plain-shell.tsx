@@ -21,7 +21,7 @@ export function PlainShell({
     <div className={isWall ? 'wall flex flex-col' : 'flex h-dvh flex-col'}>
       {isWall && (
         <header className="flex h-12 shrink-0 items-center gap-4 border-b border-line px-5">
-          <p className="type-title truncate">{name !== null && <Name text={name} />}</p>
+          <p className="type-title flex min-w-0">{name !== null && <Name text={name} among="cluster" />}</p>
           <div className="ml-auto flex items-center gap-4">
             <Freshness />
             <RespondingServers />

@@ -50,7 +50,7 @@ describe('breadcrumbs', () => {
 
   it('start with the cluster name if known, because the URL spells it differently', () => {
     const [first] = crumbsOf(parseRoute('/c/c1_c2/streams'), (screen) => screen, { clusterName: 'c1+c2' });
-    expect(first).toEqual({ text: 'c1+c2', href: '#/c/c1_c2/overview' });
+    expect(first).toEqual({ text: 'c1+c2', kind: 'cluster', href: '#/c/c1_c2/overview' });
   });
 
   it('are empty outside a cluster, and an unknown page name matches no page', () => {

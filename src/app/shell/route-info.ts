@@ -1,7 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/base/ids';
 import { paths } from '../../state/paths';
-import { literal } from '../../widgets/literal';
+import type { NameKind } from '../../ui/names/name-scope';
 import { navItems, type Screen } from './nav';
 
 /** The parts of the current route that the shell needs. */
@@ -88,45 +88,47 @@ export function useRouteInfo(): RouteInfo {
 
 export interface Crumb {
   readonly text: string;
+  /** Set if the text is a name. */
+  readonly kind?: NameKind;
   readonly href: string | null;
 }
 
 interface CrumbOptions {
   readonly clusterName?: string | null;
   readonly domain?: string;
-  /** Its only account needs no mention. */
-  readonly isTenant?: boolean;
+  /** The only account needs no mention. */
+  readonly hasOneAccount?: boolean;
 }
 
-/**
- * Builds the breadcrumbs of a route; the last one is the current page. Names are made literal here because titles take
- * plain text.
- */
+/** Builds the breadcrumbs of a route; the last one is the current page. */
 export function crumbsOf(
   place: RouteInfo,
   screenName: (screen: ScreenName) => string,
-  { clusterName = null, domain = '', isTenant = false }: CrumbOptions = {},
+  { clusterName = null, domain = '', hasOneAccount = false }: CrumbOptions = {},
 ): readonly Crumb[] {
   const { cluster, screen, rest, part } = place;
   if (cluster === null) return [];
   const item = navItems.find((known) => known.screen === screen);
-  const crumbs: Crumb[] = [{ text: literal(clusterName ?? cluster), href: paths.overview(cluster) }];
+  const crumbs: Crumb[] = [{ text: clusterName ?? cluster, kind: 'cluster', href: paths.overview(cluster) }];
   if (item !== undefined) crumbs.push({ text: screenName(item.screen), href: item.href(cluster) });
   const [account, name, consumer] = rest;
   if (screen === 'streams' && account !== undefined && name !== undefined) {
     const stream = { domain: domainName(domain), account: accountId(account), name: streamName(name) };
-    if (!isTenant) crumbs.push({ text: literal(account), href: paths.streams(cluster, { filter: account }) });
-    crumbs.push({ text: literal(name), href: paths.stream(cluster, stream) });
+    if (!hasOneAccount)
+      crumbs.push({ text: account, kind: 'account', href: paths.streams(cluster, { filter: account }) });
+    crumbs.push({ text: name, kind: 'stream', href: paths.stream(cluster, stream) });
     if (consumer !== undefined)
-      crumbs.push({ text: literal(consumer), href: paths.consumer(cluster, stream, consumerName(consumer)) });
+      crumbs.push({ text: consumer, kind: 'consumer', href: paths.consumer(cluster, stream, consumerName(consumer)) });
   } else if ((screen === 'kv' || screen === 'objects') && account !== undefined && name !== undefined) {
     const list = paths.buckets(cluster, screen === 'kv' ? 'keyValue' : 'objects', { account });
-    if (!isTenant) crumbs.push({ text: literal(account), href: list });
-    crumbs.push({ text: literal(name), href: null });
+    if (!hasOneAccount) crumbs.push({ text: account, kind: 'account', href: list });
+    crumbs.push({ text: name, kind: 'stream', href: null });
   } else if (screen === 'servers') {
-    crumbs.push(...rest.map((text) => ({ text: literal(text), href: paths.server(cluster, serverName(text)) })));
+    crumbs.push(
+      ...rest.map((text) => ({ text, kind: 'server' as const, href: paths.server(cluster, serverName(text)) })),
+    );
   } else {
-    crumbs.push(...rest.filter(Boolean).map((text) => ({ text: literal(text), href: null })));
+    crumbs.push(...rest.filter(Boolean).map((text) => ({ text, kind: 'account' as const, href: null })));
   }
   if (part !== null) crumbs.push({ text: screenName(part), href: null });
   // The current page needs no link.

@@ -51,7 +51,7 @@ export function SavedViews({ cluster, onClose }: { readonly cluster: string; rea
         {views.map((view) => (
           <li key={view.name} className="flex items-center gap-2 py-1">
             <a href={viewHref(cluster, view)} onClick={onClose} className="min-w-0 flex-1 py-1">
-              <span className="block truncate text-text">{literal(view.name)}</span>
+              <span className="block text-text wrap-anywhere">{literal(view.name)}</span>
               <span className="type-mono block truncate text-text-3">{literal(view.place)}</span>
             </a>
             <IconButton

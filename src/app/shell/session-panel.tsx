@@ -7,6 +7,7 @@ import { useMissingRole, usePerson } from '../../state/use-person';
 import { useTenant } from '../../state/use-tenant';
 import { IconButton } from '../../ui/button';
 import { joinFacts } from '../../ui/locale';
+import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
@@ -42,7 +43,7 @@ function SignedInPerson() {
   if (person === null) return null;
   return (
     <p data-testid="person" data-role={person.role} className="type-small flex gap-1">
-      <Name text={person.name} className="truncate" />
+      <Name text={person.name} among="user" />
       <span className="shrink-0 text-text-2"> · {t(`shell:role.${person.role}`)}</span>
     </p>
   );
@@ -55,7 +56,7 @@ function SignedInUser() {
   const tenant = useTenant();
   const nameOf = useAccountNames();
   // The service's NATS user is not the tenant's.
-  if (tenant !== null) return <Name text={nameOf(tenant)} className="type-small truncate text-text-2" />;
+  if (tenant !== null) return <Name text={nameOf(tenant)} among="account" className="type-small text-text-2" />;
   const describeUser = (who: string | undefined, account: string | null | undefined) =>
     who === undefined
       ? t('shell:unknownUser')
@@ -64,9 +65,13 @@ function SignedInUser() {
   const text = describeUser(identity?.userName ?? who, identity?.accountName ?? identity?.account);
   const via = status?.connectedTo ?? null;
   return (
-    <p className="type-small truncate text-text-2" title={describeUser(who, identity?.account)}>
-      {text}
-      {via !== null && <span className="text-text-3"> · {t('shell:viaServer', { server: literal(via) })}</span>}
+    <p className="type-small flex flex-wrap gap-x-1 text-text-2" title={describeUser(who, identity?.account)}>
+      <span className="truncate">{text}</span>{' '}
+      {via !== null && (
+        <span className="flex min-w-0 whitespace-pre text-text-3">
+          <Message id="shell:viaServer" elements={{ server: <Name text={via} among="server" /> }} />
+        </span>
+      )}
     </p>
   );
 }

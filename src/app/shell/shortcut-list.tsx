@@ -16,6 +16,7 @@ export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
     [['j', 'k'], t('shell:shortcuts.rows')],
     [['Enter'], t('shell:shortcuts.open')],
     [['Home', 'End'], t('shell:shortcuts.ends')],
+    [['Shift', '←', '→'], t('shell:shortcuts.resize')],
     [['Esc'], t('shell:shortcuts.close')],
     [['?'], t('shell:shortcuts.help')],
   ];

@@ -2,12 +2,12 @@ import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { useContextLabel } from '../../state/served-cluster';
-import { useTenant } from '../../state/use-tenant';
 import { isByKey } from '../../ui/keep-focus';
 import { joinFacts } from '../../ui/locale';
 import { offerFocus } from '../../ui/offer-focus';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
+import { useHasOneAccount } from '../../widgets/one-account';
 import { crumbsOf, useRouteInfo } from './route-info';
 import { useScreens } from './use-screens';
 import { useWorstState } from './use-worst-state';
@@ -25,12 +25,12 @@ export function useTabStatus(): void {
   const { t } = useTranslation();
   const shown = useWorstState().mark;
   const label = useContextLabel();
-  const crumbs = crumbsOf(useRouteInfo(), useScreens().nameOf, { isTenant: useTenant() !== null });
+  const crumbs = crumbsOf(useRouteInfo(), useScreens().nameOf, { hasOneAccount: useHasOneAccount() });
   const product = t('shell:product');
   // The label comes first, because a narrow tab shows little else.
   const title = joinFacts([
     ...(label === null ? [] : [literal(label)]),
-    ...crumbs.map((crumb) => crumb.text).toReversed(),
+    ...crumbs.map((crumb) => literal(crumb.text)).toReversed(),
     product,
   ]);
   // After signing out, the tab must show nothing of the cluster.

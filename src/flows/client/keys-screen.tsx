@@ -213,9 +213,10 @@ function keyColumns(t: Translate): readonly Column<KeyRow>[] {
       width: 'minmax(8rem, 2fr)',
       compare: (a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)),
       value: { key: ({ key }) => key, operation: ({ operation }) => operation },
+      names: { subject: ({ key }) => key },
       cell: ({ key, operation }) => (
         <span className="flex min-w-0 items-center gap-2">
-          <Name text={key} className={operation === 'put' ? 'type-mono truncate' : 'type-mono truncate text-text-3'} />
+          <Name text={key} among="subject" className={operation === 'put' ? 'type-mono' : 'type-mono text-text-3'} />
           {operation !== 'put' && (
             <span className="type-small shrink-0 text-warn-ink">{t(`buckets:keys.operation.${operation}`)}</span>
           )}

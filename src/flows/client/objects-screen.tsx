@@ -176,11 +176,12 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
         description: ({ description }) => description,
         link: ({ link }) => link && `${link.bucket}/${link.name}`,
       },
+      names: { other: ({ name }) => name },
       cell: ({ name, link, misnamed }) => (
         <span className="flex min-w-0 items-center gap-2">
-          <Name text={name} className="type-strong truncate" />
+          <Name text={name} among="other" className="type-strong" />
           {link !== null && (
-            <span className="type-small shrink-0 text-text-3">
+            <span className="type-small max-w-1/2 shrink-0 truncate text-text-3">
               {t('buckets:objects.link', { target: shorten(literal(`${link.bucket}/${link.name}`), 32) })}
             </span>
           )}

@@ -81,8 +81,13 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
       header: t('messages:subject'),
       width: 'minmax(8rem, 2fr)',
       value: (row) => (row.kind === 'message' ? row.message.subject : null),
+      names: { subject: (row) => (row.kind === 'message' ? row.message.subject : null) },
       cell: (row) =>
-        row.kind === 'message' ? <Name text={row.message.subject} className="type-mono" /> : goneText(t, row),
+        row.kind === 'message' ? (
+          <Name text={row.message.subject} among="subject" className="type-mono" />
+        ) : (
+          goneText(t, row)
+        ),
     },
     {
       id: 'time',

@@ -183,9 +183,10 @@ function subjectColumns(
       header: t('messages:tree.token'),
       width: 'minmax(8rem, 2fr)',
       value: { subject: ({ path }) => path },
+      names: { subject: ({ label }) => label },
       cell: (row) => (
-        <span className="type-mono">
-          <Name text={row.label} />
+        <span className="type-mono flex">
+          <Name text={row.label} among="subject" />
           {row.below > 0 && <span className="text-text-3">.</span>}
         </span>
       ),

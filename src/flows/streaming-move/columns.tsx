@@ -4,20 +4,18 @@ import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
 import type { Translate } from '../../ui/translate';
 import { figureColumn } from '../../widgets/figure-column';
-import { Name } from '../../widgets/name';
+import { nameCell } from '../../widgets/name-cell';
 import { describeOwner } from './move-text';
 
-export function nameColumn<Row>(
-  t: Translate,
-  id: 'channel' | 'stream' | 'durable' | 'consumer',
-  of: (row: Row) => string,
-): Column<Row> {
+const nameKinds = { channel: 'subject', stream: 'stream', durable: 'other', consumer: 'consumer' } as const;
+
+export function nameColumn<Row>(t: Translate, id: keyof typeof nameKinds, of: (row: Row) => string): Column<Row> {
   return {
     id,
     header: t(`streaming-move:column.${id}`),
     width: 'minmax(7rem, 2fr)',
     value: of,
-    cell: (row) => <Name text={of(row)} />,
+    ...nameCell(nameKinds[id], of),
     compare: (a, b) => compareNames(of(a), of(b)),
   };
 }
@@ -54,7 +52,7 @@ export function durableColumns<Row extends DurableRow>(t: Translate): readonly C
       width: 'minmax(8rem, 2fr)',
       priority: 3,
       value: { client_id: ({ clientId }) => clientId, queue: ({ queue }) => queue },
-      cell: (row) => <bdi title={describeOwner(t, row)}>{describeOwner(t, row)}</bdi>,
+      ...nameCell('client', (row) => describeOwner(t, row, (name) => name)),
     },
     nameColumn(t, 'consumer', ({ consumer }) => consumer),
     {

@@ -16,7 +16,7 @@ import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { AccountTabs } from '../../widgets/account-tabs';
-import { Name } from '../../widgets/name';
+import { nameCell } from '../../widgets/name-cell';
 import { AccountPanel } from './account-panel';
 import { RouteStatus } from './route-status';
 import { UserPanel } from './user-panel';
@@ -81,7 +81,7 @@ function accountColumns(t: Translate): readonly Column<AccountReachability>[] {
       header: t('access:account'),
       width: 'minmax(7rem, 1fr)',
       value: { account: ({ id }) => id, name: ({ name }) => name },
-      cell: ({ name }) => <Name text={name} className="type-strong" />,
+      ...nameCell('account', ({ name }) => name, 'type-strong'),
     },
     {
       id: 'reached',

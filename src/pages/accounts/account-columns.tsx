@@ -60,6 +60,7 @@ export function accountColumns(t: Translate): readonly AccountColumn[] {
       header: t('accounts:column.account'),
       width: 'minmax(7rem, 1.2fr)',
       cell: (row) => <AccountName account={row} />,
+      names: { account: ({ name }) => name },
       value: { account: ({ id }) => id, name: ({ name }) => name },
       compare: (a, b) => compareNames(a.name, b.name),
     },
@@ -92,7 +93,7 @@ function AccountName({ account }: { readonly account: AccountUsage }) {
   return (
     <span className="flex items-center gap-1.5">
       {tone !== null && <Mark tone={tone} label={t('accounts:limit.share', { share: formatShare(share) })} />}
-      <Name text={account.name} full={account.id} className="type-strong truncate" />
+      <Name text={account.name} full={account.id} among="account" className="type-strong" />
     </span>
   );
 }

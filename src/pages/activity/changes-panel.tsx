@@ -16,6 +16,8 @@ import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import { describeEntryEnd, entryName, entryPath } from './entry-text';
+import { LeaderChange } from './leader-change';
+import { useShortPath } from './use-short-path';
 
 interface ChangesPanelProps {
   readonly title: string;
@@ -32,9 +34,14 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
   const nameOf = useAccountNames();
   const isPublished = entries.some(({ published }) => published !== undefined);
   const hasPeople = entries.some(({ actor }) => actor.person !== undefined);
+  const shortPath = useShortPath();
   const columns = useMemo(
-    () => withPersonExported([...changeColumns(t, nameOf, hasPeople), ...(isPublished ? [publishedColumn(t)] : [])]),
-    [t, nameOf, hasPeople, isPublished],
+    () =>
+      withPersonExported([
+        ...changeColumns(t, nameOf, hasPeople, shortPath),
+        ...(isPublished ? [publishedColumn(t)] : []),
+      ]),
+    [t, nameOf, hasPeople, shortPath, isPublished],
   );
   const keeper = useFrame() === null ? 'page' : 'frame';
   const newest = useMemo(() => entries.toSorted((a, b) => (a.id < b.id ? 1 : -1)), [entries]);
@@ -85,7 +92,9 @@ function changeColumns(
   t: Translate,
   nameOf: (account: string) => string,
   hasPeople: boolean,
+  shortPath: (path: string) => string,
 ): readonly Column<AuditEntry>[] {
+  const targetOf = (entry: AuditEntry) => shortPath(entryPath(entry, nameOf));
   return [
     {
       id: 'time',
@@ -100,20 +109,25 @@ function changeColumns(
       width: hasPeople ? 'minmax(9rem, 1.5fr)' : 'minmax(6rem, 1fr)',
       priority: 3,
       value: { user: ({ actor }) => actor.user, user_name: ({ actor }) => actor.userName ?? null },
+      names: { user: ({ actor }) => [actor.person ?? '', actor.userName ?? actor.user ?? ''] },
       cell: ({ actor: { person, tenant, user, userName } }) => (
-        <>
-          {/* Before the name, which may be cut off. */}
+        <span className="flex items-center whitespace-pre">
           {tenant !== undefined && (
             <Chip title={literal(nameOf(tenant))} className="mr-1.5">
               {t('audit:tenant')}
             </Chip>
           )}
-          {person !== undefined && <Name text={person} />}
+          {person !== undefined && <Name text={person} among="user" />}
           {person !== undefined && user !== null && ' · '}
           {(person === undefined || user !== null) && (
-            <Name text={userName ?? user ?? unknownText} full={user ?? unknownText} className="text-text-2" />
+            <Name
+              text={userName ?? user ?? unknownText}
+              among="user"
+              full={user ?? unknownText}
+              className="text-text-2"
+            />
           )}
-        </>
+        </span>
       ),
     },
     {
@@ -129,11 +143,13 @@ function changeColumns(
       width: 'minmax(8rem, 3fr)',
       priority: 2,
       value: { target: (entry) => entryPath(entry, (id) => id) },
+      names: { other: targetOf },
       cell: (entry) => {
         const unnamed = isOperation(entry.command) ? '' : t('meta:title');
         return (
           <Name
-            text={entryPath(entry, nameOf) || unnamed}
+            text={targetOf(entry) || unnamed}
+            among="other"
             full={entryPath(entry, (id) => id) || unnamed}
             className="type-strong"
           />
@@ -147,15 +163,10 @@ function changeColumns(
       priority: 3,
       value: { leader_before: ({ before }) => before.leader, leader_after: ({ end }) => end?.after.leader ?? null },
       cell: ({ before, end }) => (
-        <span className="type-mono flex min-w-0 gap-1">
-          <Name text={before.leader ?? unknownText} />
-          {end !== null && end.after.leader !== before.leader && (
-            <>
-              {' → '}
-              <Name text={end.after.leader ?? unknownText} />
-            </>
-          )}
-        </span>
+        <LeaderChange
+          from={before.leader ?? unknownText}
+          to={end === null || end.after.leader === before.leader ? null : (end.after.leader ?? unknownText)}
+        />
       ),
     },
     {

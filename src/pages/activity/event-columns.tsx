@@ -11,10 +11,12 @@ import { When } from '../../widgets/activity/when';
 import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
+import { nameCell } from '../../widgets/name-cell';
+import { LeaderChange } from './leader-change';
 
 const nobody = <span className="text-text-3">{unknownText}</span>;
 
-export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
+export function eventColumns(t: Translate, shortPath: (path: string) => string): readonly Column<ActivityRow>[] {
   return [
     {
       id: 'time',
@@ -39,7 +41,8 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.target'),
       width: 'minmax(8rem, 1.4fr)',
       priority: 2,
-      cell: (row) => <Target row={row} />,
+      names: { other: ({ subject }) => shortPath(subject) },
+      cell: (row) => <Target row={{ ...row, subject: shortPath(row.subject) }} among="other" />,
       value: { account: accountOfEntry, target: ({ subject }) => subject },
     },
     {
@@ -47,7 +50,9 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.client'),
       width: 'minmax(7rem, 1fr)',
       priority: 2,
+      names: { client: ({ client }) => client?.name },
       cell: ({ client }) => {
+        if (client?.name != null) return <Name text={client.name} among="client" />;
         const name = client === undefined ? null : clientName(t, client);
         return name === null ? nobody : <Clipped text={name} />;
       },
@@ -58,6 +63,7 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.user'),
       width: 'minmax(5rem, 0.6fr)',
       priority: 3,
+      names: { user: ({ person, client }) => person ?? client?.user },
       cell: (row) => <User row={row} />,
       value: ({ client }) => client?.user ?? null,
     },
@@ -66,7 +72,7 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.address'),
       width: 'minmax(8rem, 0.6fr)',
       priority: 3,
-      cell: ({ client }) => <Name text={client?.address ?? ''} className="type-mono text-text-2" />,
+      ...nameCell('client', ({ client }) => client?.address ?? '', 'type-mono text-text-2'),
       value: ({ client }) => client?.address ?? null,
     },
     {
@@ -82,7 +88,12 @@ export function eventColumns(t: Translate): readonly Column<ActivityRow>[] {
       header: t('activity:column.details'),
       width: 'minmax(10rem, 2.2fr)',
       priority: 3,
-      cell: (row) => <Clipped text={joinFacts(detailTexts(t, row))} className="text-text-2" />,
+      cell: (row) =>
+        row.to !== null ? (
+          <LeaderChange from={row.from} to={row.to} />
+        ) : (
+          <Clipped text={joinFacts(detailTexts(t, row))} className="text-text-2" />
+        ),
       // The person comes last, so that the other fields of an export keep their places.
       value: { details: (row) => joinFacts(detailTexts(t, row)), person: ({ person }) => person ?? null },
     },
@@ -113,20 +124,20 @@ function EventName({ row }: { readonly row: ActivityRow }) {
   );
 }
 
-export function Target({ row: { subject, place } }: { readonly row: ActivityRow }) {
+export function Target({ row: { subject, place }, among }: { readonly row: ActivityRow; readonly among?: 'other' }) {
   const cluster = useClusterKey();
   if (subject === '') return nobody;
-  if (place === null) return <Name text={subject} />;
+  if (place === null) return <Name text={subject} among={among} />;
   return (
     <a href={paths.subject(cluster, place)} className="hover:underline">
-      <Name text={subject} />
+      <Name text={subject} among={among} />
     </a>
   );
 }
 
 function User({ row: { client, person } }: { readonly row: ActivityRow }) {
   const { t } = useTranslation();
-  if (client?.isUserWithheld !== true) return <Name text={person ?? client?.user ?? ''} />;
+  if (client?.isUserWithheld !== true) return <Name text={person ?? client?.user ?? ''} among="user" />;
   return (
     <span title={t('activity:withheldWhy')} className="text-text-3">
       {t('activity:withheld')}

@@ -20,6 +20,7 @@ import { CoverageNotice } from '../../widgets/activity/coverage-notice';
 import { eventColumns } from './event-columns';
 import { EventDialog } from './event-dialog';
 import { eventSearch, isFiltered, noFilter, selectEvents } from './event-search';
+import { useShortPath } from './use-short-path';
 
 const rowKey = ({ id }: ActivityRow) => id;
 const rowData = ({ kind, times }: ActivityRow) => ({
@@ -39,7 +40,8 @@ export function EventsPanel() {
   const isObserver = useStatus()?.identity?.role === 'observer';
   const coverage = useAdvisoryCoverage().filter(({ account }) => search.account === '' || account === search.account);
   const missing = coverage.filter(({ state }) => state === 'missing');
-  const columns = useMemo(() => eventColumns(t), [t]);
+  const shortPath = useShortPath();
+  const columns = useMemo(() => eventColumns(t, shortPath), [t, shortPath]);
   const { shown, routine } = useMemo(() => {
     const selected = filterRows(selectEvents(rows, search), searchableText(t), search.filter);
     return {

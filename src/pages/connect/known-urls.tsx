@@ -2,7 +2,9 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import { forgetUrl, rememberedUrls } from '../../state/remembered-urls';
 import { Button, IconButton } from '../../ui/button';
+import { NameScope } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
 
 export interface KnownServer {
   readonly name: string;
@@ -15,6 +17,8 @@ export interface KnownUrlsProps {
   readonly onUse: (urls: readonly string[]) => void;
 }
 
+const urlNames = { other: (url: string) => url };
+
 /** Offers configured and remembered URLs. */
 export function KnownUrls({ servers, onUse }: KnownUrlsProps) {
   const { t } = useTranslation();
@@ -23,31 +27,33 @@ export function KnownUrls({ servers, onUse }: KnownUrlsProps) {
   return (
     <div className="flex flex-col gap-1">
       <p className="type-label text-text-3">{t('connect:known')}</p>
-      <ul className="flex flex-wrap gap-1.5">
-        {servers.map((server) => (
-          <li key={server.name}>
-            <Button size="small" onClick={() => onUse(server.urls)}>
-              {server.name}
-            </Button>
-          </li>
-        ))}
-        {own.map((url) => (
-          <li key={url} className="flex max-w-full items-center">
-            <Button size="small" className="type-mono min-w-0 shrink truncate" onClick={() => onUse([url])}>
-              {url}
-            </Button>
-            <IconButton
-              label={t('connect:forget', { url })}
-              onClick={() => {
-                forgetUrl(url);
-                setOwn(rememberedUrls());
-              }}
-            >
-              <X size={13} aria-hidden />
-            </IconButton>
-          </li>
-        ))}
-      </ul>
+      <NameScope rows={own} names={urlNames}>
+        <ul className="flex flex-wrap gap-1.5">
+          {servers.map((server) => (
+            <li key={server.name}>
+              <Button size="small" onClick={() => onUse(server.urls)}>
+                {server.name}
+              </Button>
+            </li>
+          ))}
+          {own.map((url) => (
+            <li key={url} className="flex max-w-full items-center">
+              <Button size="small" className="type-mono min-w-0 shrink" onClick={() => onUse([url])}>
+                <Name text={url} among="other" />{' '}
+              </Button>
+              <IconButton
+                label={t('connect:forget', { url })}
+                onClick={() => {
+                  forgetUrl(url);
+                  setOwn(rememberedUrls());
+                }}
+              >
+                <X size={13} aria-hidden />
+              </IconButton>
+            </li>
+          ))}
+        </ul>
+      </NameScope>
     </div>
   );
 }

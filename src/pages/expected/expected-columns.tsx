@@ -4,7 +4,7 @@ import { compareNames } from '../../lib/compare-names';
 import { ButtonLink } from '../../ui/button';
 import type { Column } from '../../ui/data-table/column';
 import type { Translate } from '../../ui/translate';
-import { Name } from '../../widgets/name';
+import { nameCell } from '../../widgets/name-cell';
 import { Status } from '../../widgets/status';
 import { detailText, kindOf, nameOf, stateMarks } from './expected-text';
 
@@ -32,7 +32,7 @@ export function expectedColumns(
       priority: 1,
       value: { stream: ({ stream }) => streamPlace(stream).name, consumer: ({ consumer }) => consumer },
       compare: (a, b) => compareNames(nameOf(a), nameOf(b)),
-      cell: (row) => <Name text={nameOf(row)} className="type-strong truncate" />,
+      ...nameCell('other', nameOf, 'type-strong'),
     },
     {
       id: 'state',
@@ -61,7 +61,7 @@ export function expectedColumns(
       priority: 2,
       value: ({ accountName }) => accountName,
       compare: (a, b) => compareNames(a.accountName, b.accountName),
-      cell: ({ accountName }) => <Name text={accountName} className="truncate" />,
+      ...nameCell('account', ({ accountName }) => accountName),
     },
     {
       id: 'details',

@@ -65,8 +65,13 @@ function limitColumns(t: Translate): readonly Column<LimitRow>[] {
       id: 'pattern',
       header: t('streaming:column.pattern'),
       width: 'minmax(7rem, 2fr)',
+      names: { subject: ({ pattern }) => pattern },
       cell: ({ pattern }) =>
-        pattern === null ? t('streaming:limits.default') : <Name text={pattern} className="type-mono" />,
+        pattern === null ? (
+          t('streaming:limits.default')
+        ) : (
+          <Name text={pattern} among="subject" className="type-mono" />
+        ),
       value: ({ pattern }) => pattern,
     },
     {

@@ -10,6 +10,7 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime } from '../../widgets/exported';
 import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
+import { nameCell } from '../../widgets/name-cell';
 
 interface GroupsProps {
   readonly consumer: ConsumerKey;
@@ -45,18 +46,19 @@ function groupColumns(t: Translate): readonly Column<PriorityGroup>[] {
       header: t('consumer:group'),
       width: 'minmax(6rem, 1fr)',
       value: ({ name }) => name,
-      cell: ({ name }) => <Name text={name} className="type-strong" />,
+      ...nameCell('other', ({ name }) => name, 'type-strong'),
     },
     {
       id: 'client',
       header: t('consumer:client'),
       width: 'minmax(9rem, 2fr)',
       value: { pinned_client: ({ client }) => client },
+      names: { client: ({ client }) => client },
       cell: ({ client }) =>
         client === null ? (
           <span className="text-text-3">{t('consumer:notPinned')}</span>
         ) : (
-          <Name text={client} className="type-mono truncate" />
+          <Name text={client} among="client" className="type-mono" />
         ),
     },
     {

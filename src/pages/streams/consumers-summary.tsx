@@ -7,9 +7,15 @@ import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumerList } from '../../state/use-trends';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
+import { NameScope } from '../../ui/names/name-scope';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { compareConsumers, consumerColumns, consumerRowData } from '../../widgets/trends/consumer-columns';
+import {
+  compareConsumers,
+  consumerColumns,
+  consumerNames,
+  consumerRowData,
+} from '../../widgets/trends/consumer-columns';
 import { NewConsumerLink, NoConsumers } from './consumers-panel';
 
 const maxSummarized = 5;
@@ -48,25 +54,27 @@ export function ConsumersSummary({ stream }: { readonly stream: StreamModel }) {
     >
       {!loaded && <TableSkeleton label={t('model:loading')} />}
       {loaded && rows.length === 0 && <NoConsumers stream={stream} />}
-      <ul className="empty:hidden">
-        {first.map((row) => (
-          <li
-            key={row.key}
-            {...consumerRowData(row)}
-            className="grid min-h-8 grid-cols-2 items-center gap-x-3 border-line px-3 py-1 *:min-w-0 not-first:border-t @lg:grid-cols-[1fr_auto_5rem_8rem]"
-          >
-            <a href={paths.consumer(cluster, stream, row.name)} className="flex min-h-6 items-center hover:underline">
-              {columns.get('consumer')?.cell(row)}
-            </a>
-            <span className="text-right">
-              {columns.get('unprocessed')?.cell(row)}{' '}
-              <span className="type-small text-text-3">{t('streams:unprocessed')}</span>
-            </span>
-            <span>{columns.get('trend')?.cell(row)}</span>
-            <span className="truncate text-right">{columns.get('drain')?.cell(row)}</span>
-          </li>
-        ))}
-      </ul>
+      <NameScope rows={rows} names={consumerNames}>
+        <ul className="empty:hidden">
+          {first.map((row) => (
+            <li
+              key={row.key}
+              {...consumerRowData(row)}
+              className="grid min-h-8 grid-cols-2 items-center gap-x-3 border-line px-3 py-1 *:min-w-0 not-first:border-t @lg:grid-cols-[1fr_auto_5rem_8rem]"
+            >
+              <a href={paths.consumer(cluster, stream, row.name)} className="flex min-h-6 items-center hover:underline">
+                {columns.get('consumer')?.cell(row)}
+              </a>
+              <span className="text-right">
+                {columns.get('unprocessed')?.cell(row)}{' '}
+                <span className="type-small text-text-3">{t('streams:unprocessed')}</span>
+              </span>
+              <span>{columns.get('trend')?.cell(row)}</span>
+              <span className="truncate text-right">{columns.get('drain')?.cell(row)}</span>
+            </li>
+          ))}
+        </ul>
+      </NameScope>
     </Panel>
   );
 }

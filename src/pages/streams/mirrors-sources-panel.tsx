@@ -69,16 +69,12 @@ function sourcingColumns(t: Translate): readonly Column<SourcingRow>[] {
       header: t('streams:stream'),
       width: 'minmax(8rem, 2fr)',
       value: { stream: ({ name }) => name, external_api: ({ external }) => external },
+      names: { stream: ({ name }) => name, subject: ({ external }) => external },
       cell: (row) => (
-        <>
-          <Name text={row.name} className="type-strong" />
-          {row.external !== null && (
-            <span className="text-text-3">
-              {' '}
-              <Name text={row.external} className="type-mono" />
-            </span>
-          )}
-        </>
+        <span className="flex items-baseline gap-1">
+          <Name text={row.name} among="stream" className="type-strong" />{' '}
+          {row.external !== null && <Name text={row.external} among="subject" className="type-mono text-text-3" />}
+        </span>
       ),
     },
     {

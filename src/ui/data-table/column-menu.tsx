@@ -2,6 +2,7 @@ import { Button } from '../button';
 import { useTranslation } from '../translate';
 import type { NamedColumn } from './column';
 import { chosenColumns, defaultChoice, saveChoice, useColumnChoice } from './column-choice';
+import { noWidths, saveResizedWidths, useResizedWidths } from './column-widths';
 
 interface ColumnMenuProps<Row> {
   readonly table: string;
@@ -13,6 +14,7 @@ interface ColumnMenuProps<Row> {
 export function ColumnMenu<Row>({ table, columns, defaults }: ColumnMenuProps<Row>) {
   const { t } = useTranslation();
   const choice = useColumnChoice(table);
+  const resized = useResizedWidths(table);
   const shown = chosenColumns(columns, defaults, choice);
   const choose = (column: NamedColumn<Row>, isShown: boolean) => {
     const next = new Map(choice).set(column.id, isShown);
@@ -40,8 +42,11 @@ export function ColumnMenu<Row>({ table, columns, defaults }: ColumnMenuProps<Ro
         <Button
           look="quiet"
           className="w-full"
-          refused={choice.size === 0 ? t('ui:table.isDefault') : undefined}
-          onClick={() => saveChoice(table, defaultChoice)}
+          refused={choice.size + resized.size === 0 ? t('ui:table.isDefault') : undefined}
+          onClick={() => {
+            saveChoice(table, defaultChoice);
+            saveResizedWidths(table, noWidths);
+          }}
         >
           {t('ui:table.reset')}
         </Button>

@@ -14,7 +14,7 @@ export interface Column<Row> {
   readonly value: ReadValue<Row> | Readonly<Record<string, ReadValue<Row>>> | null;
   /** The cell of the last row, which sums up the rows that pass the filter. */
   readonly total?: (rows: readonly Row[]) => ReactNode;
-  /** The names in a cell. They are siblings within the table, and get their width before other columns. */
+  /** The names in a cell. They are siblings within the table. Those not in lists get their width before other columns. */
   readonly names?: NameReaders<Row>;
   /** Not shown until the user chooses it. */
   readonly isHidden?: boolean;

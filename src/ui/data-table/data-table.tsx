@@ -1,18 +1,16 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { clsx } from 'clsx';
-import { use, useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { NameScope } from '../names/name-scope';
 import { useWidth } from '../use-width';
 import type { Column, RowData, RowTone, Sort } from './column';
-import { useColumnChoice } from './column-choice';
 import { HeaderRow } from './header-row';
 import { BodyRow } from './body-row';
-import { arrange } from './layout';
 import { RowCheckbox } from './row-checkbox';
-import { TableOriginContext } from './table-context';
 import { TableTools } from './table-tools';
 import { TotalsRow } from './totals-row';
 import { useGradualRows } from './use-gradual-rows';
+import { useLayout } from './use-layout';
 import { useListEntry } from './use-list-entry';
 import { useRowChoice, type RowChoice } from './use-row-choice';
 import { useShownRows } from './use-shown-rows';
@@ -59,7 +57,7 @@ const noRows: readonly never[] = [];
 
 /**
  * A table of any length, with virtual rows, sorting, keyboard navigation (j, k, arrows, Home, End, Enter), two-line
- * rows on a phone, totals, a choice of columns and export.
+ * rows on a phone, totals, a choice of columns and of their widths, and export.
  */
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const {
@@ -81,7 +79,6 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   // Rows wait for the width, which decides their columns. Otherwise all of them would be rendered twice.
   const [isMeasured, setMeasured] = useState(false);
   useLayoutEffect(() => setMeasured(true), []);
-  const choice = useColumnChoice(name);
   const { column: sortedBy, direction } = sort ?? {};
   const selection = useMemo(() => {
     const stable = sortedBy === undefined || direction === undefined ? null : { column: sortedBy, direction };
@@ -89,8 +86,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }, [rows, props.columns, sortedBy, direction, order, filter, filterText]);
   const current = useShownRows(selection);
   const { shown = noRows, columns = props.columns } = current ?? {};
-  const { uniform } = use(TableOriginContext);
-  const layout = useMemo(() => arrange(columns, width, choice, uniform), [columns, width, choice, uniform]);
+  const layout = useLayout(name, columns, rows, width);
   const names = useMemo(() => [...layout.line1, ...layout.line2].flatMap((column) => column.names ?? []), [layout]);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);
@@ -172,6 +168,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         )}
       >
         <HeaderRow
+          table={name}
           layout={layout}
           sort={sort}
           onSort={onSort}

@@ -1,10 +1,13 @@
 import { clsx } from 'clsx';
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { nextSort, type Column, type Sort } from './column';
+import { allowedWidth, saveResizedWidths, useResizedWidths } from './column-widths';
 import type { Layout } from './layout';
+import { ResizeHandle } from './resize-handle';
 
 interface HeaderRowProps<Row> {
+  readonly table: string;
   readonly layout: Layout<Row>;
   /** At the start of the first cell. */
   readonly before?: ReactNode;
@@ -12,18 +15,45 @@ interface HeaderRowProps<Row> {
   readonly onSort: ((sort: Sort) => void) | undefined;
 }
 
-/** One stop for Tab. The left and right arrows move between the columns that sort. */
-export function HeaderRow<Row>({ layout, before, sort, onSort }: HeaderRowProps<Row>) {
+const steps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+/** In px. */
+const resizeStep = 24;
+
+/** One stop for Tab. The left and right arrows move between the columns, and with Shift resize one. */
+export function HeaderRow<Row>({ table, layout, before, sort, onSort }: HeaderRowProps<Row>) {
   const [focused, setFocused] = useState(sort?.column);
-  const sortable = layout.line1.filter(({ compare }) => compare !== undefined);
-  const stop = sortable.find(({ id }) => id === focused) ?? sortable[0];
+  const stop = layout.line1.find(({ id }) => id === focused) ?? layout.line1[0];
+  const row = useRef<HTMLDivElement>(null);
+  const resized = useResizedWidths(table);
+  const widthAt = (at: number) => row.current?.children[at]?.clientWidth ?? 0;
+
+  const resize = (at: number, width: number | null) => {
+    const next = new Map(resized);
+    for (const [index, { id }] of layout.line1.slice(0, at + 1).entries()) {
+      // The columns to the left keep their widths, or the edge would not follow the pointer.
+      if (width !== null) next.set(id, allowedWidth(index === at ? width : widthAt(index)));
+      else if (index === at) next.delete(id);
+    }
+    saveResizedWidths(table, next);
+  };
+
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    const headers = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-header]')];
+    const at = headers.findIndex((header) => header === event.target);
+    const step = steps[event.key];
+    if (at < 0 || step === undefined || event.altKey || event.metaKey) return;
+    if (!event.shiftKey) headers[at + step]?.focus();
+    else if (layout.isResizable) resize(at, widthAt(at) + step * resizeStep);
+  };
+
   return (
     <div role="rowgroup" className="sticky top-0 z-10" style={{ minWidth: layout.minWidth }}>
       <div
+        ref={row}
         role="row"
         aria-rowindex={1}
-        onKeyDown={moveSideways}
-        className="grid items-stretch border-b border-line bg-panel"
+        onKeyDown={onKeyDown}
+        className="group grid items-stretch border-b border-line bg-panel"
         style={{ gridTemplateColumns: layout.template, height: layout.headHeight }}
       >
         {layout.line1.map((column, at) => (
@@ -31,6 +61,7 @@ export function HeaderRow<Row>({ layout, before, sort, onSort }: HeaderRowProps<
             key={column.id}
             column={column}
             before={at === 0 && before}
+            after={layout.isResizable && <ResizeHandle onResize={(width) => resize(at, width)} />}
             sort={sort}
             onSort={onSort}
             isStop={column === stop}
@@ -42,39 +73,32 @@ export function HeaderRow<Row>({ layout, before, sort, onSort }: HeaderRowProps<
   );
 }
 
-function moveSideways({ key, altKey, metaKey, currentTarget, target }: KeyboardEvent<HTMLElement>): void {
-  const buttons = [...currentTarget.querySelectorAll('button')];
-  const at = buttons.findIndex((button) => button === target);
-  if (at < 0 || altKey || metaKey) return;
-  if (key === 'ArrowRight') buttons[at + 1]?.focus();
-  if (key === 'ArrowLeft') buttons[at - 1]?.focus();
-}
-
 interface HeaderCellProps<Row> {
   readonly column: Column<Row>;
   readonly isStop: boolean;
   readonly onFocus: () => void;
   readonly before: ReactNode;
+  readonly after: ReactNode;
   readonly sort: Sort | null;
   readonly onSort: ((sort: Sort) => void) | undefined;
 }
 
-function HeaderCell<Row>({ column, before, isStop, onFocus, sort, onSort }: HeaderCellProps<Row>) {
+function HeaderCell<Row>({ column, before, after, isStop, onFocus, sort, onSort }: HeaderCellProps<Row>) {
   const sortable = column.compare !== undefined && onSort !== undefined;
   const direction = sort?.column === column.id ? sort.direction : undefined;
   const place = clsx(
-    'type-label flex min-w-0 items-center gap-1 px-3 text-text-3',
+    'type-label flex w-full min-w-0 items-center gap-1 px-3 text-text-3 focus-visible:focus-ring-inset',
     column.align === 'end' && 'justify-end',
   );
+  const focusable = { 'data-header': '', tabIndex: isStop ? 0 : -1, onFocus };
   return (
-    <div role="columnheader" aria-sort={sortable ? (direction ?? 'none') : undefined} className="flex min-w-0">
+    <div role="columnheader" aria-sort={sortable ? (direction ?? 'none') : undefined} className="relative flex min-w-0">
       {before && <span className="-mr-3 flex items-center pl-3">{before}</span>}
       {sortable ? (
         <button
           type="button"
-          tabIndex={isStop ? 0 : -1}
-          onFocus={onFocus}
-          className={clsx(place, 'w-full hover:text-text focus-visible:focus-ring-inset')}
+          {...focusable}
+          className={clsx(place, 'hover:text-text')}
           onClick={() => {
             onSort(nextSort(column, sort));
           }}
@@ -84,10 +108,11 @@ function HeaderCell<Row>({ column, before, isStop, onFocus, sort, onSort }: Head
           {direction === 'descending' && <ArrowDown size={12} aria-hidden className="shrink-0" />}
         </button>
       ) : (
-        <span className={clsx(place, 'w-full')}>
+        <span {...focusable} className={place}>
           <span className="truncate">{column.header}</span>
         </span>
       )}
+      {after}
     </div>
   );
 }

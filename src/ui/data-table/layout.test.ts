@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Column } from './column';
 import { arrange } from './layout';
 
@@ -41,4 +41,31 @@ test('on a phone, a chosen column takes the line that its priority gives it', ()
 
 test('a choice cannot hide the first column, and may name columns that do not exist', () => {
   expect(shownAt(1000, { name: false, tags: false, gone: true })).toEqual(['name']);
+});
+
+describe('widths', () => {
+  const named: readonly Column<null>[] = [
+    { ...blank, id: 'name', width: 'minmax(10rem, 1fr)' },
+    { ...blank, id: 'state', width: 'minmax(10rem, 9fr)' },
+    { ...blank, id: 'trend', width: '35rem', priority: 3, isOptional: true },
+  ];
+  const templateAt = (width: number, wanted: number, resized: Record<string, number> = {}) =>
+    arrange(named, width, new Map(), { wanted: new Map([['name', wanted]]), resized: new Map(Object.entries(resized)) })
+      .template;
+
+  test('names get their width first, and optional columns make room for them', () => {
+    expect(templateAt(960, 100)).toBe('minmax(10rem, 1fr) minmax(10rem, 9fr) 35rem');
+    expect(templateAt(960, 240)).toBe('minmax(15rem, 1fr) minmax(10rem, 9fr) 35rem');
+    expect(templateAt(960, 400)).toBe('minmax(25rem, 1fr) minmax(10rem, 9fr)');
+  });
+
+  test('one very long name neither takes the whole table nor makes it scroll', () => {
+    expect(templateAt(960, 2000)).toBe('minmax(28rem, 1fr) minmax(10rem, 9fr)');
+    expect(templateAt(352, 2000)).toBe('minmax(12rem, 1fr) minmax(10rem, 9fr)');
+  });
+
+  test('a resized column moves no other in or out, and has its default width on a phone', () => {
+    expect(templateAt(960, 100, { name: 800 })).toBe('50rem minmax(10rem, 9fr) 35rem');
+    expect(templateAt(390, 100, { name: 800 })).toBe('minmax(10rem, 1fr) minmax(10rem, 9fr)');
+  });
 });

@@ -1,5 +1,6 @@
 import type { Column } from './column';
 import { chosenColumns, type ColumnChoice } from './column-choice';
+import { noWidths, type ColumnWidths } from './column-widths';
 
 /** The column layout at one width. */
 export interface Layout<Row> {
@@ -9,6 +10,8 @@ export interface Layout<Row> {
   /** The columns that this width shows unless the user chooses otherwise. */
   readonly defaults: readonly Column<Row>[];
   readonly template: string;
+  /** Not on a phone, where widths that were set in a wider window would not fit. */
+  readonly isResizable: boolean;
   /** In px. A narrower table scrolls sideways. */
   readonly minWidth: number;
   /** In px. */
@@ -21,6 +24,16 @@ const narrow = 600;
 const wide = 900;
 const wider = 1340;
 const pxPerRem = 16;
+/** The part of a table's width that long names may take from the other columns. */
+const nameShare = 0.3;
+
+interface Sizing {
+  /** The id of a column that is the same in all rows. */
+  readonly uniform?: string | undefined;
+  /** What columns need to show their names in full. */
+  readonly wanted?: ColumnWidths;
+  readonly resized?: ColumnWidths;
+}
 
 /**
  * Rows take two lines below 600 px. The user's choice overrides the defaults at any width, and never moves another
@@ -30,29 +43,36 @@ export function arrange<Row>(
   columns: readonly Column<Row>[],
   width: number,
   choice: ColumnChoice,
-  uniform?: string,
+  { uniform, wanted = noWidths, resized = noWidths }: Sizing = {},
 ): Layout<Row> {
   const isNarrow = width > 0 && width < narrow;
   const defaults = defaultColumns(
     columns.filter(({ id }) => id !== uniform),
     width,
+    wanted,
   );
   const shown = chosenColumns(columns, defaults, choice);
   const line2 = isNarrow ? shown.filter(({ priority }) => priority === 2) : [];
   const line1 = shown.filter((column) => !line2.includes(column));
+  const tracks = tracksOf(line1, width, wanted, isNarrow ? noWidths : resized);
   return {
     line1,
     line2,
     defaults,
-    template: line1.map((column) => column.width).join(' '),
-    minWidth: minimumWidth(line1),
+    template: tracks.map((track) => track.width).join(' '),
+    isResizable: !isNarrow,
+    minWidth: minimumWidth(tracks),
     rowHeight: line2.length > 0 ? 56 : isNarrow ? 40 : 32,
     headHeight: 32,
   };
 }
 
 /** Priority 3 columns need 900 px, priority 4 columns 1340 px. */
-function defaultColumns<Row>(columns: readonly Column<Row>[], width: number): readonly Column<Row>[] {
+function defaultColumns<Row>(
+  columns: readonly Column<Row>[],
+  width: number,
+  wanted: ColumnWidths,
+): readonly Column<Row>[] {
   const maxPriority = width === 0 || width >= wider ? 4 : width >= wide ? 3 : 2;
   const ranked = columns.filter(({ priority = 1, isHidden = false }) => !isHidden && priority <= maxPriority);
   const optional = ranked
@@ -60,13 +80,39 @@ function defaultColumns<Row>(columns: readonly Column<Row>[], width: number): re
     .toSorted((a, b) => (a.priority ?? 1) - (b.priority ?? 1));
   let kept = ranked;
   for (const last of optional.toReversed()) {
-    if (width >= narrow && minimumWidth(kept) > width) kept = kept.filter((column) => column !== last);
+    const needed = minimumWidth(kept) + Math.min(shortfall(kept, wanted), nameShare * width);
+    if (width >= narrow && needed > width) kept = kept.filter((column) => column !== last);
   }
   return kept;
 }
 
+type Track = Pick<Column<never>, 'id' | 'width'>;
+
+/** Names get the room that the minimum widths leave. What is then left is shared out by the tracks' fractions. */
+function tracksOf(columns: readonly Track[], width: number, wanted: ColumnWidths, resized: ColumnWidths): Track[] {
+  const rem = (px: number) => `${Math.floor(px) / pxPerRem}rem`;
+  const tracks = columns.map((column) => {
+    const set = resized.get(column.id);
+    return set === undefined ? column : { id: column.id, width: rem(set) };
+  });
+  const spare = Math.min(width - minimumWidth(tracks), nameShare * width);
+  if (spare <= 0) return tracks;
+  const granted = Math.min(1, spare / shortfall(tracks, wanted));
+  return tracks.map((track) => {
+    const least = minimumWidth([track]) + granted * shortfall([track], wanted);
+    return { id: track.id, width: track.width.replace(/(?<=^minmax\()[\d.]+rem/u, rem(least)) };
+  });
+}
+
+/** In px: what the names in flexible tracks need beyond the minimum widths. */
+function shortfall(tracks: readonly Track[], wanted: ColumnWidths): number {
+  return tracks
+    .filter(({ width }) => width.startsWith('minmax'))
+    .reduce((sum, track) => sum + Math.max(0, (wanted.get(track.id) ?? 0) - minimumWidth([track])), 0);
+}
+
 /** In px. A track's minimum is the length that it starts with: `6rem`, `minmax(10rem, 2fr)`. */
-function minimumWidth(columns: readonly { readonly width: string }[]): number {
+function minimumWidth(columns: readonly Track[]): number {
   return (
     columns.reduce((sum, { width }) => sum + Number(/^(?:minmax\()?([\d.]+)rem/u.exec(width)?.[1] ?? 0), 0) * pxPerRem
   );

@@ -44,7 +44,7 @@ export interface TableOrigin {
   readonly cluster: string | null;
   /** Updates have stopped, so the rows are the last known ones. */
   readonly isStale: boolean;
-  /** The id of a column that is the same in all rows, and so hidden by default. */
+  /** The id of a column that is hidden by default while it is the same in all rows. */
   readonly uniform?: string | undefined;
 }
 

@@ -47,8 +47,8 @@ function labelFor(element: Element): string | undefined {
   return fitted.get(element)?.((label) => widthOf(label) * scale <= room);
 }
 
-/** Returns a function for the width of a text in px. It holds until the next call. */
-export function measurer(font: string): (text: string) => number {
+/** Returns a function for the width of a text in px. */
+function measurer(font: string): (text: string) => number {
   const context = (ruler ??= document.createElement('canvas').getContext('2d'));
   if (context !== null) context.font = font;
   return (text) => context?.measureText(text).width ?? 0;

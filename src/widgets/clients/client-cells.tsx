@@ -2,6 +2,7 @@ import { clsx } from 'clsx';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { isLeafNode, type Client } from '../../domain/cluster/model/client-list';
 import { Mark } from '../../ui/mark';
+import type { NameKind } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
 import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
@@ -34,7 +35,7 @@ export function ClientName({ row, view }: { readonly row: ClientRow; readonly vi
       )}
       {slow > 0 && <Mark tone="warn" size={14} label={t('clients:slow')} />}
       {name !== null ? (
-        <Name text={name} className={clsx('truncate', place !== 'child' && 'type-strong')} />
+        <Name text={name} among="client" className={clsx(place !== 'child' && 'type-strong')} />
       ) : (
         <span className="truncate text-text-2">{t(`clients:${nameless}`, { cid: String(client.cid) })}</span>
       )}
@@ -53,16 +54,18 @@ const maxInTitle = 20;
 /** The first of several values, and how many more there are. `full`: the same unabridged, for the title. */
 export function FirstOf({
   values,
+  among,
   full = values,
 }: {
   readonly values: readonly string[];
+  readonly among: NameKind;
   readonly full?: readonly string[];
 }) {
   const [first] = values;
   if (first === undefined) return <span className="text-text-3">{unknownText}</span>;
   return (
     <span className="flex items-baseline gap-1 text-text-2">
-      <Name text={first} full={full.slice(0, maxInTitle).join(', ')} className="truncate" />
+      <Name text={first} full={full.slice(0, maxInTitle).join(', ')} among={among} />
       {values.length > 1 && <span className="type-small shrink-0 text-text-3">+{formatCount(values.length - 1)}</span>}
     </span>
   );

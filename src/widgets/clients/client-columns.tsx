@@ -4,6 +4,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { Client } from '../../domain/cluster/model/client-list';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
+import type { NameKind } from '../../ui/names/name-scope';
 import type { Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { Figure, figureColumn } from '../figure-column';
@@ -31,6 +32,7 @@ export function clientColumns(t: Translate, { view, nameOf, Actions, without }: 
       id: 'name',
       header: t(view === 'applications' ? 'clients:column.application' : 'clients:column.name'),
       width: 'minmax(10rem, 4fr)',
+      names: { client: ({ name }) => name },
       cell: (row) => <ClientName row={row} view={view} />,
       value: {
         name: ({ name }) => name,
@@ -97,8 +99,9 @@ function closingColumns(t: Translate): ClientColumn[] {
 }
 
 function originColumns(t: Translate, nameOf: (account: string) => string): ClientColumn[] {
-  const text = (of: (client: Client) => string | null, shown = of) => ({
-    cell: (row: ClientRow) => <FirstOf values={distinct(row, shown)} full={distinct(row, of)} />,
+  const text = (kind: NameKind, of: (client: Client) => string | null, shown = of) => ({
+    names: { [kind]: (row: ClientRow) => distinct(row, shown) },
+    cell: (row: ClientRow) => <FirstOf among={kind} values={distinct(row, shown)} full={distinct(row, of)} />,
     value: (row: ClientRow) => distinct(row, of).join(', ') || null,
     compare: (a: ClientRow, b: ClientRow) => compareNames(shown(a.clients[0]) ?? '', shown(b.clients[0]) ?? ''),
   });
@@ -109,7 +112,7 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
       header: t('clients:column.account'),
       width: 'minmax(5.25rem, 1fr)',
       priority: 2,
-      ...text(({ account }) => account, accountName),
+      ...text('account', ({ account }) => account, accountName),
     },
     {
       id: 'user',
@@ -117,7 +120,7 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
       width: 'minmax(4.5rem, 2fr)',
       priority: 3,
       isOptional: true,
-      ...text(({ user }) => user),
+      ...text('user', ({ user }) => user),
     },
     {
       id: 'address',
@@ -125,14 +128,14 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
       width: 'minmax(6.5rem, 2fr)',
       priority: 3,
       isOptional: true,
-      ...text(addressOf, ({ ip }) => ip),
+      ...text('other', addressOf, ({ ip }) => ip),
     },
     {
       id: 'server',
       header: t('clients:column.server'),
       width: 'minmax(4.5rem, 1fr)',
       priority: 2,
-      ...text(({ server }) => server),
+      ...text('server', ({ server }) => server),
     },
     {
       id: 'library',
@@ -140,7 +143,7 @@ function originColumns(t: Translate, nameOf: (account: string) => string): Clien
       width: 'minmax(6.5rem, 2fr)',
       priority: 4,
       isOptional: true,
-      ...text(libraryOf),
+      ...text('other', libraryOf),
     },
   ];
 }

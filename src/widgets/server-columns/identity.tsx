@@ -8,6 +8,7 @@ import { Crown } from '../crown';
 import { exportedPresence, exportedTime } from '../exported';
 import { formatDuration, unknownText } from '../format';
 import { Name } from '../name';
+import { nameCell } from '../name-cell';
 import { isUnremarkable, PresenceLabel, presenceTextClass } from '../presence';
 import type { ServerColumn } from './number-column';
 
@@ -26,12 +27,15 @@ export function nameColumn(t: Translate): ServerColumn {
       last_seen: ({ lastSeen }) => exportedTime(lastSeen),
       meta_leader: ({ metaRole }) => (metaRole === 'unknown' ? null : metaRole === 'leader'),
     },
+    names: { server: ({ name }) => name },
     cell: (server) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />
-        <span className={clsx('type-strong truncate', !isInService(server.presence) && 'max-w-1/2 shrink-0')}>
-          <Name text={server.name} />
-        </span>
+        <Name
+          text={server.name}
+          among="server"
+          className={clsx('type-strong', !isInService(server.presence) && 'max-w-1/2 shrink-0')}
+        />
         {server.metaRole === 'leader' && <Crown />}
         {!isUnremarkable(server.presence) && (
           <span
@@ -41,7 +45,7 @@ export function nameColumn(t: Translate): ServerColumn {
           </span>
         )}
         {isUnremarkable(server.presence) && server.responseTime !== null && server.responseTime >= farAway && (
-          <span className="flex-1 truncate text-text-3" title={t('servers:response.help')}>
+          <span className="max-w-1/2 shrink-0 truncate text-text-3" title={t('servers:response.help')}>
             {t('servers:response.far', { time: formatDuration(server.responseTime) })}
           </span>
         )}
@@ -66,7 +70,7 @@ export function clusterColumn(t: Translate, hasSeveral: boolean): ServerColumn {
     isHidden: !hasSeveral,
     compare: (a, b) => compareNames(textOf(a), textOf(b)),
     value: ({ cluster }) => cluster,
-    cell: (server) => <Name text={textOf(server)} className="type-mono text-text-2" />,
+    ...nameCell('cluster', ({ cluster }) => cluster, 'type-mono text-text-2'),
   };
 }
 
@@ -93,14 +97,15 @@ export function versionColumn(t: Translate, common: string | null): ServerColumn
   };
 }
 
-export function tagsColumn(t: Translate): ServerColumn {
+export function tagsColumn(t: Translate, hasTags: boolean): ServerColumn {
   return {
     id: 'tags',
     header: t('servers:tags'),
     width: 'minmax(5rem, 1fr)',
     priority: 4,
     isOptional: true,
+    isHidden: !hasTags,
     value: ({ tags }) => tags.join(' '),
-    cell: ({ tags }) => <Name text={tags.join(' ')} className="type-mono text-text-3" />,
+    ...nameCell('zone', ({ tags }) => tags.join(' '), 'type-mono text-text-3'),
   };
 }

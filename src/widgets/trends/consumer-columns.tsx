@@ -6,12 +6,14 @@ import { compareNames } from '../../lib/compare-names';
 import { Bar } from '../../ui/bar';
 import type { Column, RowData, RowTone } from '../../ui/data-table/column';
 import { Mark } from '../../ui/mark';
+import type { NameReaders } from '../../ui/names/name-scope';
 import type { Shade } from '../../ui/time-chart/chart';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../age';
 import { exportedTime } from '../exported';
 import { formatCount, formatTallyParts, unknownText } from '../format';
 import { Name } from '../name';
+import { useHasOneAccount } from '../one-account';
 import { provenanceLabel } from '../provenance';
 import { Quantity } from '../quantity';
 import { formatEstimate } from './forecast-text';
@@ -105,6 +107,8 @@ export function consumerColumns(t: Translate): readonly ConsumerColumn[] {
   ];
 }
 
+export const consumerNames: NameReaders<ConsumerRow> = { consumer: ({ name }) => name };
+
 function nameColumn(t: Translate): ConsumerColumn {
   return {
     id: 'consumer',
@@ -112,10 +116,11 @@ function nameColumn(t: Translate): ConsumerColumn {
     width: 'minmax(8rem, 2fr)',
     compare: (a, b) => compareNames(a.name, b.name),
     value: { consumer: (row) => row.name, state: (row) => row.state, as_of: (row) => exportedTime(row.asOf) },
+    names: consumerNames,
     cell: ({ mark, state, name }) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={mark} label={t(`trends:consumers.state.${state}`)} />
-        <Name text={name} className="type-strong min-w-0 truncate" />
+        <Name text={name} among="consumer" className="type-strong" />
       </span>
     ),
   };
@@ -129,12 +134,24 @@ function streamColumn(t: Translate): ConsumerColumn {
     priority: 2,
     compare: compareStreamsOf,
     value: { account: (row) => row.accountName, stream: (row) => row.streamName },
-    cell: (row) => (
-      <span className="truncate text-text-3">
-        <Name text={row.accountName} /> / <Name text={row.streamName} className="text-text" />
-      </span>
-    ),
+    names: { stream: (row) => row.streamName },
+    cell: (row) => <StreamOf row={row} />,
   };
+}
+
+function StreamOf({ row }: { readonly row: ConsumerRow }) {
+  const hasOneAccount = useHasOneAccount();
+  return (
+    <span className="flex whitespace-pre text-text-3">
+      {!hasOneAccount && (
+        <>
+          <Name text={row.accountName} among="account" className="max-w-2/5 shrink-0" />
+          {' / '}
+        </>
+      )}
+      <Name text={row.streamName} among="stream" className="text-text" />
+    </span>
+  );
 }
 
 function textColumn(id: string, header: string, read: (row: ConsumerRow) => string | null): ConsumerColumn {
@@ -145,7 +162,7 @@ function textColumn(id: string, header: string, read: (row: ConsumerRow) => stri
     isHidden: true,
     compare: (a, b) => compareNames(read(a) ?? '', read(b) ?? ''),
     value: read,
-    cell: (row) => <Name text={read(row) ?? unknownText} className="truncate text-text-2" />,
+    cell: (row) => <Name text={read(row) ?? unknownText} among="server" className="text-text-2" />,
   };
 }
 

@@ -138,6 +138,7 @@ export default {
     filter: 'Filter the list',
     rows: 'Enter the list, and move between rows',
     open: 'Open the row',
+    resize: 'In a header: resize the column',
     ends: 'First or last row',
     help: 'Show this list',
     close: 'Close',

@@ -10,6 +10,7 @@ export default {
     select: { row: 'Select row', all: 'Select all matching rows' },
     total: 'Total',
     columns: 'Columns',
+    resize: 'Drag to resize, double-click to reset',
     reset: 'Reset to default',
     isDefault: 'These are the default columns',
     export: 'Export',

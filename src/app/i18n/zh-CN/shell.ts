@@ -131,6 +131,7 @@ export default {
     filter: '筛选列表',
     rows: '进入列表并在行间移动',
     open: '打开当前行',
+    resize: '在表头中：调整列宽',
     ends: '首行或末行',
     help: '显示此列表',
     close: '关闭',

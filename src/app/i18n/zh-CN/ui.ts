@@ -9,6 +9,7 @@ export default {
     select: { row: '选择此行', all: '选择所有匹配的行' },
     total: '合计',
     columns: '列',
+    resize: '拖动以调整列宽，双击以恢复',
     reset: '恢复默认',
     isDefault: '当前已是默认列',
     export: '导出',

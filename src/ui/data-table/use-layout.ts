@@ -1,0 +1,33 @@
+import { use, useMemo, useState } from 'react';
+import type { Column } from './column';
+import { useColumnChoice } from './column-choice';
+import { nameWidths, useResizedWidths } from './column-widths';
+import { arrange, type Layout } from './layout';
+import { TableOriginContext } from './table-context';
+
+/** A new layout renders all rows again, so it stays the same until the rows need another. */
+export function useLayout<Row>(
+  table: string,
+  columns: readonly Column<Row>[],
+  rows: readonly Row[],
+  width: number,
+): Layout<Row> {
+  const choice = useColumnChoice(table);
+  const resized = useResizedWidths(table);
+  const candidate = use(TableOriginContext).uniform;
+  const uniform = useMemo(() => {
+    const read = columns.find(({ id }) => id === candidate)?.value;
+    return typeof read === 'function' && new Set(rows.map(read)).size <= 1 ? candidate : undefined;
+  }, [columns, rows, candidate]);
+
+  // Only grows: columns would jump whenever a short-lived consumer or client comes and goes.
+  const needed = useMemo(() => nameWidths(columns, rows), [columns, rows]);
+  const [wanted, setWanted] = useState(needed);
+  const wider = [...needed].filter(([id, px]) => px > (wanted.get(id) ?? 0));
+  if (wider.length > 0) setWanted(new Map([...wanted, ...wider]));
+
+  return useMemo(
+    () => arrange(columns, width, choice, { uniform, wanted, resized }),
+    [columns, width, choice, uniform, wanted, resized],
+  );
+}
