@@ -18,6 +18,7 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
     await document.fonts.ready;
     // Labels are made in a frame's last step. This observer is called after the page's own.
     await new Promise((resolve) => new ResizeObserver(resolve).observe(document.body));
+    while (document.querySelector('[data-fitting]')) await new Promise(requestAnimationFrame);
 
     const clipOf = (start: Element) => {
       const clip = { left: -Infinity, right: Infinity, bottom: Infinity };

@@ -27,7 +27,7 @@ describe('a name that does not fit', () => {
     ['in camel case', ['OrderServiceBillingWorker', 'OrderServiceMailWorker'], 14, ['…BillingWorker', '…MailWorker']],
     ['in Chinese', ['生产环境订单事件处理队列', '生产环境支付事件处理队列'], 4, ['…订单…', '…支付…']],
     ['by a suffix', ['PROD_ORDER_EVENTS', 'PROD_ORDER_EVENTS_DLQ'], 12, ['…EVENTS', '…EVENTS_DLQ']],
-    ['by a digit more', ['production-node-1', 'production-node-11'], 3, ['…-1', '…11']],
+    ['by a digit more', ['production-node-1', 'production-node-11'], 5, ['…-1', '…11']],
     [
       'as generated host names',
       ['iZbp139ju1kmizva7adgdbZ-172-16-0-155', 'iZbp1f0xk2lq8e5tnw3hcuZ-172-16-0-156'],

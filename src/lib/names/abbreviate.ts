@@ -3,6 +3,9 @@ import { wordsByWorth, type NamePart } from './words';
 
 type Fits = (label: string) => boolean;
 
+/** Bounds the work for a very long name of which hardly anything can go. */
+const maxAttempts = 100;
+
 /**
  * Leaves out words, and then characters, until a name fits, but none that tell it from a sibling. So no two names get
  * the same label, whatever room each has. If nothing fits, the result is too long rather than ambiguous.
@@ -10,10 +13,12 @@ type Fits = (label: string) => boolean;
 export function abbreviate(name: string, siblings: Siblings, fits: Fits): string {
   if (fits(name)) return name;
   let omitted: readonly NamePart[] = [];
+  let attempts = 0;
   const without = (parts: readonly NamePart[]) => labelOf(name, [...omitted, ...parts]);
 
   // Asking the siblings is what costs, so all that must go is tried at once, and halved only if that fails.
   const omit = (parts: readonly NamePart[]): void => {
+    if (attempts++ >= maxAttempts) return;
     const count = fewest(parts.length, (some) => fits(without(parts.slice(0, some))));
     if (count === 0) return;
     const label = without(parts.slice(0, count));

@@ -8,6 +8,7 @@ export const gap = '…';
 export class Siblings {
   readonly names: readonly string[];
   #fork: Fork | null = null;
+  #byEnding: ReadonlyMap<string, readonly string[]> | null = null;
 
   constructor(names: readonly string[]) {
     this.names = names;
@@ -29,7 +30,7 @@ export class Siblings {
     const [head = '', ...middle] = label.split(gap);
     const tail = middle.pop();
     if (tail === undefined) return false;
-    return this.names.some((other) => {
+    return this.#mayEndWith(tail).some((other) => {
       if (!other.endsWith(tail) || !other.startsWith(head) || other === name) return false;
       let end = head.length;
       for (const piece of middle) {
@@ -39,6 +40,12 @@ export class Siblings {
       }
       return end < other.length - tail.length;
     });
+  }
+
+  #mayEndWith(tail: string): readonly string[] {
+    if (tail.length < 2) return this.names;
+    this.#byEnding ??= grouped(this.names, (name) => name.slice(-2));
+    return this.#byEnding.get(tail.slice(-2)) ?? [];
   }
 }
 
@@ -55,14 +62,18 @@ function forkOf(names: readonly string[]): Fork {
   const stem = names.reduce((shared, name) =>
     name.slice(0, shared.length) === shared ? shared : shared.slice(0, sharedStart(shared, name)),
   );
+  const groups = grouped(names, (name) => name.charAt(stem.length));
+  return { stem, branches: new Map([...groups].map(([next, group]) => [next, new Siblings(group)])) };
+}
+
+function grouped(names: readonly string[], keyOf: (name: string) => string): ReadonlyMap<string, readonly string[]> {
   const groups = new Map<string, string[]>();
   for (const name of names) {
-    const next = name.charAt(stem.length);
-    const group = groups.get(next);
-    if (group === undefined) groups.set(next, [name]);
+    const group = groups.get(keyOf(name));
+    if (group === undefined) groups.set(keyOf(name), [name]);
     else group.push(name);
   }
-  return { stem, branches: new Map([...groups].map(([next, group]) => [next, new Siblings(group)])) };
+  return groups;
 }
 
 function sharedStart(a: string, b: string): number {

@@ -45,6 +45,7 @@ export function wordsByWorth(name: string, siblings: Siblings): readonly NamePar
   const parts = words.map((one, at) => ({
     start: words[at - 1]?.end ?? 0,
     end: words[at + 1]?.start ?? name.length,
+    wordEnd: one.end,
     differs: at === last || differing.has(one),
     isEnding: one.start >= endingStart,
   }));
@@ -53,8 +54,10 @@ export function wordsByWorth(name: string, siblings: Siblings): readonly NamePar
   const ending = after.filter(({ isEnding }) => isEnding);
   const own = after.filter(({ isEnding }) => !isEnding);
   const shared = ending.length > before.length ? [...ending, ...before] : [...before, ...ending];
+  // `…1` could be `node-11`, but `…-1` cannot.
+  const butSeparator = before.map(({ start, wordEnd }) => ({ start, end: wordEnd }));
   // The last word of its own is often a number or an ID, and is kept like a difference.
-  return [...shared, ...own.slice(1), ...parts.filter(({ differs }) => differs), ...own.slice(0, 1)];
+  return [...shared, ...butSeparator, ...own.slice(1), ...parts.filter(({ differs }) => differs), ...own.slice(0, 1)];
 }
 
 function sharedEnd(name: string, others: readonly string[]): number {

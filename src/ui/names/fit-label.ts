@@ -5,11 +5,14 @@
 
 type MakeLabel = (fits: (label: string) => boolean) => string;
 
+/** In ms. The remaining labels follow in another task. */
+const maxTaskLength = 10;
+
 const fitted = new Map<Element, MakeLabel>();
 let observer: ResizeObserver | null = null;
 let ruler: CanvasRenderingContext2D | null = null;
 
-/** A ref callback's body. Labels are made after layout and before painting, all at once. */
+/** A ref callback's body. Labels are made after layout and before painting. */
 export function fitLabel(element: HTMLElement, makeLabel: MakeLabel): () => void {
   observer ??= startObserving();
   fitted.set(element, makeLabel);
@@ -29,10 +32,20 @@ function startObserving(): ResizeObserver | null {
 }
 
 function fit(elements: readonly Element[]): void {
-  for (const [element, label] of elements.map((one) => [one, labelFor(one)] as const)) {
-    if (label === undefined) element.removeAttribute('data-label');
-    else element.setAttribute('data-label', label);
+  const end = performance.now() + maxTaskLength;
+  const labels: (string | undefined)[] = [];
+  // All are read before any is written, or each would cost a layout.
+  for (const element of elements) {
+    labels.push(labelFor(element));
+    if (performance.now() > end) break;
   }
+  for (const [at, element] of elements.entries()) {
+    const label = labels[at];
+    const isLate = element.toggleAttribute('data-fitting', at >= labels.length);
+    if (label !== undefined) element.setAttribute('data-label', label);
+    else if (!isLate) element.removeAttribute('data-label');
+  }
+  if (labels.length < elements.length) setTimeout(() => fit(elements.slice(labels.length)));
 }
 
 function labelFor(element: Element): string | undefined {
