@@ -21,3 +21,9 @@ test.each(['README.md', 'CONTRIBUTING.md', ...pages])('%s does not get the packa
   const fromRegistry = new RegExp(`\\b(npx|npm (i|install|exec))( +-[\\w-]*)* +${name}(?![\\w/-])`);
   expect(readFileSync(join(root, page), 'utf8')).not.toMatch(fromRegistry);
 });
+
+test('every screenshot is shown on a page', () => {
+  const text = ['README.md', ...pages].map((page) => readFileSync(join(root, page), 'utf8')).join('\n');
+  const shown = [...text.matchAll(/!\[.*\]\((?:docs\/)?screenshots\/(.+)\)/g)].map(([, file]) => file);
+  expect(readdirSync(`${root}/docs/screenshots`).filter((file) => !shown.includes(file))).toEqual([]);
+});

@@ -1,12 +1,9 @@
-import { mkdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { addStream, generateCluster, nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
 import { cutRoute } from '../../src/testing/scripted-server/links';
 import { chooseRole, goTo } from '../support/console';
 import { startScriptedWorld } from '../support/scripted';
-
-/** Screenshots of every drawing are saved here, for three cluster sizes and both themes. */
-const directory = 'docs/screenshots';
+import { saveScreenshot } from './save';
 
 const drawings = [
   { drawing: 'meta', path: 'meta', shown: '[data-testid="meta-drawing"]' },
@@ -19,7 +16,6 @@ const drawings = [
 
 for (const servers of [3, 9, 60]) {
   test(`drawings of a cluster with ${servers} servers`, async ({ page }) => {
-    mkdirSync(directory, { recursive: true });
     const cluster = clusterOf(servers);
     const world = await startScriptedWorld(cluster);
     try {
@@ -44,8 +40,7 @@ for (const servers of [3, 9, 60]) {
           await expect(page.locator(shown).first()).toBeVisible({ timeout: 30_000 });
           if (servers > 3) await expect(page.getByTestId('answered')).toContainText('n3');
           await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-          await page.evaluate(() => document.fonts.ready);
-          await page.screenshot({ path: `${directory}/${drawing}-${servers}-${theme}.png` });
+          await saveScreenshot(page, `${drawing}-${servers}-${theme}`);
         }
       }
     } finally {

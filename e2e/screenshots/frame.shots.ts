@@ -1,4 +1,4 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { startHost as startReferenceHost } from '../../examples/embed/server.mjs';
 import { serviceTokens } from '../../examples/embed/service-tokens.mjs';
 import { choosePort } from '../../scripts/cluster/ports.mjs';
@@ -10,8 +10,7 @@ import { startFrameService } from '../support/frame-tokens';
 import { embed, startHost } from '../support/host';
 import { stopServices } from '../support/service';
 import { startWorld } from '../support/world';
-
-const documented = /^frame-(overview-light|stream-dark|incident-dark)$/;
+import { saveScreenshot } from './save';
 
 /** A tenant of the demo's real cluster, in the reference host and in a bare one that asks for navigation. */
 test('the frame', async ({ page, context }) => {
@@ -30,7 +29,7 @@ test('the frame', async ({ page, context }) => {
   const inBothThemes = async (name: string) => {
     for (const theme of ['light', 'dark']) {
       await expect(frame.locator('html')).toHaveAttribute('data-theme', theme);
-      await save(page, `frame-${name}-${theme}`);
+      await saveScreenshot(page, `frame-${name}-${theme}`);
       await page.getByRole('button', { name: 'Dark' }).evaluate((button: HTMLElement) => button.click());
     }
   };
@@ -56,7 +55,7 @@ test('the frame', async ({ page, context }) => {
         const boxes = () =>
           [other.locator('iframe'), own.frame.locator('#root')].map((one) => heightOf(one.boundingBox()));
         await expect.poll(async () => new Set(await Promise.all(boxes())).size).toBe(1);
-        await save(other, `frame-tabs-${name}-${String(width)}`);
+        await saveScreenshot(other, `frame-tabs-${name}-${String(width)}`);
       }
     }
     await other.close();
@@ -91,8 +90,3 @@ test('the frame', async ({ page, context }) => {
     await Promise.all([world.dispose(), bare.close()]);
   }
 });
-
-async function save(page: Page, name: string) {
-  await page.screenshot({ path: `.cache/screenshots/${name}.png` });
-  if (documented.test(name)) await page.screenshot({ path: `docs/screenshots/${name}.png` });
-}

@@ -4,24 +4,22 @@ import { proceedTo, verdict } from '../support/maintenance';
 import { startWorld } from '../support/world';
 import { saveInBothThemes } from './save';
 
-const documented = /^maintenance-safe-light$/;
-
 test('the maintenance of a server', async ({ page }) => {
   const world = await startWorld({ traffic: true });
   try {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openHealthy(page, world, 'servers/n3/maintenance');
     await expect(verdict(page)).toHaveAttribute('data-state', 'prepare', { timeout: 60_000 });
-    await saveInBothThemes(page, 'maintenance-prepare', documented);
+    await saveInBothThemes(page, 'maintenance-prepare');
     await proceedTo(page, 'safe');
-    await saveInBothThemes(page, 'maintenance-safe', documented);
+    await saveInBothThemes(page, 'maintenance-safe');
     await page.setViewportSize({ width: 390, height: 1400 });
-    await saveInBothThemes(page, 'maintenance-phone', documented);
+    await saveInBothThemes(page, 'maintenance-phone');
     await page.setViewportSize({ width: 1440, height: 900 });
     await world.cluster.stop('n3');
     await world.cluster.start('n3');
     await proceedTo(page, 'ended');
-    await saveInBothThemes(page, 'maintenance-ended', documented);
+    await saveInBothThemes(page, 'maintenance-ended');
   } finally {
     await world.dispose();
   }

@@ -72,6 +72,6 @@ test('the cluster over time', async ({ page }) => {
 async function save(page: Page, name: string, sizes: typeof viewports) {
   for (const viewport of sizes) {
     await page.setViewportSize(viewport);
-    await saveInBothThemes(page, `${name}-${viewport.width}`, /-(390|1440|2560)-/);
+    await saveInBothThemes(page, `${name}-${viewport.width}`);
   }
 }

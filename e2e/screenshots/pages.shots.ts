@@ -5,19 +5,12 @@ import { mainPages } from '../support/main-pages';
 import { startWorld } from '../support/world';
 import { saveInBothThemes } from './save';
 
-/**
- * Screenshots of the main pages on the demo's real cluster, in each language, theme and width. All of them go to
- * `.cache/screenshots`, for review; the documentation keeps those that match `documented`.
- */
-const documented =
-  /^overview-zh-CN-1440-light$|^(stream|consumer|wizard)-(en-1440-dark|zh-CN-1440-light|zh-CN-390-dark|en-390-light)$/;
-
 const viewports = [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ];
 
-test('the main pages', async ({ page }) => {
+test('the main pages, in each language, theme and width', async ({ page }) => {
   const world = await startWorld({ traffic: true });
   try {
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -32,7 +25,7 @@ test('the main pages', async ({ page }) => {
         for (const [name, [path, shown]] of Object.entries(mainPages)) {
           await goTo(page, path);
           await expect(page.locator(shown).first()).toBeAttached();
-          await saveInBothThemes(page, `${name}-${language}-${viewport.width}`, documented);
+          await saveInBothThemes(page, `${name}-${language}-${viewport.width}`);
         }
       }
     }

@@ -1,13 +1,17 @@
+import { existsSync, writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 
-/** Both go to `.cache/screenshots`, for review. The documentation keeps those whose name matches `documented`. */
-export async function saveInBothThemes(page: Page, name: string, documented: RegExp) {
+/** Saves to `.cache/screenshots`, for review, and renews the documentation's picture of that name if it has one. */
+export async function saveScreenshot(page: Page, name: string) {
+  await page.evaluate(() => document.fonts.ready);
+  const picture = await page.screenshot({ path: `.cache/screenshots/${name}.png` });
+  if (existsSync(`docs/screenshots/${name}.png`)) writeFileSync(`docs/screenshots/${name}.png`, picture);
+}
+
+export async function saveInBothThemes(page: Page, name: string) {
   for (const theme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme: theme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-    await page.evaluate(() => document.fonts.ready);
-    const file = `${name}-${theme}`;
-    await page.screenshot({ path: `.cache/screenshots/${file}.png` });
-    if (documented.test(file)) await page.screenshot({ path: `docs/screenshots/${file}.png` });
+    await saveScreenshot(page, `${name}-${theme}`);
   }
 }

@@ -5,8 +5,7 @@ import { waitForHealthy } from '../support/console';
 import { startService, stopServices } from '../support/service';
 import { measureWall, wallScreens } from '../support/wall-type';
 import { startWorld } from '../support/world';
-
-const documented = /^wall-(verdict|incident|stale)-1080p-dark$/;
+import { saveScreenshot } from './save';
 
 /** Every picture of the wall on every screen, with its computed type sizes. */
 test('the wall, calm and in trouble', async ({ page, context }) => {
@@ -69,7 +68,6 @@ async function save(wall: Page, name: string, variant: string) {
     console.log(`${file}: text from ${String(smallest)} to ${String(largest)} px`);
     expect.soft(faults, file).toEqual([]);
     expect.soft(smallest, file).toBeGreaterThanOrEqual(screen === '4k' ? 80 : 40);
-    await wall.screenshot({ path: `.cache/screenshots/${file}.png` });
-    if (documented.test(file)) await wall.screenshot({ path: `docs/screenshots/${file}.png` });
+    await saveScreenshot(wall, file);
   }
 }
