@@ -10,6 +10,7 @@ import { choosePort, isFree } from './cluster/ports.mjs';
 import { readState, stateFile } from './cluster/state.mjs';
 import { actOn, takeDemo } from './demo/control.mjs';
 import { startOptions, startUsage } from './demo/options.mjs';
+import { realisticOptions } from './demo/realistic.mjs';
 import { atEnd, fillStep, limitedAccounts, runDemo, setUp, step } from './demo/run-demo.mjs';
 import { describeServers } from './demo/servers.mjs';
 import { DemoService } from './demo/service.mjs';
@@ -21,6 +22,9 @@ import { ensureStreamingServer } from './streaming/ensure.mjs';
 /** Ports of the first server. The others count up from these. */
 const preferred = { client: 4222, websocket: 8080, route: 6222, monitor: 8222, gateway: 7222, leaf: 7422 };
 
+/** Topologies cannot share data. */
+const dataFolders = { one: 'cluster', super: 'super-cluster', realistic: 'realistic-cluster' };
+
 await runDemo(startOptions, startUsage, startDemo);
 
 /** @param {import('./demo/options.mjs').StartOptions} options */
@@ -30,8 +34,7 @@ async function startDemo(options) {
   let perform = () => Promise.reject(new Error('the demo is still starting'));
   const { folder, release } = await takeDemo((command) => perform(command));
   atEnd(release);
-  // The two topologies cannot share data.
-  const data = `${folder}/${topology === 'super' ? 'super-cluster' : 'cluster'}`;
+  const data = `${folder}/${dataFolders[topology]}`;
   // Apart from the servers' data, so that browsers stay signed in after a `reset`.
   const serviceData = `${data}-service`;
   const streamingData = `${data}-streaming`;
@@ -64,8 +67,7 @@ async function startDemo(options) {
   const open = () =>
     startCluster({
       binary: binary.path,
-      topology,
-      accounts: limitedAccounts(binary.version),
+      ...(topology === 'realistic' ? realisticOptions() : { topology, accounts: limitedAccounts(binary.version) }),
       dir: data,
       ...recordedNames(data),
       allowedOrigins,

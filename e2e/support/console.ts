@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
+import { realisticName, realisticServers } from '../../scripts/demo/realistic.mjs';
 import { isServiceMode } from './mode';
 import { sharedService, type TestServiceOptions } from './service';
 
@@ -39,8 +40,10 @@ export async function waitForOverview(page: Page) {
   await expect(page.getByTestId('overview-sentence')).toBeVisible({ timeout: 20_000 });
 }
 
+const clusterOf = (page: Page) => (page.url().includes(`/c/${realisticName}/`) ? realisticName : 'C1');
+
 /** Navigates to a page of the cluster without reloading. */
-export async function goTo(page: Page, path: string, cluster = 'C1') {
+export async function goTo(page: Page, path: string, cluster = clusterOf(page)) {
   await page.evaluate(
     (hash) => {
       location.hash = hash;
@@ -89,9 +92,11 @@ export async function openHealthy(page: Page, world: Demo, screen?: string) {
   if (screen !== undefined) await goTo(page, screen);
 }
 
-/** Waits until all five demo servers are responding and the overview reports nothing critical. */
+/** Waits until all of the demo's servers are responding and the overview reports nothing critical. */
 export async function waitForHealthy(page: Page) {
-  await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(5, {
+  await waitForOverview(page);
+  const servers = clusterOf(page) === realisticName ? realisticServers.length : 5;
+  await expect(page.locator('[data-testid="server-row"][data-presence="answering"]')).toHaveCount(servers, {
     timeout: 20_000,
   });
   await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', /ok|warn/, { timeout: 20_000 });

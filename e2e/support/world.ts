@@ -2,7 +2,9 @@ import type { Accounts } from '../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { fillDemo } from '../../scripts/demo/fill.mjs';
+import { realisticOptions } from '../../scripts/demo/realistic.mjs';
 import { startTraffic } from '../../scripts/demo/traffic.mjs';
+import { pageCredentials } from '../../scripts/demo/users.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine, type Line } from '../../scripts/nats-server/lines.mjs';
 import { servePages } from '../../scripts/serve/page-server.mjs';
@@ -32,6 +34,8 @@ export interface WorldOptions {
   readonly fill?: boolean;
   /** One cluster of five servers (the default), or two clusters of three with a leaf node. */
   readonly topology?: 'one' | 'super';
+  /** The cluster of `npm start -- --realistic`. */
+  readonly isRealistic?: boolean;
   /** Server names. Defaults to those of the topology. */
   readonly names?: string[];
   /** Defaults to the demo's accounts, which the demo data and the demo users require. */
@@ -67,17 +71,14 @@ export async function startWorld(options: WorldOptions = {}): Promise<World> {
       code,
       credentials: () => {
         if (started.cluster === null) throw new Error('asked for logins before the cluster was up');
-        const { clusterName, servers, logins } = started.cluster;
-        const members = servers.filter(({ kind }) => kind !== 'leaf');
-        const { admin, observer } = logins;
-        const urls = members.map((server) => server.wsUrl);
-        return { name: clusterName, urls, logins: { admin, observer }, ...demoExtras };
+        return { ...pageCredentials(started.cluster), accounts: [], ...demoExtras };
       },
     },
   });
   const cluster = await startCluster({
     binary: path,
     allowedOrigins: options.allowedOrigins ?? [pages.url],
+    ...(options.isRealistic && realisticOptions()),
     ...(options.topology === undefined ? {} : { topology: options.topology }),
     ...(options.names === undefined ? {} : { names: options.names }),
     ...(options.accounts === undefined ? {} : { accounts: options.accounts }),

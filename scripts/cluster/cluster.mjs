@@ -36,6 +36,7 @@ import { isAtLeast, serverVersion } from './version.mjs';
  * @property {number} [leafRelayPort] where leaf nodes connect instead of to the hub
  * @property {string} [extraConfig] lines added to every server's configuration
  * @property {string} [jetstream] lines added to every server's `jetstream` block, such as `limits { max_ack_pending: 500 }`
+ * @property {boolean} [hasZones] false: servers have no tags by default
  * @property {Record<string, string[]>} [tags] by server name; defaults to `az:a`, `az:b`, `az:c` in turn
  * @property {Partial<import('./ports.mjs').ServerPorts>} [ports] of the first server, incremented for the others. A port
  *   that is in use or omitted is replaced by a random one
@@ -324,7 +325,7 @@ export class Cluster {
   async #enlist(name) {
     if (!/^[A-Za-z0-9_-]+$/.test(name)) throw new Error(`${JSON.stringify(name)} cannot be the name of a server`);
     const place = this.#topology.placeOf(name);
-    const tags = this.#options.tags?.[name] ?? place.tags;
+    const tags = this.#options.tags?.[name] ?? (this.#options.hasZones === false ? [] : place.tags);
     const ports = await choosePorts(countedUp(this.#options.ports, this.#servers.length));
     const server = new Server(join(this.dir, name), name, { ...place, tags }, ports);
     this.#servers.push(server);

@@ -2,9 +2,9 @@
 import { isAtLeast } from '../cluster/version.mjs';
 import { waitFor } from '../cluster/wait.mjs';
 import { askUntilAnswered } from './ask.mjs';
-import { demoBuckets, demoStreams } from './assets.mjs';
 import { connectAs } from './client.mjs';
-import { leafStreams, mirrorOf, superStreams } from './super-assets.mjs';
+import { leafStreams, mirrorOf } from './super-assets.mjs';
+import { workloadOf } from './workload.mjs';
 
 /** @typedef {import('../cluster/cluster.mjs').Cluster} Cluster */
 /** @typedef {import('../cluster/server.mjs').ServerInfo} ServerInfo */
@@ -25,7 +25,7 @@ export async function fillDemo(cluster) {
   await cluster.waitUntilHealthy();
   const [first = ''] = cluster.clusters;
   const leafs = cluster.servers.filter(({ kind, state }) => kind === 'leaf' && state === 'running');
-  const wanted = cluster.clusters.length === 1 ? demoStreams : superStreams;
+  const wanted = workloadOf(cluster).streams;
   const mirrors = leafs.flatMap(({ domain }) => (domain === undefined ? [] : [mirrorOf(domain)]));
   // Leaf nodes come first: a mirror looks for its upstream when it is created, and only occasionally after that.
   const filled = await Promise.all(leafs.map((leaf) => fill(cluster, [leaf], leafStreams, false)));
@@ -52,7 +52,7 @@ async function fill(cluster, servers, wanted, hasBuckets) {
         const there = await names(connection, 'STREAM.NAMES');
         // In parallel: each waits for its own election, which takes up to a second on 2.10.
         const [buckets] = await Promise.all([
-          account === 'app' && hasBuckets ? fillBuckets(connection, there) : 0,
+          account === 'app' && hasBuckets ? fillBuckets(connection, there, workloadOf(cluster).buckets) : 0,
           ...own.map((stream) => create(connection, manager, stream, there)),
         ]);
         return buckets;
@@ -159,11 +159,12 @@ async function names(connection, request) {
 /**
  * @param {import('nats.ws').NatsConnection} connection
  * @param {Set<string>} there names of the streams that exist
+ * @param {import('./workload.mjs').Workload['buckets']} buckets
  */
-async function fillBuckets(connection, there) {
+async function fillBuckets(connection, there, buckets) {
   const jetstream = connection.jetstream({ timeout });
-  const keyValue = demoBuckets.keyValue.filter((bucket) => !there.has(`KV_${bucket}`));
-  const objects = demoBuckets.objects.filter((store) => !there.has(`OBJ_${store}`));
+  const keyValue = buckets.keyValue.filter((bucket) => !there.has(`KV_${bucket}`));
+  const objects = buckets.objects.filter((store) => !there.has(`OBJ_${store}`));
   await Promise.all([
     ...keyValue.map((name) =>
       askUntilAnswered(`the bucket ${name} is created`, async () => {
@@ -180,5 +181,5 @@ async function fillBuckets(connection, there) {
       }),
     ),
   ]);
-  return demoBuckets.keyValue.length + demoBuckets.objects.length;
+  return buckets.keyValue.length + buckets.objects.length;
 }

@@ -2,10 +2,11 @@
 /** The arguments of `npm start --`, `npm run example:embed --` and `npm run cluster --`. */
 import util from 'node:util';
 
-export const startUsage = `npm start -- [--port 4173] [--super] [--legacy] [--fresh] [--quiet-cluster]
+export const startUsage = `npm start -- [--port 4173] [--super | --realistic] [--legacy] [--fresh] [--quiet-cluster]
 
   --port           port of the page; the service takes the next. A port in use is replaced by a free one
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
+  --realistic      three servers and 40 streams with long names, only a system user, and anonymous applications
   --legacy         also two NATS Streaming systems, to watch and to move to JetStream. Needs Go
   --fresh          discard the data of the previous run, and the service's history
   --quiet-cluster  no traffic, and no ephemeral consumers`;
@@ -45,7 +46,7 @@ export const actions = /** @type {const} */ ([
 /**
  * @typedef {object} StartOptions
  * @property {number} port of the page
- * @property {'one' | 'super'} topology
+ * @property {'one' | 'super' | 'realistic'} topology
  * @property {boolean} fresh
  * @property {boolean} hasTraffic
  * @property {boolean} hasStreaming
@@ -60,13 +61,15 @@ export function startOptions(words) {
     help: { type: 'boolean', short: 'h' },
     port: { type: 'string', default: '4173' },
     super: { type: 'boolean' },
+    realistic: { type: 'boolean' },
     legacy: { type: 'boolean' },
     fresh: { type: 'boolean' },
     'quiet-cluster': { type: 'boolean' },
   });
   if (values.help) return 'help';
   const port = portOf(values.port, startUsage);
-  const topology = values.super ? 'super' : 'one';
+  if (values.super && values.realistic) throw new Error(`choose either --super or --realistic\n\n${startUsage}`);
+  const topology = values.super ? 'super' : values.realistic ? 'realistic' : 'one';
   return {
     port,
     topology,

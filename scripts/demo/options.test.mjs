@@ -19,12 +19,17 @@ describe('npm start', () => {
     expect(startOptions(['--port=5000', '--quiet-cluster', '--super', '--fresh', '--legacy'])).toEqual(wanted);
   });
 
+  test('--realistic chooses that cluster', () => {
+    expect(startOptions(['--realistic'])).toMatchObject({ topology: 'realistic' });
+  });
+
   test.each([['--help'], ['-h'], ['--super', '--help']])('%s requests help', (...words) => {
     expect(startOptions(words)).toBe('help');
   });
 
   test.each([
     [['--sUper'], "Unknown option '--sUper'"],
+    [['--super', '--realistic'], 'choose either --super or --realistic'],
     [['super'], "Unexpected argument 'super'"],
     [['--port'], "Option '--port <value>' argument missing"],
     [['--port', '--fresh'], "Option '--port' argument is ambiguous"],

@@ -1,9 +1,9 @@
 // @ts-check
-import { demoReaders, demoTraffic, demoWatchers } from './assets.mjs';
 import { connectAs } from './client.mjs';
 import { readBatch } from './read.mjs';
 import { leafTraffic } from './super-assets.mjs';
 import { Watcher } from './watcher.mjs';
+import { workloadOf } from './workload.mjs';
 
 /** @typedef {import('nats.ws').NatsConnection} NatsConnection */
 
@@ -36,13 +36,14 @@ const swells = {
  *   nothing is in flight
  */
 export async function startTraffic(cluster, { varies = false } = {}) {
+  const workload = workloadOf(cluster);
   const connections = {
-    orders: await connectAs(cluster, 'orders', undefined, 'order-service'),
-    app: await connectAs(cluster, 'app', undefined, 'web-backend'),
+    orders: await connectAs(cluster, 'orders', undefined, workload.clients.orders),
+    app: await connectAs(cluster, 'app', undefined, workload.clients.app),
   };
   const leafs = cluster.servers.filter(({ kind, state }) => kind === 'leaf' && state === 'running');
   const atLeafs = await Promise.all(leafs.map((leaf) => connectAs(cluster, 'app', [leaf], `edge-agent@${leaf.name}`)));
-  const watchers = demoWatchers.map((watcher) => new Watcher(connections[watcher.account], watcher));
+  const watchers = workload.watchers.map((watcher) => new Watcher(connections[watcher.account], watcher));
   const deliveries = ['deliver.pushes', 'deliver.monitor'].map((subject) =>
     connections.app.subscribe(subject, {
       queue: subject === 'deliver.pushes' ? 'gateways' : '',
@@ -57,11 +58,11 @@ export async function startTraffic(cluster, { varies = false } = {}) {
   const timer = setInterval(() => {
     if (paused) return;
     ticks += 1;
-    for (const { account, subject, rate } of demoTraffic)
+    for (const { account, subject, rate } of workload.traffic)
       publishAll(connections[account], subject, due(rate, ticks, varies ? swells[account] : undefined));
     for (const leaf of atLeafs)
       for (const { subject, rate } of leafTraffic) publishAll(leaf, subject, due(rate, ticks));
-    for (const { account, stream, consumer, rate } of demoReaders) {
+    for (const { account, stream, consumer, rate } of workload.readers) {
       const batch = due(rate, ticks);
       if (batch > 0) track(readBatch(connections[account], stream, consumer, batch));
     }

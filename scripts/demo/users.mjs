@@ -13,7 +13,8 @@ export const membersOf = ({ servers }) => servers.filter((server) => server.kind
  * The users that publish, edit keys and objects, and back up. Conclave cannot use them before nats-server 2.10.
  * @param {Cluster} cluster
  */
-export const accountUsersOf = ({ version, logins }) => (usesImports(version) ? [logins.orders, logins.app] : []);
+export const accountUsersOf = ({ version, logins }) =>
+  usesImports(version) ? [...new Set([logins.orders, logins.app])] : [];
 
 /**
  * What the demo's page gets in exchange for its code.
@@ -24,7 +25,7 @@ export function pageCredentials(cluster) {
   return {
     name: cluster.clusterName,
     urls: membersOf(cluster).map((server) => server.wsUrl),
-    logins: { admin, observer },
+    logins: observer.user === '' ? { admin } : { admin, observer },
     accounts: accountUsersOf(cluster),
   };
 }

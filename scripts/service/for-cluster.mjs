@@ -40,7 +40,7 @@ export async function serveCluster(options) {
     return join(folder, name);
   };
   /** @param {Login} login */
-  const context = ({ user, password, inboxPrefix }, name = user, servers = urls) =>
+  const context = ({ user, password, inboxPrefix }, name = user || 'anonymous', servers = urls) =>
     file(`${name}.json`, JSON.stringify({ url: servers.join(','), user, password, inbox_prefix: inboxPrefix }));
   const service = await launchService(
     [

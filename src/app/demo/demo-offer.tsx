@@ -33,9 +33,11 @@ export function DemoOffer({ cluster, offersAdmin, onRole }: DemoOfferProps) {
             {t('connect:demo.asAdmin')}
           </Button>
         )}
-        <Button look={offersAdmin ? 'normal' : 'primary'} {...refused} onClick={() => void open('observer')}>
-          {t('connect:demo.asObserver')}
-        </Button>
+        {cluster.logins.observer !== undefined && (
+          <Button look={offersAdmin ? 'normal' : 'primary'} {...refused} onClick={() => void open('observer')}>
+            {t('connect:demo.asObserver')}
+          </Button>
+        )}
       </div>
       {attempt.kind === 'failed' && (
         <p role="alert" className="mt-3 text-crit-ink">

@@ -5,13 +5,19 @@ import type { DemoCluster } from './demo';
 
 export type DemoRole = 'admin' | 'observer';
 
+type DemoLogin = DemoCluster['accounts'][number];
+
+function credentialsOf(login: DemoLogin | undefined): ConnectRequest['credentials'] {
+  return login?.user ? { kind: 'password', user: login.user, password: login.password } : { kind: 'anonymous' };
+}
+
 /** Builds the request that signs in to the demo cluster. */
 export function connectRequest(cluster: DemoCluster, role: DemoRole): ConnectRequest {
-  const { user, password } = cluster.logins[role];
+  const login = cluster.logins[role];
   return {
     urls: cluster.urls,
-    credentials: { kind: 'password', user, password },
-    inboxPrefix: role === 'observer' ? cluster.logins.observer.inboxPrefix : null,
+    credentials: credentialsOf(login),
+    inboxPrefix: login?.inboxPrefix ?? null,
     ...installationSettings(),
   };
 }
@@ -22,8 +28,7 @@ export function connectRequest(cluster: DemoCluster, role: DemoRole): ConnectReq
  */
 export async function signInToAccounts(client: EngineClient, cluster: DemoCluster, role: DemoRole): Promise<void> {
   if (role !== 'admin') return;
-  const as = (login: DemoCluster['accounts'][number]) =>
-    ({ credentials: { kind: 'password', ...login }, inboxPrefix: null }) as const;
+  const as = (login: DemoLogin) => ({ credentials: credentialsOf(login), inboxPrefix: null }) as const;
   await Promise.all([
     ...cluster.streaming.map(({ login, ...address }) =>
       client.request('connectStreaming', { ...address, ...as(login) }),

@@ -7,13 +7,13 @@ import { tabStorage } from '../../lib/storage';
 import { DemoFailed, DemoOffer } from './demo-offer';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 
-const loginSchema = v.object({ user: v.string(), password: v.string() });
+const loginSchema = v.object({ user: v.string(), password: v.string(), inboxPrefix: v.optional(v.string()) });
 const offerSchema = v.object({
   name: v.string(),
   urls: v.array(v.string()),
   logins: v.object({
     admin: loginSchema,
-    observer: v.object({ ...loginSchema.entries, inboxPrefix: v.string() }),
+    observer: v.optional(loginSchema),
   }),
   accounts: v.optional(v.array(loginSchema), []),
   streaming: v.optional(v.array(v.object({ ...streamingEntry.entries, login: loginSchema })), []),
@@ -34,6 +34,7 @@ export async function prepareDemo(client: EngineClient, user: WantedUser = 'syst
   if (code === null) return null;
   const cluster = await fetchDemoCredentials(code);
   if (typeof cluster === 'string') return <DemoFailed reason={cluster} />;
+  if (user === 'observer' && cluster.logins.observer === undefined) return null;
   const last = v.parse(roleSchema, tabStorage.get(roleKey));
   if (last !== null) void signInAgain(client, cluster, user === 'observer' ? user : last);
   const onRole = (role: DemoRole) => {

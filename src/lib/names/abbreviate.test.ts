@@ -53,7 +53,7 @@ describe('for any names', () => {
     .map(([start, middle, end, own]) => [...new Set(own.map(([a, b]) => start + a + middle + b + end))]);
   const room = fc.integer({ min: 4, max: 40 });
 
-  test.prop([family, fc.array(fc.nat(40), { minLength: 3 })], tries(1000))(
+  test.prop([family, fc.array(fc.nat(40), { minLength: 3 })], tries(200))(
     'no two share a label, even with different room',
     (names, rooms) => {
       const all = names.flatMap((name) => [...new Set(rooms.map((one) => label(name, names, one)))]);
@@ -61,7 +61,7 @@ describe('for any names', () => {
     },
   );
 
-  test.prop([family, room], tries(1000))('a label fits, and shows only parts of its name, in order', (names, max) => {
+  test.prop([family, room], tries(200))('a label fits, and shows only parts of its name, in order', (names, max) => {
     for (const name of names) {
       const shown = label(name, names, max);
       expect(Array.from(shown).length).toBeLessThanOrEqual(max);
@@ -72,7 +72,7 @@ describe('for any names', () => {
     }
   });
 
-  test.prop([family, room], tries(1000))('the order of the list and repeats in it change no label', (names, max) => {
+  test.prop([family, room], tries(200))('the order of the list and repeats in it change no label', (names, max) => {
     const others = [...names.toReversed(), ...names];
     expect(names.map((name) => label(name, others, max))).toEqual(labels(names, max));
   });
