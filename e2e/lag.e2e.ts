@@ -204,10 +204,7 @@ test('without traffic, every number in a lane matches what the server reports', 
   }
   await expect(page.getByTestId('raft-summary')).toContainText('All replicas are in sync.');
   await expectNoAxeProblem(page);
-  await page.getByRole('group', { name: 'Raft log view' }).getByRole('button', { name: 'Table' }).click();
-  await expect(page).toHaveURL(/log=table/);
-  await expect(page.getByRole('table', { name: 'Raft log' })).toBeVisible();
-  await expectNoAxeProblem(page);
+  await expect(page.getByRole('table', { name: 'Raft log' })).toBeAttached();
 });
 
 test(

@@ -5,7 +5,7 @@ import { useClusterKey } from '../state/use-page-search';
 import { useTenant } from '../state/use-tenant';
 import { ButtonLink } from '../ui/button';
 import { useTranslation } from '../ui/translate';
-import { literal, shorten } from '../widgets/literal';
+import { nameInWidth } from '../widgets/text-width';
 
 /** Leads to where access to an account is set up. A tenant has no such page, and is told whom to ask. */
 export function AccessLink({ account }: { readonly account: AccountId }) {
@@ -15,7 +15,7 @@ export function AccessLink({ account }: { readonly account: AccountId }) {
   if (useTenant() !== null) return <p className="text-text-2">{t('rights:askForAccess')}</p>;
   return (
     <ButtonLink href={paths.access(cluster, { account })}>
-      {t('actions:giveAccess', { account: shorten(literal(name), 24) })}
+      {t('actions:giveAccess', { account: nameInWidth(name, 24) })}
     </ButtonLink>
   );
 }

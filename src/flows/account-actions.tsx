@@ -3,7 +3,7 @@ import type { AccountReachability } from '../domain/session/access/account-route
 import { useAccountCalls } from '../state/use-access';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
-import { literal, shorten } from '../widgets/literal';
+import { nameInWidth } from '../widgets/text-width';
 
 const AccountDialog = lazy(async () => ({ default: (await import('./account-dialog')).AccountDialog }));
 
@@ -12,7 +12,7 @@ export function AccountActions({ reach }: { readonly reach: AccountReachability 
   const { t } = useTranslation();
   const { disconnect } = useAccountCalls();
   const [open, setOpen] = useState(false);
-  const name = shorten(literal(reach.name), 24);
+  const name = nameInWidth(reach.name, 24);
   return (
     <div className="flex flex-wrap gap-2">
       <Button onClick={() => setOpen(true)}>{t(reach.own === null ? 'access:add' : 'access:replace', { name })}</Button>

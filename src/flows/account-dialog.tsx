@@ -15,7 +15,8 @@ import {
   extractUrlCredentials,
 } from '../widgets/credentials/credential-fields';
 import { CredentialInputs } from '../widgets/credentials/credential-inputs';
-import { literal, shorten } from '../widgets/literal';
+import { literal } from '../widgets/literal';
+import { fullName } from '../widgets/name-label';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 
 export interface AccountDialogProps {
@@ -63,7 +64,7 @@ export function AccountDialog({ account, name, onClose }: AccountDialogProps) {
   return (
     <Dialog
       place="drawer"
-      title={t('access:addTitle', { name: shorten(literal(name), 32) })}
+      title={t('access:addTitle', { name: fullName(name) })}
       closeLabel={t('actions:close')}
       onClose={onClose}
       holdsText

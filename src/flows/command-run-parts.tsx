@@ -8,8 +8,9 @@ import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
-import { literal, shorten } from '../widgets/literal';
+import { literal } from '../widgets/literal';
 import { describeServiceRefusal } from '../widgets/service-refusal';
+import { nameInWidth } from '../widgets/text-width';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
 import { GuardedButton } from './guard/guarded-button';
 import { commandQuestion } from './guard/questions';
@@ -55,7 +56,7 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
     >
       {target === null
         ? t(`actions:button.${commandMessageKey(plan.command)}`)
-        : t(`actions:confirm.${commandMessageKey(plan.command)}`, { target: shorten(literal(target), 24) })}
+        : t(`actions:confirm.${commandMessageKey(plan.command)}`, { target: nameInWidth(target, 24) })}
     </GuardedButton>
   );
 }

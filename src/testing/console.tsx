@@ -72,7 +72,7 @@ function stubBrowser(): void {
   vi.stubGlobal('isSecureContext', true);
   vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
-  Object.assign(document, { fonts: { ready: Promise.resolve() } });
+  Object.assign(document, { fonts: Object.assign(new EventTarget(), { ready: Promise.resolve() }) });
   Element.prototype.scrollTo = vi.fn();
   HTMLDialogElement.prototype.showModal = function () {
     this.open = true;

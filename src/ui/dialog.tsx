@@ -80,16 +80,16 @@ export function Dialog(props: DialogProps) {
       <div className="flex h-full max-h-[inherit] flex-col">
         <header
           className={
-            bare ? 'sr-only' : 'flex h-11 shrink-0 items-center justify-between border-b border-line pr-2 pl-4'
+            bare ? 'sr-only' : 'flex min-h-11 shrink-0 items-center justify-between border-b border-line pr-2 pl-4'
           }
         >
-          <h2 id={heading} className="type-section truncate">
+          <h2 id={heading} className="type-section min-w-0 py-2">
             {title}
           </h2>
           {subject !== null && (
             <span
               data-testid="dialog-subject"
-              className="type-strong mx-2 max-w-[45%] shrink-0 truncate rounded-control bg-accent-tint px-2 py-0.5"
+              className="type-strong mx-2 max-w-[45%] my-1 shrink-0 rounded-control bg-accent-tint px-2 py-0.5"
             >
               {subject}
             </span>

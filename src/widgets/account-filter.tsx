@@ -12,10 +12,10 @@ interface AccountFilterProps {
   readonly onValue: (account: string) => void;
 }
 
-/** Narrows a list to one of the accounts with JetStream. A tenant has no choice. */
+/** Narrows a list to one of the accounts with JetStream, if there is a choice. */
 export function AccountFilter({ cluster, value, onValue }: AccountFilterProps) {
   const { t } = useTranslation();
-  if (cluster?.tenant !== undefined) return null;
+  if (cluster?.tenant !== undefined || (cluster?.accounts.length === 1 && value === '')) return null;
   return (
     <Select
       label={t('streams:account')}

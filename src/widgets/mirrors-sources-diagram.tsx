@@ -1,9 +1,10 @@
 import { clsx } from 'clsx';
 import type { HealthMark } from '../domain/cluster/model/cluster-model';
 import type { UpstreamLink, UpstreamLinks } from '../domain/cluster/model/upstreams';
+import { NameScope } from '../ui/names/name-scope';
 import { useTranslation } from '../ui/translate';
-import { literal } from './literal';
-import { shortenToWidth } from './text-width';
+import { streamNames } from './stream-names';
+import { SvgName } from './svg-name';
 
 interface MirrorsAndSourcesDiagramProps {
   readonly name: string;
@@ -41,35 +42,37 @@ export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSour
   const label = t('streams:feeds.drawing', { into: feeds.into.length, outOf: feeds.outOf.length });
   return (
     <div className="hidden overflow-x-auto border-b border-line p-3 @2xl:block">
-      <svg
-        role="img"
-        aria-label={label}
-        width={width}
-        height={height}
-        viewBox={`0 0 ${String(width)} ${String(height)}`}
-      >
-        {into.map((feed, index) => (
-          <Arm
-            key={`${feed.kind} ${feed.name} ${feed.external ?? ''}`}
-            feed={feed}
-            mark={markOf(feed)}
-            box={inset}
-            from={[inset + box.width, heightOf(index, into.length, middle)]}
-            to={[left + inset, middle]}
-          />
-        ))}
-        {outOf.map((feed, index) => (
-          <Arm
-            key={`${feed.kind} ${feed.name}`}
-            feed={feed}
-            mark={markOf(feed)}
-            box={left + box.width + reach + inset}
-            from={[left + box.width + inset, middle]}
-            to={[left + box.width + reach + inset, heightOf(index, outOf.length, middle)]}
-          />
-        ))}
-        <Box x={left + inset} y={middle} name={name} isOwn />
-      </svg>
+      <NameScope rows={[{ name }, ...into, ...outOf]} names={streamNames}>
+        <svg
+          role="img"
+          aria-label={label}
+          width={width}
+          height={height}
+          viewBox={`0 0 ${String(width)} ${String(height)}`}
+        >
+          {into.map((feed, index) => (
+            <Arm
+              key={`${feed.kind} ${feed.name} ${feed.external ?? ''}`}
+              feed={feed}
+              mark={markOf(feed)}
+              box={inset}
+              from={[inset + box.width, heightOf(index, into.length, middle)]}
+              to={[left + inset, middle]}
+            />
+          ))}
+          {outOf.map((feed, index) => (
+            <Arm
+              key={`${feed.kind} ${feed.name}`}
+              feed={feed}
+              mark={markOf(feed)}
+              box={left + box.width + reach + inset}
+              from={[left + box.width + inset, middle]}
+              to={[left + box.width + reach + inset, heightOf(index, outOf.length, middle)]}
+            />
+          ))}
+          <Box x={left + inset} y={middle} name={name} isOwn />
+        </svg>
+      </NameScope>
     </div>
   );
 }
@@ -132,9 +135,14 @@ function Box({
         rx={3}
         className={clsx(isOwn ? 'fill-accent-tint stroke-accent' : 'fill-canvas stroke-line-strong')}
       />
-      <text x={x + 10} y={y + 4} className={clsx('type-strong', isOwn ? 'fill-accent' : 'fill-text')}>
-        {shortenToWidth(literal(name), 24)}
-      </text>
+      <SvgName
+        name={name}
+        among="stream"
+        room={22}
+        x={x + 10}
+        y={y + 4}
+        className={clsx('type-strong', isOwn ? 'fill-accent' : 'fill-text')}
+      />
     </g>
   );
 }

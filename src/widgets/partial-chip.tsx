@@ -7,7 +7,7 @@ import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { Tooltip } from '../ui/tooltip';
 import { useTranslation } from '../ui/translate';
 import { formatShare } from './format';
-import { literal, shorten } from './literal';
+import { fullName } from './name-label';
 
 export interface PartialChipProps {
   /** `null` before the first model. */
@@ -76,6 +76,6 @@ const maxNamesShown = 8;
 
 function listed(names: readonly string[]): string {
   const rest = names.length - maxNamesShown;
-  const shown = names.slice(0, maxNamesShown).map((name) => shorten(literal(name), 40));
+  const shown = names.slice(0, maxNamesShown).map((name) => fullName(name));
   return formatList(rest > 0 ? [...shown, `+${formatNumber(rest)}`] : shown, 'comma');
 }

@@ -1,6 +1,6 @@
 import { formatClock, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
-import { literal, shorten } from './literal';
+import { fullName } from './name-label';
 
 /** The source and time of a value. */
 export interface Provenance {
@@ -15,7 +15,7 @@ export interface Provenance {
 /** Returns hover text that names the reporting server and the time; empty if the value was never reported. */
 export function provenanceLabel(t: Translate, { by, at, isStale = false }: Provenance): string {
   if (at === null) return '';
-  const server = shorten(literal(by), 40);
+  const server = fullName(by);
   if (isStale)
     return t(by === '' ? 'model:provenance.staleAt' : 'model:provenance.stale', { server, time: formatMoment(at) });
   return t(by === '' ? 'model:provenance.reportedAt' : 'model:provenance.reported', { server, time: formatClock(at) });

@@ -10,10 +10,13 @@ export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly
   const { t } = useTranslation();
   const leaderFirst = replicas.toSorted((a, b) => Number(leads(b)) - Number(leads(a)));
   return (
-    // Long names shrink; the marks never do.
-    <span className={clsx('flex min-w-0', replicas.length > 3 ? 'gap-1' : 'gap-2')}>
+    // Long names shrink alike; the marks never do.
+    <span className="flex min-w-0 items-center gap-0.5">
       {leaderFirst.map((replica) => (
-        <span key={replica.server ?? replica.peer ?? ''} className="inline-flex min-w-4 items-center gap-0.5">
+        <span
+          key={replica.server ?? replica.peer ?? ''}
+          className={clsx('contents', replicas.length > 3 ? 'not-first:*:first:ml-0.5' : 'not-first:*:first:ml-1.5')}
+        >
           <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />
           <Name
             text={replica.server ?? replica.peer ?? '?'}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shortenToWidth, widthInCharacters } from './text-width';
+import { nameInWidth, widthInCharacters } from './text-width';
 
 it.each([
   ['', 0],
@@ -13,9 +13,9 @@ it.each([
 
 it.each([
   ['ORDERS', 'ORDERS'],
-  ['ORDERS_ARCHIVE', 'ORDE…IVE'],
+  ['ORDERS_ARCHIVE', '…ARCHIVE'],
   ['订单归档', '订单归档'],
-  ['华东订单归档', '华东…档'],
+  ['华东订单归档', '…归档'],
 ])('fits "%s" into eight characters as "%s"', (text, short) => {
-  expect(shortenToWidth(text, 8)).toBe(short);
+  expect(nameInWidth(text, 8)).toBe(short);
 });

@@ -1,4 +1,5 @@
-import { shorten } from './literal';
+import { noSiblings } from '../lib/names/siblings';
+import { shortName } from './name-label';
 
 /** Chinese, Japanese and Korean characters, full-width forms and emoji. */
 const wide = /[\p{sc=Han}\p{sc=Hangul}\p{Emoji_Presentation}\u3000-\u30ff\uff01-\uff60]/gu;
@@ -8,9 +9,7 @@ export function widthInCharacters(text: string): number {
   return Array.from(text).length + (text.match(wide)?.length ?? 0);
 }
 
-/** Shortens a text in the middle until it is no wider than `width` Latin characters. */
-export function shortenToWidth(text: string, width: number): string {
-  let length = width;
-  while (length > 1 && widthInCharacters(shorten(text, length)) > width) length -= 1;
-  return shorten(text, length);
+/** A name of at most `width` Latin characters, for a button or a drawing. */
+export function nameInWidth(name: string, width: number, siblings = noSiblings): string {
+  return shortName(name, siblings, (label) => widthInCharacters(label) <= width);
 }

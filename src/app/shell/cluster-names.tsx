@@ -4,10 +4,14 @@ import { useCluster, useServers } from '../../state/use-rows';
 import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { OneAccountContext } from '../../widgets/one-account';
 
-const serverNames: NameReaders<ServerModel> = { server: ({ name }) => name, cluster: ({ cluster }) => cluster };
+const serverNames: NameReaders<ServerModel> = {
+  server: ({ name }) => name,
+  cluster: ({ cluster }) => cluster,
+  zone: ({ tags }) => tags,
+};
 const accountNames: NameReaders<AccountModel> = { account: ({ name }) => name };
 
-/** Gives the names of servers, clusters and accounts the same siblings on every screen. */
+/** Gives the names of servers, clusters, zones and accounts the same siblings on every screen. */
 export function ClusterNames({ children }: { readonly children: ReactNode }) {
   const { accounts = [], tenant } = useCluster() ?? {};
   return (

@@ -33,7 +33,10 @@ export function Crumbs() {
           <Fragment key={`${String(index)} ${text}`}>
             {index > 0 && <span className="hidden text-text-3 sm:inline">/</span>}
             {last || href === null ? (
-              <span aria-current={last ? 'page' : undefined} className="flex min-w-0 overflow-clip text-text">
+              <span
+                aria-current={last ? 'page' : undefined}
+                className={clsx('text-text', kind ? 'flex min-w-0' : 'truncate sm:shrink-0')}
+              >
                 {shown}
               </span>
             ) : (

@@ -2,7 +2,7 @@ import type { InterruptPrompt } from '../../state/work-in-progress';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 
 /** Lists the tasks that would be interrupted and what happens to each. */
 export function LeavingDialog({ works, answer }: InterruptPrompt) {
@@ -24,7 +24,7 @@ export function LeavingDialog({ works, answer }: InterruptPrompt) {
       <ul className="flex flex-col gap-2" data-testid="leaving">
         {works.map(({ kind, name }, index) => (
           <li key={index} className="wrap-anywhere">
-            {t(`client:leaving.${kind}`, { name: shorten(literal(name), 60) })}
+            {t(`client:leaving.${kind}`, { name: fullName(name) })}
           </li>
         ))}
       </ul>

@@ -4,7 +4,7 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { formatList } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
 
 const maxNamed = 10;
 
@@ -33,9 +33,7 @@ export function describeBulk(t: Translate, action: BulkAction, plans: readonly P
 
 /** For the host of a frame, whose question cannot show the list. */
 export function nameStreams(t: Translate, streams: readonly Pick<StreamModel, 'accountName' | 'name'>[]): string {
-  const paths = streams
-    .slice(0, maxNamed)
-    .map(({ accountName, name }) => shorten(literal(`${accountName}/${name}`), 120));
+  const paths = streams.slice(0, maxNamed).map(({ accountName, name }) => literal(`${accountName}/${name}`));
   const [names, more] = [formatList(paths, 'comma'), streams.length - paths.length];
   return more === 0 ? t('bulk:named', { names }) : t('bulk:namedInPart', { names, more });
 }

@@ -20,7 +20,8 @@ import { joinFacts } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { BackupState } from './backup-state';
 import { ConnectionNotice } from './connection-notice';
 
@@ -50,7 +51,7 @@ export function BackupDialog({ stream, onClose }: BackupDialogProps) {
   return (
     <Dialog
       place="drawer"
-      title={t('backup:title', { stream: shorten(literal(name), 32) })}
+      title={t('backup:title', { stream: fullName(name) })}
       closeLabel={t('backup:close')}
       onClose={onClose}
       actions={

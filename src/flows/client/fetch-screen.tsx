@@ -4,7 +4,8 @@ import { useClusterKey } from '../../state/use-page-search';
 import { ButtonLink } from '../../ui/button';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
+import { nameInWidth } from '../../widgets/text-width';
 import { ConsumerFetch } from './consumer-fetch';
 
 /** Standalone page for fetching from a consumer. */
@@ -19,7 +20,7 @@ export function FetchScreen({ consumer }: { readonly consumer: ConsumerKey }) {
       lead={t('client:fetch.lead')}
       actions={
         <ButtonLink href={paths.stream(cluster, place)}>
-          {t('client:back', { name: shorten(literal(place.name), 24) })}
+          {t('client:back', { name: nameInWidth(place.name, 24) })}
         </ButtonLink>
       }
     >

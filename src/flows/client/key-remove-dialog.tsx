@@ -2,7 +2,7 @@ import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { useRunAccountQuery } from '../../state/use-account-query';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { AckAllNotice } from '../ack-all-notice';
 import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
@@ -23,7 +23,7 @@ export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRe
   const question = useQuestion({ bucket: stream });
   return (
     <ConfirmDialog
-      title={t(`buckets:keys.${kind}Title`, { key: shorten(literal(name), 40) })}
+      title={t(`buckets:keys.${kind}Title`, { key: fullName(name) })}
       body={t(`buckets:keys.${kind}Body`)}
       warning={<AckAllNotice stream={stream} />}
       confirm={t(`buckets:keys.${kind}Do`)}

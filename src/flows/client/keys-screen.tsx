@@ -22,8 +22,9 @@ import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime } from '../../widgets/exported';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { nameInWidth } from '../../widgets/text-width';
 import { StreamGone, useIncarnation } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
 import { describeQueryFailure } from './failure-text';
@@ -85,7 +86,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
             </Button>
           )}
           <ButtonLink href={paths.stream(cluster, place)}>
-            {t('client:back', { name: shorten(literal(place.name), 24) })}
+            {t('client:back', { name: nameInWidth(place.name, 24) })}
           </ButtonLink>
         </>
       }

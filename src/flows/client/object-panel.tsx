@@ -11,6 +11,7 @@ import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { fullName } from '../../widgets/name-label';
 import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
 import { formatModified } from './modified-text';
@@ -78,7 +79,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
       </div>
       {isDeleting && (
         <ConfirmDialog
-          title={t('buckets:objects.deleteTitle', { name: shorten(literal(name), 40) })}
+          title={t('buckets:objects.deleteTitle', { name: fullName(name) })}
           body={t('buckets:objects.deleteBody')}
           confirm={t('buckets:objects.deleteDo')}
           question={() => question('objectDelete', 'guard:objectDelete', { name: named(name) })}

@@ -24,8 +24,9 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { exportedTime } from '../../widgets/exported';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { nameInWidth } from '../../widgets/text-width';
 import { StreamGone } from '../stream-gone';
 import { ConnectionNotice } from './connection-notice';
 import { describeQueryFailure } from './failure-text';
@@ -77,7 +78,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
             </Button>
           )}
           <ButtonLink href={paths.stream(cluster, place)}>
-            {t('client:back', { name: shorten(literal(place.name), 24) })}
+            {t('client:back', { name: nameInWidth(place.name, 24) })}
           </ButtonLink>
         </>
       }
@@ -182,7 +183,7 @@ function objectColumns(t: Translate): readonly Column<ObjectRow>[] {
           <Name text={name} among="other" className="type-strong" />
           {link !== null && (
             <span className="type-small max-w-1/2 shrink-0 truncate text-text-3">
-              {t('buckets:objects.link', { target: shorten(literal(`${link.bucket}/${link.name}`), 32) })}
+              {t('buckets:objects.link', { target: nameInWidth(`${link.bucket}/${link.name}`, 32) })}
             </span>
           )}
           {misnamed && <span className="type-small shrink-0 text-warn-ink">{t('buckets:objects.misnamed')}</span>}

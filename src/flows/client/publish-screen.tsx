@@ -31,7 +31,8 @@ import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { currentTime } from '../../ui/use-now';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
+import { nameInWidth } from '../../widgets/text-width';
 import { GuardedButton } from '../guard/guarded-button';
 import { named, useQuestion } from '../guard/questions';
 import { MessageContent } from '../stream-content/message-reader';
@@ -68,7 +69,7 @@ export function PublishScreen({ stream: key }: { readonly stream: StreamKey }) {
       lead={t('client:publish.lead', { stream: shown })}
       actions={
         <ButtonLink href={paths.stream(cluster, streamPlace(key))}>
-          {t('client:back', { name: shorten(shown, 24) })}
+          {t('client:back', { name: nameInWidth(name, 24) })}
         </ButtonLink>
       }
     >

@@ -16,7 +16,8 @@ import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
 import { useQuestion } from '../guard/questions';
@@ -42,7 +43,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
   const hint = t('actions:type', { text: literal(name) });
   return (
     <Dialog
-      title={t('client:rollup.title', { stream: shorten(literal(name), 40) })}
+      title={t('client:rollup.title', { stream: fullName(name) })}
       closeLabel={t('actions:close')}
       onClose={onClose}
       actions={

@@ -6,9 +6,9 @@ import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
+import { fullName } from '../../widgets/name-label';
 import { useSaveOnce } from './use-save-once';
 import { formatBytes } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { describeQueryFailure } from './failure-text';
 
 /** Shows an object store's running uploads and downloads and the outcome of the last ones. */
@@ -41,7 +41,7 @@ function Transfer({ kind, control }: TransferProps) {
   const failure = failureOf(view);
   const state = view.state === 'ended' ? view.end.kind : view.state;
   const left = report?.left;
-  const values = { name: shorten(literal(name), 40), bytes: formatBytes(report?.bytes ?? 0) };
+  const values = { name: fullName(name), bytes: formatBytes(report?.bytes ?? 0) };
   return (
     <div
       data-testid={`${kind}-state`}

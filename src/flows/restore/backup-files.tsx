@@ -4,7 +4,7 @@ import { droppedFiles, namedFiles } from '../../ui/dropped-files';
 import { formatList, formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 
 /** Maximum files in a dropped folder. Enough for the backups of an account with a few thousand streams. */
 const maxFiles = 20_000;
@@ -66,7 +66,7 @@ export function BackupFiles({ files, onFiles, onFault }: BackupFilesProps) {
           {t('restore:chosen', {
             names: formatList(
               [
-                ...files.slice(0, maxNamesShown).map(({ name }) => shorten(literal(name), 60)),
+                ...files.slice(0, maxNamesShown).map(({ name }) => fullName(name)),
                 ...(files.length > maxNamesShown ? [`+${formatNumber(files.length - maxNamesShown)}`] : []),
               ],
               'comma',

@@ -4,8 +4,8 @@ import { formatExact, formatList, formatNumber, joinFacts } from '../../ui/local
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { fullName } from '../../widgets/name-label';
 
 /** Maximum subjects listed; the rest are counted. */
 const maxSubjectsShown = 8;
@@ -16,7 +16,7 @@ export function BackupSummary({ facts }: { readonly facts: BackupFacts }) {
   const { config, holding, firstTime, lastTime, format, size } = facts;
   const rest = config.subjects.length - maxSubjectsShown;
   const subjects = [
-    ...config.subjects.slice(0, maxSubjectsShown).map((subject) => shorten(literal(subject), 60)),
+    ...config.subjects.slice(0, maxSubjectsShown).map((subject) => fullName(subject)),
     ...(rest > 0 ? [`+${formatNumber(rest)}`] : []),
   ];
   const bytes = formatBytes(holding.bytes);

@@ -15,7 +15,8 @@ import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
+import { literal } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { describeBackupFault } from '../client/failure-text';
 import { BackupFiles } from './backup-files';
 import { RestoreForm } from './restore-form';
@@ -96,7 +97,7 @@ export function ChosenBackup({ place, isShown, canSend, before, onOther, onStart
               value={choice.folder}
               options={[
                 { value: '', label: t('restore:chooseOne') },
-                ...choice.several.map(({ name }) => ({ value: name, label: shorten(literal(name), 80) })),
+                ...choice.several.map(({ name }) => ({ value: name, label: fullName(name) })),
               ]}
               onValue={(folder) => {
                 const chosen = choice.several.find(({ name }) => name === folder);

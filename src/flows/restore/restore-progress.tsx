@@ -14,7 +14,7 @@ import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { describeBackupFault, describeQueryFailure } from '../client/failure-text';
 import { OutcomeView } from '../command-run-parts';
 
@@ -29,7 +29,7 @@ export function RestoreProgress({ job }: RestoreProgressProps) {
   const { view, stop, clear } = job;
   if (view.state === 'idle') return null;
   const report = view.state === 'starting' ? null : view.report;
-  const name = report === null ? '' : shorten(literal(streamPlace(report.stream).name), 40);
+  const name = report === null ? '' : fullName(streamPlace(report.stream).name);
   const state = view.state === 'ended' ? view.end.kind : view.state;
   const isOver = view.state === 'ended' || view.state === 'lost';
   const failure = failureOf(view);

@@ -11,7 +11,7 @@ import { formatMoment, joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { ConfirmDialog } from '../client/confirm-dialog';
 import { CommandButton } from '../command-button';
 import { useQuestion } from '../guard/questions';
@@ -63,7 +63,7 @@ function Unfinished({ entry, isHere, isAgain, onDismiss }: UnfinishedProps) {
   // The entry may belong to another cluster. Only a partial stream ties it to this one.
   if (entry.clusterUncertain === true && !isPart) return null;
   const values = {
-    stream: shorten(literal(place.name), 40),
+    stream: fullName(place.name),
     messages: formatCount(isPart ? remains.found.messages : null),
     count: command.holding.messages,
   };

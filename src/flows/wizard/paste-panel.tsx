@@ -17,7 +17,7 @@ import { TextArea } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 import { describeImportFault, infoCommand, pathsText } from './import-fault-text';
 
 interface PastePanelProps<What extends Asset> {
@@ -137,11 +137,7 @@ function ImportSummary({ start: { unknown, set: count }, name, isKept, onKeep }:
   return (
     <Notice
       tone={unknown.length > 0 && !isKept ? 'warn' : 'ok'}
-      title={
-        name === ''
-          ? t('wizard:start.read', { count })
-          : t('wizard:start.named', { name: shorten(literal(name), 60), count })
-      }
+      title={name === '' ? t('wizard:start.read', { count }) : t('wizard:start.named', { name: fullName(name), count })}
     >
       {unknown.length > 0 && (
         <>

@@ -41,7 +41,7 @@ describe('a name that does not fit', () => {
   });
 
   it('keeps both ends if it has no siblings', () => {
-    expect(label('nats-production-eu-central-1', [], 20)).toBe('nats-production-eu…1');
+    expect(label('nats-production-eu-central-1', [], 20)).toBe('nats…eu-central-1');
   });
 });
 

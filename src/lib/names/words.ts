@@ -57,7 +57,8 @@ export function wordsByWorth(name: string, siblings: Siblings): readonly NamePar
   // `…1` could be `node-11`, but `…-1` cannot.
   const butSeparator = before.map(({ start, wordEnd }) => ({ start, end: wordEnd }));
   // The last word of its own is often a number or an ID, and is kept like a difference.
-  return [...shared, ...butSeparator, ...own.slice(1), ...parts.filter(({ differs }) => differs), ...own.slice(0, 1)];
+  const between = differences.length === 0 ? own.slice(1).toReversed() : own.slice(1);
+  return [...shared, ...butSeparator, ...between, ...parts.filter(({ differs }) => differs), ...own.slice(0, 1)];
 }
 
 function sharedEnd(name: string, others: readonly string[]): number {

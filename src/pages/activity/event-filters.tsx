@@ -7,7 +7,7 @@ import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
-import { literal, shorten } from '../../widgets/literal';
+import { nameInWidth } from '../../widgets/text-width';
 import { eventSearch, noThing, thingOf } from './event-search';
 
 /** The controls that narrow the list of events. */
@@ -21,7 +21,7 @@ export function EventFilters() {
     <>
       {thing !== null && (
         <Button data-testid="activity-of" aria-pressed onClick={() => set(noThing)}>
-          {t(`activity:of.${thing.kind}`, { name: shorten(literal(thing.name), 24) })}
+          {t(`activity:of.${thing.kind}`, { name: nameInWidth(thing.name, 24) })}
           <X size={14} aria-hidden />
         </Button>
       )}

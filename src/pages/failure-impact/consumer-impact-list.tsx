@@ -23,6 +23,7 @@ import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
+import { AccountPrefix } from '../../widgets/one-account';
 
 /** Maximum streams whose consumers are requested. Thousands would load the cluster. */
 const maxStreamsQueried = 20;
@@ -147,7 +148,8 @@ function OfStream({ stream, servers, lost, onFates }: OfStreamProps) {
   const place = (
     <td className="px-3 text-text-2">
       <a href={paths.stream(cluster, stream)} className="hover:underline">
-        <Name text={stream.accountName} /> / <Name text={stream.name} />
+        <AccountPrefix name={stream.accountName} />
+        <Name text={stream.name} />
       </a>
     </td>
   );

@@ -20,6 +20,7 @@ import { StoppingSetList } from '../../widgets/failure-impact/stopping-set-list'
 import { useFailureImpact } from '../../widgets/failure-impact/use-failure-impact';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
+import { StreamNames } from '../../widgets/stream-names';
 import { ConsumerImpactList } from './consumer-impact-list';
 import { impactTabIds, ImpactTabs } from './impact-tabs';
 import { useStoppingSets } from './use-stopping-sets';
@@ -84,23 +85,27 @@ export function FailureImpactPage() {
             ) : !streams.loaded || found === null ? (
               <Skeleton label={t('what-if:sets.counting')} lines={5} />
             ) : (
-              <StoppingSetList
-                found={found}
-                chosen={selectionText(chosen)}
-                textOf={selectionText}
-                hrefOf={(names) => paths.whatIf(key, names)}
-              />
+              <StreamNames of={streams.rows}>
+                <StoppingSetList
+                  found={found}
+                  chosen={selectionText(chosen)}
+                  textOf={selectionText}
+                  hrefOf={(names) => paths.whatIf(key, names)}
+                />
+              </StreamNames>
             )}
           </Panel>
         </div>
       </div>
       {asked.length > 0 && streams.loaded && !isStale && (
-        <ImpactTabs
-          fates={consequence.streams}
-          consumers={() => <ConsumerImpactList servers={servers} streams={streams.rows} consequence={consequence} />}
-          current={show}
-          onList={(list) => set({ show: list })}
-        />
+        <StreamNames of={streams.rows}>
+          <ImpactTabs
+            fates={consequence.streams}
+            consumers={() => <ConsumerImpactList servers={servers} streams={streams.rows} consequence={consequence} />}
+            current={show}
+            onList={(list) => set({ show: list })}
+          />
+        </StreamNames>
       )}
     </Page>
   );

@@ -5,7 +5,7 @@ import { messageLagOf } from '../../domain/cluster/lag/board';
 import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
+import { useCluster, useLagBoard, useLagHistory, useServers, useStreams } from '../../state/use-rows';
 import { useTenant } from '../../state/use-tenant';
 import { Button } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
@@ -20,11 +20,12 @@ import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
 import { formatCount } from '../../widgets/format';
 import { BoardTable } from '../../widgets/lag/board-table';
-import { describeLagBoard, historyNote, replicaLabel } from '../../widgets/lag/board-text';
+import { describeLagBoard, historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
 import { spans } from '../../widgets/lag/history-ranges';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
+import { StreamNames } from '../../widgets/stream-names';
 
 const search = v.object({
   filter: searchText(''),
@@ -43,6 +44,7 @@ export function LagPage() {
   const { t } = useTranslation();
   const latestBoard = useLagBoard();
   const board = useThrottled(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
+  const streams = useStreams().rows;
   const headline = board && describeLagBoard(t, board);
   const [{ filter }, set] = usePageSearch(search);
   return (
@@ -67,7 +69,13 @@ export function LagPage() {
         )
       }
     >
-      {board === null ? <Skeleton label={t('model:loading')} lines={10} /> : <Board board={board} />}
+      {board === null ? (
+        <Skeleton label={t('model:loading')} lines={10} />
+      ) : (
+        <StreamNames of={streams}>
+          <Board board={board} />
+        </StreamNames>
+      )}
     </Page>
   );
 }
@@ -167,7 +175,7 @@ function History({ board }: { readonly board: LagBoard }) {
       title={t('lag:history.title')}
       meta={t('lag:history.worst')}
       series={history.rows}
-      labelOf={(series) => replicaLabel(t, series)}
+      isLoading={!history.loaded}
       servers={servers.rows.map(({ name }) => name)}
       since={board.startedAt}
       now={now}

@@ -1,8 +1,6 @@
 import { isAtLeast } from '../../domain/base/version';
 import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { paths } from '../../state/paths';
-import { useClusterKey } from '../../state/use-page-search';
 import { KeyValues } from '../../ui/key-values';
 import { formatMoment, joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -28,7 +26,6 @@ function facts(t: Translate, meta: MetaGroup, isReported: boolean) {
   const { quorum, pendingRequests, rescue } = meta;
   const missing = isReported ? unknownText : t('meta:notReported');
   return [
-    { label: t('meta:leader'), value: <Leader meta={meta} /> },
     { label: t('meta:quorum'), value: <MetaQuorum quorum={quorum} /> },
     ...(rescue ? [{ label: t('meta:rescue'), value: <Status mark="warn" word={t('meta:rescued')} /> }] : []),
     { label: t('meta:pending'), value: pendingRequests === null ? missing : formatCount(pendingRequests) },
@@ -57,18 +54,6 @@ function describeSnapshot(t: Translate, { snapshot }: MetaGroup): string | null 
     lastTime === null || lastDuration === null ? '' : t('meta:took', { time: formatDuration(lastDuration) }),
     t('meta:sinceSnapshot', { count: pendingEntries, bytes: formatBytes(pendingBytes) }),
   ]);
-}
-
-function Leader({ meta: { leadership, mark } }: { readonly meta: MetaGroup }) {
-  const { t } = useTranslation();
-  const cluster = useClusterKey();
-  if (leadership.kind !== 'led')
-    return <Status mark={mark} word={t(`model:leadership.${leadership.kind}`, { leader: '' })} />;
-  return (
-    <a href={paths.server(cluster, leadership.by)} className="type-strong hover:underline">
-      <Name text={leadership.by} />
-    </a>
-  );
 }
 
 /** Shows how long the current leader has been in place, as far as this page has observed. */

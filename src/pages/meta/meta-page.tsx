@@ -79,7 +79,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
             <span className="hidden @lg:inline">
               <PartialChip cluster={cluster} of={['summary', 'placement']} />
             </span>
-            <MetaLeader meta={meta} />
+            <MetaLeader meta={meta} isDrawn />
           </>
         }
         padding="none"

@@ -11,6 +11,7 @@ import { Crown } from '../../widgets/crown';
 import { peerAttributes } from '../../widgets/data-attributes';
 import { exportedContact, exportedLogLag, peerFields } from '../../widgets/exported';
 import { Name } from '../../widgets/name';
+import { nameCell } from '../../widgets/name-cell';
 import { peerMark } from '../../widgets/presence';
 import { ContactIndicator, RaftLogIndicator } from '../../widgets/replica-status';
 
@@ -28,7 +29,11 @@ export function PeersTable({ meta, servers, tagOf }: PeersTableProps) {
     () => new Map<string, string>(servers.flatMap(({ name, cluster: of }) => (of === null ? [] : [[name, of]]))),
     [servers],
   );
-  const columns = useMemo(() => peerColumns(t, tagOf, (server) => clusterOf.get(server) ?? ''), [t, tagOf, clusterOf]);
+  const hasTags = servers.some(({ name }) => tagOf(name) !== '');
+  const columns = useMemo(
+    () => peerColumns(t, tagOf, (server) => clusterOf.get(server) ?? '', hasTags),
+    [t, tagOf, clusterOf, hasTags],
+  );
   return (
     <DataTable
       name="meta-peers"
@@ -47,6 +52,7 @@ function peerColumns(
   t: Translate,
   tagOf: PeersTableProps['tagOf'],
   clusterOf: (server: string) => string,
+  hasTags: boolean,
 ): readonly Column<MetaPeer>[] {
   return [
     {
@@ -54,12 +60,15 @@ function peerColumns(
       header: t('meta:server'),
       width: 'minmax(9rem, 2fr)',
       value: peerFields,
+      names: { server: ({ server }) => server },
       cell: (peer) => (
-        <span className="inline-flex items-center gap-2">
+        <span className="flex items-center gap-2">
           <Mark tone={peerMark(peer)} label={t(`model:mark.${peerMark(peer)}`)} />
-          <span className="type-strong">
-            <Name text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })} />
-          </span>
+          <Name
+            text={peer.server ?? t('meta:nameless', { peer: peer.peer ?? '?' })}
+            among="server"
+            className="type-strong"
+          />
           {peer.role === 'leader' && <Crown />}
           {peer.ghost && (
             <span className="text-warn-ink" title={t('meta:ghost')}>
@@ -83,7 +92,7 @@ function peerColumns(
       width: 'minmax(5rem, 1fr)',
       priority: 3,
       value: (peer) => clusterOf(peer.server ?? '') || null,
-      cell: (peer) => <Name text={clusterOf(peer.server ?? '')} className="text-text-2" />,
+      ...nameCell('cluster', (peer) => clusterOf(peer.server ?? ''), 'text-text-2'),
     },
     {
       id: 'tags',
@@ -91,7 +100,8 @@ function peerColumns(
       width: 'minmax(6rem, 1fr)',
       priority: 3,
       value: (peer) => tagOf(peer.server ?? ''),
-      cell: (peer) => <Name text={tagOf(peer.server ?? '')} className="type-mono text-text-3" />,
+      isHidden: !hasTags,
+      ...nameCell('zone', (peer) => tagOf(peer.server ?? ''), 'type-mono text-text-3'),
     },
     {
       id: 'contact',

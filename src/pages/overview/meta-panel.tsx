@@ -8,11 +8,11 @@ import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../../widgets/days';
 import { formatDuration } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { MetaLeader } from '../../widgets/meta/leader';
 import { MetaDiagram } from '../../widgets/meta/meta-diagram';
 import { MetaTimeline } from '../../widgets/meta/timeline';
 import { Name } from '../../widgets/name';
+import { fullName } from '../../widgets/name-label';
 
 interface MetaPanelProps {
   readonly meta: MetaGroup;
@@ -78,5 +78,5 @@ function LatestChange({ spans }: { readonly spans: readonly LeaderSpan[] }) {
 }
 
 function nameOf({ leader: { server, peer } }: Extract<LeaderSpan, { kind: 'reign' }>): string {
-  return shorten(literal(server ?? peer ?? '?'), 24);
+  return fullName(server ?? peer ?? '?');
 }

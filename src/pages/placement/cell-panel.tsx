@@ -6,7 +6,6 @@ import { useFlows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { Button, ButtonLink } from '../../ui/button';
-import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { FailureImpactLink } from '../../widgets/failure-impact/failure-impact-link';
 import type { HoverStore, MatrixCellRef } from '../../widgets/placement/cell-ref';
@@ -30,12 +29,7 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
   const { ReplicaActions } = useFlows();
   const spot = useSyncExternalStore(pointing.subscribe, pointing.get) ?? selected;
   const row = spot === null ? undefined : placement.rows.find(({ stream }) => stream.key === spot.stream);
-  if (spot === null || row === undefined)
-    return (
-      <Panel title={t('placement:noCell')}>
-        <p className="text-text-2">{t('placement:noCellBody')}</p>
-      </Panel>
-    );
+  if (spot === null || row === undefined) return null;
   const isOpen = expanded?.stream === spot.stream;
   const model = isOpen ? expanded.consumers.find(({ name }) => name === spot.consumer) : undefined;
   const consumer =

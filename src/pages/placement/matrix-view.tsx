@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { streamPlace, type ServerName, type StreamKey } from '../../domain/base/ids';
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { Arranger } from '../../domain/cluster/placement/arrange';
 import type { PlacementColumn } from '../../domain/cluster/placement/columns';
 import { placementCsv } from '../../domain/cluster/placement/csv';
@@ -8,11 +9,13 @@ import { columnTotals, holdingsOf } from '../../domain/cluster/placement/totals'
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
 import { useConsumers } from '../../state/use-rows';
+import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { ZonePicks } from '../../widgets/failure-impact/zone-picks';
+import { useHasOneAccount } from '../../widgets/one-account';
 import { HoverStore } from '../../widgets/placement/cell-ref';
 import { Legend } from '../../widgets/placement/legend';
 import { Matrix, type MatrixHandle } from '../../widgets/placement/matrix';
@@ -26,6 +29,8 @@ import { useDebouncedParam } from './use-debounced-param';
 import { useMeasures } from './use-measures';
 import type { ViewProps } from './view-props';
 
+const consumerNames: NameReaders<ConsumerModel> = { consumer: ({ name }) => name };
+
 /** The matrix, next to the selected cell's details and the leader distribution. */
 export function MatrixView({ placement, values, set, chosen, choose }: ViewProps) {
   const { t } = useTranslation();
@@ -33,7 +38,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
   const measures = useMeasures();
   const { rows, columns, rateOf } = placement;
   const { filter, heat } = values;
-  const group = groupingOf(values.group);
+  const group = useHasOneAccount() && values.group === 'account' ? '' : groupingOf(values.group);
   const { sort, descending } = sortingOf(values.sort);
   const [arranger] = useState(() => new Arranger());
   const groups = useMemo(
@@ -97,28 +102,30 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
             {shown.length === 0 ? (
               <NoRows filtered={rows.length > 0} set={set} />
             ) : (
-              <Matrix
-                label={t('placement:matrix')}
-                groups={groups}
-                group={group}
-                columns={columns}
-                expanded={expanded}
-                heat={heat}
-                maxHeat={maxHeatValue}
-                rateOf={rateOf}
-                zoom={zoom}
-                selected={spot}
-                chosen={chosen}
-                totals={totals}
-                measures={measures}
-                pointing={pointing}
-                onSelect={select}
-                onOpen={({ stream }) => location.assign(paths.stream(cluster, streamPlace(stream)))}
-                onExpand={expand}
-                onChoose={toggle}
-                onZoom={zoomTo}
-                handle={matrix}
-              />
+              <NameScope rows={consumers.rows} names={consumerNames}>
+                <Matrix
+                  label={t('placement:matrix')}
+                  groups={groups}
+                  group={group}
+                  columns={columns}
+                  expanded={expanded}
+                  heat={heat}
+                  maxHeat={maxHeatValue}
+                  rateOf={rateOf}
+                  zoom={zoom}
+                  selected={spot}
+                  chosen={chosen}
+                  totals={totals}
+                  measures={measures}
+                  pointing={pointing}
+                  onSelect={select}
+                  onOpen={({ stream }) => location.assign(paths.stream(cluster, streamPlace(stream)))}
+                  onExpand={expand}
+                  onChoose={toggle}
+                  onZoom={zoomTo}
+                  handle={matrix}
+                />
+              </NameScope>
             )}
           </div>
           <div className="flex flex-wrap items-center gap-x-4">

@@ -5,7 +5,7 @@ import { conditionOf, conditions, type Condition } from '../../domain/cluster/mo
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useFailureImpactRows } from '../../state/use-rows';
+import { useCluster, useFailureImpactRows, useStreams } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { MarkExportsPartial } from '../../ui/data-table/table-context';
 import { Deferred } from '../../ui/deferred';
@@ -18,6 +18,7 @@ import { useTranslation } from '../../ui/translate';
 import { FailureImpactBar } from '../../widgets/failure-impact/failure-impact-bar';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
+import { StreamNames } from '../../widgets/stream-names';
 import { BalanceView } from './balance-view';
 import { MatrixView } from './matrix-view';
 import { search, views, type PlacementSearch, type SetSearch } from './placement-search';
@@ -32,6 +33,7 @@ export function PlacementPage() {
   const [values, set] = usePageSearch(search);
   const placement = usePlacement(values.order, values.heat === 'rate');
   const cluster = useCluster();
+  const streams = useStreams().rows;
   const unseen = cluster?.summary.unseenAccounts ?? [];
   const lost = useMemo(() => selectionOf(values.servers), [values.servers]);
   const chosen = useMemo(() => new Set(lost), [lost]);
@@ -55,7 +57,9 @@ export function PlacementPage() {
       {unseen.length > 0 && <MarkExportsPartial />}
       {loaded ? (
         <Deferred key={values.view}>
-          <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
+          <StreamNames of={streams}>
+            <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
+          </StreamNames>
         </Deferred>
       ) : (
         <Skeleton label={t('model:loading')} lines={12} />

@@ -1,11 +1,11 @@
 import { formatList, formatNumber } from '../../ui/locale';
-import { literal, shorten } from '../../widgets/literal';
+import { fullName } from '../../widgets/name-label';
 
 const maxNamesShown = 6;
 
 /** A name from a server, for use in a sentence. */
 export function nameText(name: string): string {
-  return shorten(literal(name), 60);
+  return fullName(name);
 }
 
 /** The first few names. The rest are counted. */

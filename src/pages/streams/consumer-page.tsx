@@ -23,6 +23,7 @@ import { Age } from '../../widgets/age';
 import { consumerAttributes } from '../../widgets/data-attributes';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { AccountPrefix } from '../../widgets/one-account';
 import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { ConsumerConfigPanel } from './consumer-config-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
@@ -240,7 +241,8 @@ function StreamLink({ consumer }: { readonly consumer: ConsumerKey }) {
       className="text-text underline"
       aria-label={t('consumer:toStream', { stream: literal(place.name) })}
     >
-      <Name text={nameOf(place.account)} full={place.account} /> / <Name text={place.name} />
+      <AccountPrefix name={nameOf(place.account)} />
+      <Name text={place.name} />
     </a>
   );
 }

@@ -51,6 +51,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       header: t('streams:server'),
       width: 'minmax(13rem, 2fr)',
       value: { ...peerFields, as_of: ({ asOf }) => exportedTime(asOf) },
+      names: { server: ({ server }) => server },
       cell: (replica) => <ReplicaName replica={replica} since={since} />,
     },
     {

@@ -34,7 +34,7 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
   const { account } = streamPlace(stream);
   const nameOf = useAccountNames();
   const coverage = useAdvisoryCoverage().find((row) => row.account === account);
-  const ofStream = useFailedMessages(stream).rows;
+  const { rows: ofStream } = useFailedMessages(stream);
   const rows = useMemo(
     () => ofStream.filter((row) => row.consumer === consumer).sort((a, b) => b.at - a.at),
     [ofStream, consumer],
@@ -45,6 +45,8 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
     () => [...failureColumns(t), ...(canRead ? [readColumn(t, setOpen)] : [])],
     [t, canRead, setOpen],
   );
+  // Without rows, there is only something to say if failures would go unnoticed.
+  if (rows.length === 0 && (coverage === undefined || coverage.state === 'received')) return null;
   return (
     <Panel
       title={t('activity:failed.title')}
@@ -67,7 +69,7 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
         {coverage?.state === 'missing' ? (
           <CoverageNotice accounts={[{ name: nameOf(account), href: accessHref(account) }]} />
         ) : (
-          coverageText(t, coverage, rows.length)
+          coverageText(t, coverage)
         )}
       </div>
       {canRead && open?.consumer === consumer && <FailedMessageDialog failure={open} onClose={() => setOpen(null)} />}
@@ -75,11 +77,10 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
   );
 }
 
-function coverageText(t: Translate, coverage: AdvisoryCoverage | undefined, listed: number): string {
+function coverageText(t: Translate, coverage: AdvisoryCoverage | undefined): string {
   if (coverage?.state !== 'received')
     return t(coverage?.state === 'paused' ? 'activity:failed.paused' : 'activity:failed.unknown');
   const time = formatMoment(coverage.since);
-  if (listed === 0) return t('activity:failed.none', { time });
   return t('activity:failed.since', { time, max: maxFailedMessages.perConsumer });
 }
 

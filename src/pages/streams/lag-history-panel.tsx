@@ -9,7 +9,6 @@ import { useTranslation } from '../../ui/translate';
 import { historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
 import { spans } from '../../widgets/lag/history-ranges';
-import { literal } from '../../widgets/literal';
 
 const search = v.object({
   lag: searchChoice(['', 'shown']),
@@ -53,7 +52,8 @@ function Shown({ stream }: { readonly stream: StreamModel }) {
     <HistoryPanel
       title={t('lag:history.title')}
       series={history.rows}
-      labelOf={({ server }) => literal(server)}
+      isLoading={!history.loaded || board === null}
+      isOfOneStream
       servers={servers.rows.map(({ name }) => name)}
       since={board?.startedAt ?? null}
       now={now}

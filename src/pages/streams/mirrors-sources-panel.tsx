@@ -14,6 +14,7 @@ import { formatCount, formatLastSeen } from '../../widgets/format';
 import { MirrorsAndSourcesDiagram } from '../../widgets/mirrors-sources-diagram';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
+import { StreamNames } from '../../widgets/stream-names';
 
 type SourcingRow = UpstreamLink & { readonly way: 'into' | 'outOf' };
 
@@ -48,16 +49,18 @@ export function MirrorsAndSourcesPanel({ stream }: { readonly stream: StreamMode
   const href = (key: StreamKey) => paths.stream(cluster, streamPlace(key));
   return (
     <Panel title={t('streams:feeds.title')} meta={formatCount(rows.length)} padding="none">
-      <MirrorsAndSourcesDiagram name={stream.name} feeds={feeds} markOf={({ state }) => marks[state]} />
-      <DataTable
-        name="mirrors-and-sources"
-        label={t('streams:feeds.title')}
-        rows={rows}
-        columns={columns}
-        rowKey={(row) => `${row.way}\n${row.kind}\n${row.external ?? ''}\n${row.name}`}
-        rowHref={(row) => (row.stream === null ? undefined : href(row.stream))}
-        rowData={(row) => ({ 'data-testid': 'feed-row', 'data-state': row.state, 'data-way': row.way })}
-      />
+      <StreamNames of={streams}>
+        <MirrorsAndSourcesDiagram name={stream.name} feeds={feeds} markOf={({ state }) => marks[state]} />
+        <DataTable
+          name="mirrors-and-sources"
+          label={t('streams:feeds.title')}
+          rows={rows}
+          columns={columns}
+          rowKey={(row) => `${row.way}\n${row.kind}\n${row.external ?? ''}\n${row.name}`}
+          rowHref={(row) => (row.stream === null ? undefined : href(row.stream))}
+          rowData={(row) => ({ 'data-testid': 'feed-row', 'data-state': row.state, 'data-way': row.way })}
+        />
+      </StreamNames>
     </Panel>
   );
 }

@@ -1,23 +1,15 @@
-import * as v from 'valibot';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import { searchChoice, usePageSearch } from '../../state/use-page-search';
 import { useRaftLog } from '../../state/use-rows';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
-import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { LaneTable } from '../../widgets/raft-log/lane-table';
 import { summariseRaftLog } from '../../widgets/raft-log/lane-text';
 import { Lanes } from '../../widgets/raft-log/lanes';
-
-/** Default: lanes. */
-const views = ['', 'table'] as const;
-const search = v.object({ log: searchChoice(views) });
 
 /**
  * Shows each replica's position in the Raft log and in the stream. The engine polls for this only while it is shown.
@@ -25,39 +17,14 @@ const search = v.object({ log: searchChoice(views) });
 export function RaftLogPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const log = useRaftLog(stream.key);
-  const [{ log: view }, set] = usePageSearch(search);
   return (
-    <Panel
-      title={t('lag:raftLog')}
-      meta={log === null ? undefined : <GroupName log={log} />}
-      right={
-        <Segmented
-          label={t('lag:view')}
-          current={view}
-          options={views.map((id) => ({ id, label: t(`lag:views.${id === '' ? 'lanes' : id}`) }))}
-          onChoose={(id) => set({ log: id })}
-        />
-      }
-      padding="none"
-    >
+    <Panel title={t('lag:raftLog')} meta={log === null ? undefined : <GroupName log={log} />} padding="none">
       {log === null ? (
         <Skeleton label={t('model:loading')} />
       ) : (
         <>
           <Summary log={log} />
-          {view === '' ? (
-            <Lanes log={log} />
-          ) : (
-            // Focusable so that it scrolls by keyboard.
-            <div
-              role="region"
-              aria-label={t('lag:raftLog')}
-              tabIndex={0}
-              className="overflow-x-auto border-t border-line"
-            >
-              <LaneTable log={log} />
-            </div>
-          )}
+          <Lanes log={log} />
         </>
       )}
     </Panel>

@@ -23,9 +23,9 @@ export function ReplicaName({ replica, since }: { readonly replica: ReplicaModel
   const { t } = useTranslation();
   return (
     <span className="inline-flex max-w-full items-center gap-2">
-      <Name text={replica.server ?? replica.peer ?? unknownText} className="type-strong truncate" />
+      <Name text={replica.server ?? replica.peer ?? unknownText} among="server" className="type-strong" />
       {replica.role === 'leader' && <Crown />}
-      <span className="text-text-3">
+      <span className="max-w-3/5 shrink-0 overflow-hidden text-ellipsis whitespace-nowrap text-text-3">
         {replica.role === 'leader' && since !== null
           ? t('streams:leaderSince', { time: formatClock(since) })
           : t(`model:role.${replica.role}`)}

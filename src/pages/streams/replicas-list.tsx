@@ -7,7 +7,7 @@ import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../w
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 
 /** The replicas on a phone: one status per line, so that none is cut off. */
-export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
+export function ReplicasList({ stream, hasLanes }: { readonly stream: StreamModel; readonly hasLanes: boolean }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   return (
@@ -32,10 +32,14 @@ export function ReplicasList({ stream }: { readonly stream: StreamModel }) {
           </div>
           <Label text={t('streams:contact')} />
           <ContactIndicator status={replica.contact} presence={replica.presence} />
-          <Label text={t('streams:log')} />
-          <RaftLogIndicator status={replica.log} />
-          <Label text={t('streams:store')} />
-          <StreamDataIndicator replica={replica} />
+          {!hasLanes && (
+            <>
+              <Label text={t('streams:log')} />
+              <RaftLogIndicator status={replica.log} />
+              <Label text={t('streams:store')} />
+              <StreamDataIndicator replica={replica} />
+            </>
+          )}
         </li>
       ))}
     </ul>

@@ -13,21 +13,31 @@ import { ContactIndicator, RaftLogIndicator, StreamDataIndicator } from '../../w
 import { leaderSince, ReplicaAge, replicaHref, ReplicaName } from './replica-cells';
 import { ReplicasList } from './replicas-list';
 
+interface ReplicasTableProps {
+  readonly stream: StreamModel;
+  /** The lanes below show the lag, so it is left out here. */
+  readonly hasLanes: boolean;
+}
+
 /** Lists each replica with its three statuses. Any one can be healthy while the others are not. */
-export function ReplicasTable({ stream }: { readonly stream: StreamModel }) {
+export function ReplicasTable({ stream, hasLanes }: ReplicasTableProps) {
   const { t } = useTranslation();
   const frame = useRef<HTMLDivElement>(null);
   const width = useWidth(frame);
   const narrow = width > 0 && width < 600;
   if (stream.replicas.length === 0) return <EmptyState title={t('streams:lead.named')} />;
-  return <div ref={frame}>{narrow ? <ReplicasList stream={stream} /> : <Wide stream={stream} />}</div>;
+  return (
+    <div ref={frame}>
+      {narrow ? <ReplicasList stream={stream} hasLanes={hasLanes} /> : <Wide stream={stream} hasLanes={hasLanes} />}
+    </div>
+  );
 }
 
-function Wide({ stream }: { readonly stream: StreamModel }) {
+function Wide({ stream, hasLanes }: ReplicasTableProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const since = leaderSince(stream);
-  const columns = useMemo(() => replicaColumns(t, since), [t, since]);
+  const columns = useMemo(() => replicaColumns(t, since, hasLanes), [t, since, hasLanes]);
   return (
     <DataTable
       name="stream-replicas"
@@ -42,13 +52,14 @@ function Wide({ stream }: { readonly stream: StreamModel }) {
   );
 }
 
-function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<ReplicaModel>[] {
+function replicaColumns(t: Translate, since: ServerMs | null, hasLanes: boolean): readonly Column<ReplicaModel>[] {
   return [
     {
       id: 'server',
       header: t('streams:server'),
       width: 'minmax(9rem, 2fr)',
       value: peerFields,
+      names: { server: ({ server }) => server },
       cell: (replica) => <ReplicaName replica={replica} since={since} />,
     },
     {
@@ -62,6 +73,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'log',
       header: t('streams:log'),
       width: 'minmax(8rem, 2fr)',
+      isHidden: hasLanes,
       value: { entries_behind: ({ log }) => exportedLogLag(log) },
       cell: (replica) => <RaftLogIndicator status={replica.log} />,
     },
@@ -69,6 +81,7 @@ function replicaColumns(t: Translate, since: ServerMs | null): readonly Column<R
       id: 'store',
       header: t('streams:store'),
       width: 'minmax(11rem, 3fr)',
+      isHidden: hasLanes,
       value: storeLagFields,
       cell: (replica) => <StreamDataIndicator replica={replica} />,
     },

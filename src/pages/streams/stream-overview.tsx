@@ -54,12 +54,12 @@ function ReplicasSummary({ stream }: { readonly stream: StreamModel }) {
               data-testid="copy-row"
               {...replicaAttributes(replica)}
               className={clsx(
-                'grid min-h-8 items-center gap-x-3 border-line px-3 py-1 not-first:border-t @md:grid-cols-[2fr_3fr_3fr]',
+                'grid min-h-8 items-center gap-x-3 border-line px-3 py-1 not-first:border-t @md:grid-cols-[1fr_1fr_1fr]',
                 '*:min-w-0 [&_.truncate]:whitespace-normal',
                 replica.presence.kind !== 'answering' && 'hatched',
               )}
             >
-              <a href={replicaHref(cluster, replica)} className="flex min-h-6 wrap-anywhere hover:underline">
+              <a href={replicaHref(cluster, replica)} className="flex min-h-6 hover:underline">
                 <ReplicaName replica={replica} since={null} />
               </a>
               <StreamDataIndicator replica={replica} />

@@ -17,9 +17,11 @@ import { unknownText } from '../../widgets/format';
 import { describeLack } from '../../widgets/lack-text';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { useHasOneAccount } from '../../widgets/one-account';
 import { ConfigPanel } from './config-panel';
 import { ConsumersPanel } from './consumers-panel';
 import { DeletionNote } from './deletion-note';
+import { describeReduction } from './reduction-text';
 import { StreamOverview } from './stream-overview';
 import { StreamReplicas } from './stream-replicas';
 import { streamSummaryKey } from './stream-summary-key';
@@ -105,14 +107,24 @@ function Title({ stream }: { readonly stream: StreamModel }) {
 /** A one-sentence summary of the stream. */
 function Lead({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
+  const hasOneAccount = useHasOneAccount();
   const leader = literal(leaderOf(stream));
   const replicas = stream.configuredReplicas ?? unknownText;
   return (
     <>
-      <Name text={stream.accountName} className="text-text" />
-      {' · '}
+      {!hasOneAccount && (
+        <>
+          <Name text={stream.accountName} className="text-text" />
+          {' · '}
+        </>
+      )}
       <span>
-        {t(`streams:lead.${streamSummaryKey(stream)}`, { leader, replicas, reason: literal(stream.offline ?? '') })}
+        {t(`streams:lead.${streamSummaryKey(stream)}`, {
+          leader,
+          replicas,
+          reason: literal(stream.offline ?? ''),
+          cause: describeReduction(t, stream),
+        })}
       </span>{' '}
       {stream.asOf !== null && (
         <span className="text-text-3">

@@ -21,7 +21,7 @@ export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
         right={<QuorumText quorum={stream.group.quorum} />}
         padding="none"
       >
-        <ReplicasTable stream={stream} />
+        <ReplicasTable stream={stream} hasLanes={hasRaftLog && stream.replicas.length > 1} />
       </Panel>
       {stream.replicas.length > 1 && (
         <Deferred>

@@ -135,7 +135,7 @@ function LinkIssueText({ odd: issue }: { readonly odd: TopologyIssue }) {
         ];
   return (
     <>
-      <bdi className="min-w-0 truncate">{what}</bdi>
+      <bdi className="min-w-0 py-1">{what}</bdi>
       <span className="type-small ml-auto shrink-0 text-text-2">{how}</span>
     </>
   );

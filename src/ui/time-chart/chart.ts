@@ -28,6 +28,8 @@ export const shadeClass: Readonly<Record<Shade, string>> = {
 export interface Layer {
   readonly id: string;
   readonly label: string;
+  /** Takes the label's place in the legend. */
+  readonly name?: ReactNode;
   readonly shade: Shade;
   readonly values: Points;
   readonly latest: number | null;

@@ -65,14 +65,14 @@ function Legend({ lane: { title, layers, format } }: { readonly lane: Lane }) {
     <div className="col-span-3 flex flex-wrap content-start items-baseline gap-x-3 px-3 pt-2 pb-1 @2xl:col-span-1 @2xl:block @2xl:pr-4">
       <h3 className="type-strong">{title}</h3>
       <ul className="type-small flex min-w-0 flex-wrap gap-x-3 @2xl:block">
-        {layers.map(({ id, label, shade, latest }) => (
+        {layers.map(({ id, label, name, shade, latest }) => (
           <li key={id} data-testid="chart-layer" data-value={latest} className="flex min-w-0 items-center gap-1.5">
             <span
               className={clsx('size-2 shrink-0 rounded-[1px] bg-current forced-color-adjust-none', shadeClass[shade])}
             />
-            <bdi className="min-w-0 truncate py-px text-text-2" title={label}>
-              {label}
-            </bdi>
+            <span className="flex min-w-0 py-px text-text-2" title={label}>
+              {name ?? <span className="truncate">{label}</span>}
+            </span>
             <span className={clsx('ml-auto whitespace-nowrap', latest === 0 && 'text-text-3')}>{format(latest)}</span>
           </li>
         ))}
@@ -161,7 +161,7 @@ function CrossHair({ lane, axis, cursor, drawn }: Pick<LaneProps, 'lane' | 'axis
         )}
       >
         {readingsOf(lane, cursor).map((reading, index) => (
-          <bdi key={lane.layers[index]?.id} className="truncate">
+          <bdi key={lane.layers[index]?.id} className="min-w-0">
             {reading}
           </bdi>
         ))}

@@ -3,6 +3,7 @@ import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { literal, shorten } from '../literal';
+import { nameInWidth } from '../text-width';
 
 /** The rest are one click away, on the page that each button leads to. */
 const maxButtons = 3;
@@ -24,7 +25,7 @@ export function CoverageNotice({ accounts }: CoverageNoticeProps) {
         title={t('activity:coverage.lacking', { accounts: shorten(formatList(names), 200) })}
         actions={remedies.slice(0, maxButtons).map(({ name, href }) => (
           <ButtonLink key={href} href={href} size="small">
-            {t('activity:coverage.setUp', { account: shorten(literal(name), 24) })}
+            {t('activity:coverage.setUp', { account: nameInWidth(name, 24) })}
           </ButtonLink>
         ))}
       >

@@ -50,8 +50,12 @@ export function ServerPicker({ servers, chosen, onChoose }: ServerPickerProps) {
                   onChange={(event) => set(server.name, event.target.checked)}
                 />
                 <Mark tone={server.mark} size={10} label={t(`model:mark.${server.mark}`)} />
-                <Name text={server.name} className="truncate" />
-                <Name text={tagOf(server.name)} className="type-mono ml-auto shrink-0 text-text-3" />
+                <Name text={server.name} among="server" />
+                <Name
+                  text={tagOf(server.name)}
+                  among="zone"
+                  className="type-mono ml-auto max-w-1/3 shrink-0 text-text-3"
+                />
               </label>
             ))}
         </div>

@@ -1,9 +1,12 @@
 import type { ServerName } from '../../domain/base/ids';
 import type { CriticalSet, CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
+import { Siblings } from '../../lib/names/siblings';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
+import { useSiblings } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../literal';
+import { fullName } from '../name-label';
+import { nameInWidth } from '../text-width';
 
 interface StoppingSetListProps {
   readonly found: CriticalSets;
@@ -16,6 +19,7 @@ interface StoppingSetListProps {
 /** Lists server sets such as `n1 + n4` with what their failure stops. Each links to its failure impact. */
 export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf }: StoppingSetListProps) {
   const { t } = useTranslation();
+  const siblings = useSiblings('stream');
   if (sets.length === 0) return <EmptyState title={t('what-if:sets.none')} />;
   return (
     <>
@@ -34,13 +38,13 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
                 className="flex min-h-8 flex-col px-3 py-1.5 hover:bg-raised focus-visible:focus-ring-inset aria-[current]:bg-raised aria-[current]:shadow-[inset_2px_0_var(--accent)]"
               >
                 <span>
-                  <bdi className="type-strong">{set.servers.map(short).join(' + ')}</bdi>
+                  <bdi className="type-strong">{set.servers.map(fullName).join(' + ')}</bdi>
                   <span className="text-text-2">
                     {' '}
                     · <Stops set={set} />
                   </span>
                 </span>
-                {set.streams.length > 0 && <bdi className="type-small truncate text-text-3">{streamNames(set)}</bdi>}
+                {set.streams.length > 0 && <bdi className="type-small text-text-3">{streamNames(set, siblings)}</bdi>}
               </a>
             </li>
           );
@@ -54,11 +58,10 @@ export function StoppingSetList({ found: { sets, more }, chosen, textOf, hrefOf 
 }
 
 /** Maximum stream names listed. */
-const maxStreamsShown = 8;
-const short = (name: string) => shorten(literal(name), 40);
+const maxStreamsShown = 4;
 
-function streamNames({ streams }: CriticalSet): string {
-  const names = streams.slice(0, maxStreamsShown).map(({ name }) => short(name));
+function streamNames({ streams }: CriticalSet, siblings: Siblings): string {
+  const names = streams.slice(0, maxStreamsShown).map(({ name }) => nameInWidth(name, 20, siblings));
   return formatList(streams.length > maxStreamsShown ? [...names, '…'] : names, 'comma');
 }
 

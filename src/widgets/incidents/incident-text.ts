@@ -4,7 +4,7 @@ import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { formatWhen } from '../days';
 import { formatAge, formatDuration } from '../format';
-import { literal, shorten } from '../literal';
+import { fullName } from '../name-label';
 
 export function incidentTone(incident: IncidentRecord): Tone {
   return isOutage(incident) ? 'crit' : 'warn';
@@ -44,7 +44,7 @@ export function incidentMetas(t: Translate, { metas }: IncidentRecord): readonly
   return metas.map(({ domain, loss }) =>
     domain === ''
       ? t(`audit:incident.meta.${loss}`)
-      : t(`audit:incident.metaOfDomain.${loss}`, { domain: shorten(literal(domain), 40) }),
+      : t(`audit:incident.metaOfDomain.${loss}`, { domain: fullName(domain) }),
   );
 }
 

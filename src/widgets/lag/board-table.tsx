@@ -11,6 +11,7 @@ import { Crown } from '../crown';
 import { exportedLogLag, exportedPresence, exportedTime, storeLagFields } from '../exported';
 import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
+import { AccountPrefix } from '../one-account';
 import { presenceTextClass } from '../presence';
 import { RaftLogIndicator, StreamDataIndicator } from '../replica-status';
 import { Status } from '../status';
@@ -63,10 +64,11 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       width: 'minmax(8rem, 3fr)',
       compare: (a, b) => compareNames(a.name, b.name),
       value: { stream: ({ name }) => name, account: ({ accountName }) => accountName, domain: ({ domain }) => domain },
+      names: { stream: ({ name }) => name },
       cell: ({ name, accountName }) => (
-        <span className="flex min-w-0 items-baseline gap-2">
-          <Name text={name} className="type-strong truncate" />
-          <Name text={accountName} className="type-small truncate text-text-3" />
+        <span className="flex">
+          <AccountPrefix name={accountName} isShort />
+          <Name text={name} among="stream" className="type-strong" />
         </span>
       ),
     },
@@ -82,7 +84,7 @@ function boardColumns(t: Translate): readonly Column<LagRow>[] {
       },
       cell: ({ server, role }) => (
         <span className="flex min-w-0 items-center gap-1.5">
-          <Name text={server} className="truncate" />
+          <Name text={server} among="server" />
           {role === 'leader' && <Crown />}
         </span>
       ),

@@ -57,11 +57,9 @@ describe('the lag summary', () => {
 });
 
 describe('the note below the lag history', () => {
-  it('gives the start time, the size and what was dropped', () => {
+  it('gives the start time and what was dropped', () => {
     const board = boardAfter(healthy, behind);
-    expect(historyNote(t, board)).toBe(
-      `Recording since ${formatMoment(at(100))}. The history of 1 replica uses 624 B of 24.0 MiB.`,
-    );
+    expect(historyNote(t, board)).toBe(`Recording since ${formatMoment(at(100))}.`);
     const full = historyNote(t, { ...board, use: { ...board.use, dropped: 1_204 } });
     expect(full).toContain('The history of 1,204 replicas was dropped to make room for replicas with more lag.');
   });

@@ -3,8 +3,7 @@ import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { formatMoment, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import type { DataAttributes } from '../data-attributes';
-import { formatBytes } from '../format';
-import { literal, shorten } from '../literal';
+import { fullName } from '../name-label';
 
 /** Summarises the board in one sentence: how many replicas lag, which lags most, and how many are unknown. */
 export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {
@@ -26,14 +25,13 @@ export function replicaLabel(t: Translate, row: Pick<LagRow, 'name' | 'server'>)
 }
 
 function namesOf({ name, server }: Pick<LagRow, 'name' | 'server'>) {
-  return { stream: shorten(literal(name), 40), server: shorten(literal(server), 40) };
+  return { stream: fullName(name), server: fullName(server) };
 }
 
 /** Describes what the history covers, since when, and what was dropped, so that no loss goes unreported. */
 export function historyNote(t: Translate, { use, startedAt }: Pick<LagBoard, 'use' | 'startedAt'>): string {
   return joinSentences([
     startedAt === null ? '' : t('lag:history.since', { time: formatMoment(startedAt) }),
-    t('lag:history.size', { count: use.kept, bytes: formatBytes(use.bytes), budget: formatBytes(use.budget) }),
     use.dropped === 0 ? '' : t('lag:history.droppedReplicas', { count: use.dropped }),
   ]);
 }

@@ -9,8 +9,11 @@ import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import type { Translate } from '../../ui/translator';
 import { useThrottled } from '../../ui/use-throttled';
 import { useWidth } from '../../ui/use-width';
+import { literal } from '../literal';
+import { replicaLabel } from './board-text';
 import { axisMax, chartRows } from './chart-rows';
 import { chartHeight } from './chart-size';
 import { GapStrips } from './gap-strips';
@@ -31,7 +34,8 @@ export interface HistoryPanelProps {
   readonly title: string;
   readonly meta?: ReactNode;
   readonly series: readonly LagSeries[];
-  readonly labelOf: (series: LagSeries) => string;
+  readonly isLoading: boolean;
+  readonly isOfOneStream?: boolean;
   /** All servers of the cluster. Their order determines their colours. */
   readonly servers: readonly ServerName[];
   /** When the console started observing, in ms since 1970; `null` before the first model. */
@@ -76,7 +80,9 @@ export function HistoryPanel(props: HistoryPanelProps) {
           onChoose={onView}
         />
       </div>
-      {series.length === 0 ? (
+      {throttled.series.length === 0 && (props.isLoading || series.length > 0) ? (
+        <ChartPlaceholder />
+      ) : series.length === 0 ? (
         <EmptyState title={t('lag:history.none')} />
       ) : view === 'table' ? (
         <div role="region" aria-label={title} tabIndex={0} className="max-h-96 overflow-auto">
@@ -90,17 +96,30 @@ export function HistoryPanel(props: HistoryPanelProps) {
   );
 }
 
-function HistoryAsTable({ title, series, labelOf, now, span }: HistoryPanelProps) {
+function labelOf(t: Translate, series: LagSeries, isOfOneStream = false): string {
+  return isOfOneStream ? literal(series.server) : replicaLabel(t, series);
+}
+
+function HistoryAsTable({ title, series, isOfOneStream, now, span }: HistoryPanelProps) {
+  const { t } = useTranslation();
   const { window, steps } = useMemo(() => {
     const window = windowOf(span, now, 'listed');
     return { window, steps: series.map((one) => stepsOf(one, window)) };
   }, [series, span, now]);
-  return <HistoryTable caption={title} labels={series.map(labelOf)} steps={steps} window={window} until={now} />;
+  return (
+    <HistoryTable
+      caption={title}
+      labels={series.map((one) => labelOf(t, one, isOfOneStream))}
+      steps={steps}
+      window={window}
+      until={now}
+    />
+  );
 }
 
 function Drawing(props: HistoryPanelProps) {
   const { t } = useTranslation();
-  const { series, labelOf, servers, since, now, span } = props;
+  const { series, isOfOneStream, servers, since, now, span } = props;
   const frame = useRef<HTMLDivElement>(null);
   const width = useWidth(frame);
   const { rows, lines, strips, top, window } = useMemo(() => {
@@ -114,7 +133,15 @@ function Drawing(props: HistoryPanelProps) {
     const drawn = series.flatMap((one, index) => {
       const [look, reading] = [looks[index], readings[index]];
       if (!look || !reading) return [];
-      const line = { key: `${one.stream} ${one.server}`, label: labelOf(one), look, ...reading, kept: one.kept };
+      const line = {
+        key: `${one.stream} ${one.server}`,
+        label: labelOf(t, one, isOfOneStream),
+        stream: isOfOneStream ? null : one.name,
+        server: one.server,
+        look,
+        ...reading,
+        kept: one.kept,
+      };
       return [{ line, gaps: gapsOf(one, window, since ?? now, now) }];
     });
     return {
@@ -124,9 +151,9 @@ function Drawing(props: HistoryPanelProps) {
       top: axisMax(Math.max(...readings.map(({ peak: highest }) => highest ?? 0))),
       window,
     };
-  }, [series, labelOf, servers, since, now, span]);
+  }, [t, series, isOfOneStream, servers, since, now, span]);
   return (
-    <div data-testid="lag-chart" className="relative grid gap-x-2 px-3 pt-2 pb-1 @3xl:grid-cols-[minmax(0,1fr)_13rem]">
+    <div data-testid="lag-chart" className="relative grid gap-x-2 px-3 pt-2 pb-1 @3xl:grid-cols-[minmax(0,1fr)_17rem]">
       <div ref={frame} className="min-w-0" style={{ minHeight: chartHeight }}>
         {width > 0 && (
           <LagChart rows={rows} lines={lines} window={window} ticks={ticksOf(span, window)} top={top} width={width} />

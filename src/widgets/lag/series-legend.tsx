@@ -1,5 +1,7 @@
+import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
+import { Name } from '../name';
 import { spread } from './chart-rows';
 import { chartHeight, heightOf, plot } from './chart-size';
 import type { SeriesStyle } from './series-style';
@@ -7,6 +9,9 @@ import type { SeriesStyle } from './series-style';
 export interface SeriesLine {
   readonly key: string;
   readonly label: string;
+  /** `null` in the chart of one stream. */
+  readonly stream: string | null;
+  readonly server: string;
   readonly look: SeriesStyle;
   /** The peak and the latest value; `null` if unknown. */
   readonly peak: number | null;
@@ -39,7 +44,7 @@ export function SeriesLegend({ lines, top }: { readonly lines: readonly SeriesLi
   );
 }
 
-function Named({ line: { label, look, now, peak: highest, kept } }: { readonly line: SeriesLine }) {
+function Named({ line: { stream, server, look, now, peak: highest, kept } }: { readonly line: SeriesLine }) {
   const { t } = useTranslation();
   const word = !kept ? t('lag:history.dropped') : now === null ? t('lag:history.unknownNow') : formatCount(now);
   const peak = kept && highest !== null ? t('lag:history.peak', { amount: formatCount(highest) }) : '';
@@ -49,8 +54,18 @@ function Named({ line: { label, look, now, peak: highest, kept } }: { readonly l
         <line x1="0" x2="18" y1="8" y2="8" stroke={look.colour} strokeWidth="2" strokeDasharray={look.dash} />
       </svg>
       <span className="type-small min-w-0">
-        <span className="block truncate text-text" title={label}>
-          {label}
+        <span className="flex whitespace-pre text-text">
+          {stream === null ? (
+            <Name text={server} among="server" />
+          ) : (
+            <Message
+              id="lag:board.replica"
+              elements={{
+                stream: <Name text={stream} among="stream" />,
+                server: <Name text={server} among="server" className="max-w-12 shrink-0" />,
+              }}
+            />
+          )}
         </span>
         <span className={now === null ? 'block text-unknown-ink' : 'block text-text-2'}>
           {word}

@@ -5,8 +5,8 @@ import { Name } from '../name';
 import { QuorumText } from '../quorum';
 import { Status } from '../status';
 
-/** Shows the meta leader and the quorum. */
-export function MetaLeader({ meta }: { readonly meta: MetaGroup }) {
+/** Shows the meta leader and the quorum. `isDrawn`: a drawing beside it shows the leader already. */
+export function MetaLeader({ meta, isDrawn = false }: { readonly meta: MetaGroup; readonly isDrawn?: boolean }) {
   const { t } = useTranslation();
   const { leadership } = meta;
   return (
@@ -19,7 +19,7 @@ export function MetaLeader({ meta }: { readonly meta: MetaGroup }) {
       className="inline-flex flex-wrap items-center justify-end gap-x-3"
     >
       {leadership.kind === 'led' ? (
-        <span className="inline-flex items-center gap-1">
+        <span className={isDrawn ? 'sr-only' : 'inline-flex items-center gap-1'}>
           <Crown /> <Name text={leadership.by} className="type-strong" />
         </span>
       ) : (

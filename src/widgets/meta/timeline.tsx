@@ -1,11 +1,12 @@
 import { clsx } from 'clsx';
+import type { ReactNode } from 'react';
 import { localMs } from '../../domain/base/time';
 import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../days';
 import { formatDuration } from '../format';
-import { literal, shorten } from '../literal';
+import { Name } from '../name';
 
 /** Spans that cover at least this percentage of the timeline are labelled. */
 const minLabelledPercent = 9;
@@ -61,7 +62,7 @@ function spanClass({ kind }: LeaderSpan, index: number): string {
   }
 }
 
-function spanLabel(span: LeaderSpan, vacant: string): string {
+function spanLabel(span: LeaderSpan, vacant: string): ReactNode {
   if (span.kind !== 'reign') return span.kind === 'gap' ? vacant : '?';
-  return shorten(literal(span.leader.server ?? span.leader.peer ?? '?'), 24);
+  return <Name text={span.leader.server ?? span.leader.peer ?? '?'} among="server" />;
 }

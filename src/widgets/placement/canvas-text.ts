@@ -1,4 +1,6 @@
+import { Siblings } from '../../lib/names/siblings';
 import { onHolderChange } from '../../lib/storage';
+import { shortName } from '../name-label';
 
 /** Measuring text is slower than drawing it, so up to this many results are cached per font. */
 const maxCachedTexts = 4_000;
@@ -7,7 +9,10 @@ interface FontCache {
   readonly widths: Map<string, number>;
   /** Keyed by available width and text. */
   readonly cuts: Map<string, string>;
+  readonly labels: WeakMap<Siblings, Map<string, string>>;
 }
+
+const emptyCache = (): FontCache => ({ widths: new Map(), cuts: new Map(), labels: new WeakMap() });
 
 const fonts = new Map<string, FontCache>();
 onHolderChange(clearTextWidthCache);
@@ -16,7 +21,7 @@ onHolderChange(clearTextWidthCache);
 export class CanvasTextWriter {
   readonly context: CanvasRenderingContext2D;
   #font = '';
-  #known: FontCache = { widths: new Map(), cuts: new Map() };
+  #known = emptyCache();
 
   constructor(context: CanvasRenderingContext2D) {
     this.context = context;
@@ -26,7 +31,7 @@ export class CanvasTextWriter {
     if (font === this.#font) return;
     this.#font = font;
     this.context.font = font;
-    const known = fonts.get(font) ?? { widths: new Map(), cuts: new Map() };
+    const known = fonts.get(font) ?? emptyCache();
     fonts.set(font, known);
     this.#known = known;
   }
@@ -42,7 +47,19 @@ export class CanvasTextWriter {
     return width;
   }
 
-  /** Truncates text with an ellipsis; returns an empty string if not even that fits. */
+  /** Shortens a name as `Name` does. */
+  name(name: string, siblings: Siblings, room: number): string {
+    const labels = this.#known.labels.get(siblings) ?? new Map<string, string>();
+    const key = `${Math.round(room)}\n${name}`;
+    // Adding up cached characters is much faster than measuring each attempt, and only leaves out the kerning.
+    const fits = (text: string) => Array.from(text).reduce((sum, one) => sum + this.width(one), 0) <= room;
+    const label = labels.get(key) ?? shortName(name, siblings, fits);
+    if (labels.size > maxCachedTexts) labels.clear();
+    this.#known.labels.set(siblings, labels.set(key, label));
+    return label;
+  }
+
+  /** Truncates other text with an ellipsis; returns an empty string if not even that fits. */
   cut(text: string, room: number): string {
     if (this.width(text) <= room) return text;
     const { cuts } = this.#known;

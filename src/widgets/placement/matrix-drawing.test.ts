@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { arrange } from '../../domain/cluster/placement/arrange';
+import { noSiblings } from '../../lib/names/siblings';
 import { modelFixture } from '../../testing/model-fixtures';
 import { placed } from '../../testing/placement';
 import { CellCodes } from './matrix-codes';
@@ -23,7 +24,13 @@ const sceneAt = (zoom: Zoom): Scene => ({
   geometry: geometry(400, columns.length, 2),
   palette,
 });
-const texts = { cell: () => '', group: () => '', survival: () => '', value: null };
+const texts = {
+  siblings: { stream: noSiblings, consumer: noSiblings },
+  cell: () => '',
+  group: () => '',
+  survival: () => '',
+  value: null,
+};
 const view: MatrixViewport = {
   scrollTop: 0,
   scrollLeft: 0,

@@ -1,3 +1,5 @@
+import { widthInCharacters } from '../text-width';
+import { leftFor, longestOf } from './matrix-geometry';
 import { layOutLines, zooms, type LineLayout } from './matrix-lines';
 import { paintPixels, type MatrixViewport, type Scene } from './matrix-pixels';
 import { drawText, type MatrixLabels } from './matrix-text';
@@ -103,8 +105,12 @@ export async function renderMatrixPng(
   heads: readonly string[],
   scale: number,
 ): Promise<Blob | null> {
-  const { geometry, palette } = scene;
-  const { upright, headHeight: head } = geometry;
+  const { palette } = scene;
+  // A file has no tooltips, so it has room for every name in full.
+  const longest = Math.max(0, ...heads.map(widthInCharacters));
+  const geometry = { ...scene.geometry, left: Math.max(scene.geometry.left, leftFor(longestOf(texts.siblings))) };
+  const upright = 7 * longest > geometry.columnWidth;
+  const head = upright ? 20 + 7 * longest : geometry.headHeight;
   const room = Math.floor(maxCanvasHeight / scale) - head;
   const layout = wholeLayout(scene.layout, room);
   const cellsWidth = geometry.columnWidth * geometry.columns;

@@ -88,19 +88,17 @@ function ColumnHead({ column: { name, server, zone }, width, upright, chosen, on
     >
       {upright ? (
         <>
-          <span className="max-h-16 truncate [writing-mode:sideways-lr]">
-            <Name text={name} className="type-small truncate text-text" />
-          </span>
+          <Name text={name} among="server" className="type-small text-text [writing-mode:sideways-lr]" />
           <Mark tone={tone} size={9} label={t(`model:mark.${tone}`)} />
         </>
       ) : (
         <>
           <span className="flex w-full min-w-0 items-center gap-1.5">
             <Mark tone={tone} size={10} label={t(`model:mark.${tone}`)} />
-            <Name text={name} className="type-strong truncate text-text" />
-            {server?.metaRole === 'leader' && width >= minTextColumnWidth && <Crown />}
+            <Name text={name} among="server" className="type-strong tracking-normal text-text" />
+            {server?.metaRole === 'leader' && width >= minTextColumnWidth + Math.min(2 * name.length, 24) && <Crown />}
           </span>
-          <Name text={zone ?? ''} className="type-small w-full truncate text-text-3" />
+          <Name text={zone ?? ''} among="zone" className="type-small text-text-3" />
         </>
       )}
     </button>

@@ -1,8 +1,8 @@
 import type { RowGroup } from '../../domain/cluster/placement/arrange';
 import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import type { FaultTolerance, PlacementRow } from '../../domain/cluster/placement/row';
+import { Siblings } from '../../lib/names/siblings';
 import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
-import { literal, shorten } from '../literal';
 import { CanvasTextWriter } from './canvas-text';
 import { stateOf } from './matrix-codes';
 import { headsWithin, lineAt, textRow, type MatrixLine } from './matrix-lines';
@@ -10,6 +10,7 @@ import { fillOf, type MatrixViewport, type Scene } from './matrix-pixels';
 
 /** The localised texts drawn on the canvas. */
 export interface MatrixLabels {
+  readonly siblings: Readonly<Record<'stream' | 'consumer', Siblings>>;
   readonly cell: (cell: PlacementCell) => string;
   readonly group: (group: RowGroup) => string;
   readonly survival: (survival: FaultTolerance, short: boolean) => string;
@@ -45,7 +46,7 @@ export function drawText(
   for (let index = first; index <= last; index += 1) {
     const line = lines[index];
     if (line === undefined || line.kind === 'group') continue;
-    drawNames(pen, line, middleOf(index), scene);
+    drawNames(pen, line, middleOf(index), scene, texts);
     drawCells(pen, index, line, middleOf(index), scene, view, texts);
     drawSurvival(pen, line, middleOf(index), scene, texts);
   }
@@ -76,19 +77,21 @@ function drawNames(
   line: Exclude<MatrixLine, { kind: 'group' }>,
   middle: number,
   { geometry, palette, layout }: Scene,
+  { siblings }: MatrixLabels,
 ): void {
   const { context } = pen;
   const size = layout.rowHeight >= 20 ? 13 : 11;
   const isStream = line.kind === 'stream';
-  const indent = (geometry.left < 160 ? 8 : 20) + (isStream ? 0 : 14);
+  const indent = (geometry.left < 190 ? 8 : 20) + (isStream ? 0 : 14);
   const messages = geometry.showsMessages ? 104 : 0;
   const { stream } = line.row;
   const replicas = isStream ? (stream.configuredReplicas === null ? '' : `R${stream.configuredReplicas}`) : '';
   context.textAlign = 'left';
   pen.use(`400 ${size}px ${sans}`);
-  const replicasWidth = geometry.left < 160 ? 0 : 26;
-  const name = pen.cut(
-    shorten(literal(isStream ? stream.name : line.consumer.name), 80),
+  const replicasWidth = geometry.left < 190 ? 0 : 26;
+  const name = pen.name(
+    isStream ? stream.name : line.consumer.name,
+    siblings[line.kind],
     geometry.left - indent - messages - replicasWidth - 8,
   );
   context.fillStyle = palette[isStream ? 'text' : 'text-2'].css;

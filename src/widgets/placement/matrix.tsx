@@ -23,7 +23,7 @@ import { MatrixAriaGrid } from './matrix-aria-grid';
 import { CellCodes } from './matrix-codes';
 import { MatrixDrawing, renderMatrixPng } from './matrix-drawing';
 import { footRow, MatrixFoot } from './matrix-foot';
-import { columnAt, geometry as geometryOf } from './matrix-geometry';
+import { columnAt, geometry as geometryOf, longestOf } from './matrix-geometry';
 import { MatrixHead } from './matrix-head';
 import { cellAfterKey, zoomAfterKey } from './matrix-keys';
 import { headsOf, layOutLines, lineAt, linesOf, type Expanded, type Zoom } from './matrix-lines';
@@ -102,10 +102,10 @@ export function Matrix(props: MatrixProps) {
 
   const texts = useMatrixLabels(group, heat, rateOf);
   const servers = useServers(columns);
-  const longest = servers.reduce((maxValue, name) => Math.max(maxValue, widthInCharacters(name)), 0);
+  const longest = Math.max(0, ...servers.map(widthInCharacters));
   const geometry = useMemo(
-    () => geometryOf(size.width, columns.length, longest),
-    [size.width, columns.length, longest],
+    () => geometryOf(size.width, columns.length, longest, longestOf(texts.siblings)),
+    [size.width, columns.length, longest, texts.siblings],
   );
   const headed = group !== '';
   const lines = useMemo(() => linesOf(groups, headed, expanded), [groups, headed, expanded]);

@@ -13,6 +13,7 @@ import { Crown } from '../crown';
 import { exportedTime, exportedTolerance } from '../exported';
 import { formatBytesParts, formatCount } from '../format';
 import { Name } from '../name';
+import { nameCell } from '../name-cell';
 import { Quantity } from '../quantity';
 import { Status } from '../status';
 import { faultToleranceLabel } from './use-matrix-labels';
@@ -70,7 +71,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       width: 'minmax(8rem, 3fr)',
       compare: byOrder,
       value: { stream: ({ stream }) => stream.name, domain: ({ stream }) => stream.domain },
-      cell: ({ stream }) => <Name text={stream.name} className="type-strong" />,
+      ...nameCell('stream', ({ stream }) => stream.name, 'type-strong'),
     },
     {
       id: 'account',
@@ -78,7 +79,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       width: 'minmax(5rem, 1fr)',
       priority: 3,
       value: ({ stream }) => stream.accountName,
-      cell: ({ stream }) => <Name text={stream.accountName} className="text-text-2" />,
+      ...nameCell('account', ({ stream }) => stream.accountName, 'text-text-2'),
     },
     {
       id: 'health',
@@ -148,15 +149,15 @@ function number(
 function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) {
   const { t } = useTranslation();
   return (
-    <span className="flex min-w-0 gap-2.5">
+    <span className="flex min-w-0 items-center gap-1">
       {cells.map(({ server, state, replica }) => (
-        <span key={server} className="inline-flex min-w-4 items-center gap-1">
+        <span key={server} className="contents not-first:*:first:ml-1.5">
           <Mark tone={replica?.mark ?? 'busy'} size={10} />
-          <Name text={server} className="truncate" />
+          <Name text={server} among="server" />
           {state === 'leader' ? (
             <Crown />
           ) : (
-            <span className={state === 'follower' ? 'sr-only' : 'shrink-0 text-text-3 @max-6xl:sr-only'}>
+            <span className={state === 'follower' ? 'sr-only' : 'shrink-0 text-text-3 @max-[90rem]:sr-only'}>
               {t(`placement:legend.${state}`)}
             </span>
           )}

@@ -35,8 +35,8 @@ export const ShareBars = memo(function ShareBars({ totals, measure, hrefOf }: Sh
             data-skew={skew?.kind ?? ''}
             className="grid h-7 grid-cols-[minmax(3rem,6rem)_minmax(0,1fr)_minmax(2.5rem,auto)] items-center gap-3"
           >
-            <a href={hrefOf(one.column)} className={clsx('truncate hover:underline', !one.responding && 'text-text-3')}>
-              <Name text={one.column.name} />
+            <a href={hrefOf(one.column)} className={clsx('flex hover:underline', !one.responding && 'text-text-3')}>
+              <Name text={one.column.name} among="server" />
             </a>
             <span aria-hidden className="relative h-2.5 bg-raised">
               <span

@@ -1,14 +1,14 @@
-import { useMemo, type ReactNode } from 'react';
+import { Fragment, useMemo, type ReactNode } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { replicasByZone, spreadKinds, type ZoneSpread } from '../../domain/cluster/placement/zones';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
-import { formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime, exportedTolerance } from '../exported';
 import { literal } from '../literal';
 import { Name } from '../name';
+import { nameCell } from '../name-cell';
 import { Status } from '../status';
 import { faultToleranceLabel } from './use-matrix-labels';
 
@@ -63,7 +63,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       header: t('placement:stream'),
       width: 'minmax(8rem, 2fr)',
       value: { stream: ({ row }) => row.stream.name, domain: ({ row }) => row.stream.domain },
-      cell: ({ row }) => <Name text={row.stream.name} className="type-strong" />,
+      ...nameCell('stream', ({ row }) => row.stream.name, 'type-strong'),
     },
     {
       id: 'account',
@@ -71,7 +71,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       width: 'minmax(5rem, 1fr)',
       priority: 3,
       value: ({ row }) => row.stream.accountName,
-      cell: ({ row }) => <Name text={row.stream.accountName} className="text-text-2" />,
+      ...nameCell('account', ({ row }) => row.stream.accountName, 'text-text-2'),
     },
     {
       id: 'spread',
@@ -83,7 +83,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
     {
       id: 'zones',
       header: t('placement:zones.title'),
-      width: 'minmax(9rem, 3fr)',
+      width: 'minmax(18rem, 3fr)',
       priority: 2,
       value: ({ row }) =>
         replicasByZone(row, zones)
@@ -92,9 +92,18 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       cell: ({ row }) => (
         <span className="flex min-w-0 gap-3">
           {replicasByZone(row, zones).map(([zone, servers]) => (
-            <span key={zone ?? ''} className="truncate">
-              <Name text={zone ?? t('placement:zones.none')} className="type-mono text-text-3" />{' '}
-              <Name text={formatList(servers, 'comma')} />
+            <span key={zone ?? ''} className="flex min-w-0 items-baseline whitespace-pre">
+              <Name
+                text={zone ?? t('placement:zones.none')}
+                among="zone"
+                className="type-mono mr-1 max-w-1/2 shrink-0 text-text-3"
+              />{' '}
+              {servers.map((server, at) => (
+                <Fragment key={server}>
+                  {at > 0 && ', '}
+                  <Name text={server} among="server" />
+                </Fragment>
+              ))}
             </span>
           ))}
         </span>

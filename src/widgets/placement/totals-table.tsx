@@ -87,11 +87,12 @@ function totalColumns(t: Translate, shown: readonly Measure[]): readonly Column<
         state: ({ totals: { column } }) => (column.server ? exportedPresence(column.server.presence) : 'unknown'),
         as_of: ({ totals }) => exportedTime(totals.column.server?.totalsAt),
       },
+      names: { server: ({ totals }) => totals.column.name, zone: ({ totals }) => totals.column.zone },
       cell: ({ totals: { column } }) => (
-        <span className="inline-flex items-center gap-2">
+        <span className="flex items-center gap-2">
           <Mark tone={column.server?.mark ?? 'unknown'} label={t(`model:mark.${column.server?.mark ?? 'unknown'}`)} />
-          <Name text={column.name} className="type-strong" />
-          <Name text={column.zone ?? ''} className="type-mono text-text-3" />
+          <Name text={column.name} among="server" className="type-strong" />
+          <Name text={column.zone ?? ''} among="zone" className="type-mono max-w-1/3 shrink-0 text-text-3" />
         </span>
       ),
     },

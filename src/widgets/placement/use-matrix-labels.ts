@@ -4,17 +4,21 @@ import { sizeSteps, type Grouping, type RowGroup } from '../../domain/cluster/pl
 import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import { heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
 import type { FaultTolerance } from '../../domain/cluster/placement/row';
+import { useSiblings } from '../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinValueAndUnit } from '../format';
-import { literal, shorten } from '../literal';
+import { fullName } from '../name-label';
 import type { MatrixLabels } from './matrix-text';
 
 /** Returns the matrix's localised texts. */
 export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): MatrixLabels {
   const { t } = useTranslation();
   const texts = useMemo(() => new LabelCache(t), [t]);
+  const stream = useSiblings('stream');
+  const consumer = useSiblings('consumer');
   return useMemo(
     () => ({
+      siblings: { stream, consumer },
       cell: (cell) => texts.cell(cell),
       group: (one) => groupLabel(t, group, one),
       survival: (survival, short) => texts.survival(survival, short),
@@ -26,7 +30,7 @@ export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): Ma
               return value === null ? null : heatText(heat, value);
             },
     }),
-    [t, texts, group, heat, rateOf],
+    [t, texts, stream, consumer, group, heat, rateOf],
   );
 }
 
@@ -94,12 +98,12 @@ function groupLabel(t: Translate, group: Grouping, { value }: RowGroup): string 
     case 'replicas':
       return value === null ? t('placement:group.unknownReplicas') : `R${value}`;
     case 'leader':
-      return value === null ? t('placement:group.noLeader') : literal(shorten(value, 60));
+      return value === null ? t('placement:group.noLeader') : fullName(value);
     case 'tag':
-      return value === null ? t('placement:group.noTag') : literal(shorten(value, 60));
+      return value === null ? t('placement:group.noTag') : fullName(value);
     case 'cluster':
     case 'account':
-      return value === null ? t('placement:group.unknown') : literal(shorten(value, 60));
+      return value === null ? t('placement:group.unknown') : fullName(value);
   }
 }
 

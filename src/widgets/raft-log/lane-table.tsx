@@ -1,8 +1,6 @@
-import { clsx } from 'clsx';
 import type { Count } from '../../domain/base/count';
 import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
 import type { Column } from '../../ui/data-table/column';
-import { chosenColumns, useColumnChoice } from '../../ui/data-table/column-choice';
 import { TableTools } from '../../ui/data-table/table-tools';
 import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -19,39 +17,19 @@ import {
   raftStateLabel,
 } from './lane-text';
 
-interface LaneTableProps {
-  readonly log: RaftLog;
-  /** Only screen readers get the table, in place of the drawing, and with all columns. */
-  readonly isHidden?: boolean;
-}
-
-const name = 'raft-log';
-
-/** All numbers of the lanes, as a table whose columns are as wide as their text. */
-export function LaneTable({ log, isHidden = false }: LaneTableProps) {
+/** All numbers of the lanes, for screen readers and for the export. */
+export function LaneTable({ log }: { readonly log: RaftLog }) {
   const { t } = useTranslation();
-  const all = columnsOf(t);
-  const choice = useColumnChoice(name);
-  const columns = isHidden ? all : chosenColumns(all, all, choice);
+  const columns = columnsOf(t);
   return (
     <>
-      <TableTools
-        name={name}
-        label={t('lag:raftLog')}
-        rows={log.lanes}
-        columns={all}
-        defaults={isHidden ? null : all}
-      />
-      <table className="type-small w-full border-collapse text-left whitespace-nowrap">
-        <caption className="sr-only">{t('lag:raftLog')}</caption>
+      <TableTools name="raft-log" label={t('lag:raftLog')} rows={log.lanes} columns={columns} defaults={null} />
+      <table>
+        <caption>{t('lag:raftLog')}</caption>
         <thead>
-          <tr className="border-b border-line">
-            {columns.map(({ id, header, align }) => (
-              <th
-                key={id}
-                scope="col"
-                className={clsx('type-label px-3 py-1.5 text-text-3', align === 'end' && 'text-right')}
-              >
+          <tr>
+            {columns.map(({ id, header }) => (
+              <th key={id} scope="col">
                 {header}
               </th>
             ))}
@@ -59,16 +37,14 @@ export function LaneTable({ log, isHidden = false }: LaneTableProps) {
         </thead>
         <tbody>
           {log.lanes.map((lane) => (
-            <tr key={lane.server ?? lane.peer} className="border-b border-line last:border-b-0">
-              {columns.map(({ id, align, cell }, at) =>
+            <tr key={lane.server ?? lane.peer}>
+              {columns.map(({ id, cell }, at) =>
                 at === 0 ? (
-                  <th key={id} scope="row" className="type-strong px-3 py-1.5">
+                  <th key={id} scope="row">
                     {cell(lane)}
                   </th>
                 ) : (
-                  <td key={id} className={clsx('px-3 py-1.5', align === 'end' ? 'text-right' : 'text-text-2')}>
-                    {cell(lane)}
-                  </td>
+                  <td key={id}>{cell(lane)}</td>
                 ),
               )}
             </tr>
@@ -88,7 +64,7 @@ function columnsOf(t: Translate): readonly LaneColumn[] {
     read: (lane: RaftLogLane) => Count | null | undefined,
   ): LaneColumn => {
     const value = (lane: RaftLogLane) => read(lane) ?? null;
-    return { id, header: t(`lag:table.${id}`), align: 'end', value, cell: (lane) => formatCount(value(lane)) };
+    return { id, header: t(`lag:table.${id}`), value, cell: (lane) => formatCount(value(lane)) };
   };
   return [
     {
@@ -107,7 +83,6 @@ function columnsOf(t: Translate): readonly LaneColumn[] {
     {
       id: 'entries',
       header: t('lag:table.entries'),
-      align: 'end',
       value: {
         entries_behind: ({ entries }) =>
           entries.kind === 'exact' ? entries.entries : entries.kind === 'leader' ? 0 : null,
@@ -120,7 +95,6 @@ function columnsOf(t: Translate): readonly LaneColumn[] {
     {
       id: 'messages',
       header: t('lag:table.messages'),
-      align: 'end',
       value: {
         messages_behind: ({ messages }) =>
           messages.kind === 'exact' ? messages.messages : messages.kind === 'leader' ? 0 : null,
@@ -149,14 +123,12 @@ function columnsOf(t: Translate): readonly LaneColumn[] {
     {
       id: 'logAsOf',
       header: t('lag:table.logAsOf'),
-      align: 'end',
       value: ({ raft }) => exportedTime(raft?.asOf),
       cell: ({ raft }) => (raft ? formatClock(raft.asOf) : unknownText),
     },
     {
       id: 'storeAsOf',
       header: t('lag:table.storeAsOf'),
-      align: 'end',
       value: ({ asOf }) => exportedTime(asOf),
       cell: ({ asOf }) => (asOf === null ? unknownText : formatClock(asOf)),
     },

@@ -9,7 +9,7 @@ import type {
 import { formatClock, joinSentences } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
 import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '../format';
-import { literal, shorten } from '../literal';
+import { fullName } from '../name-label';
 
 /** Describes lag in Raft log entries, never messages. Zero is shown as "in sync", and only for a responding replica. */
 export function describeEntriesLag(t: Translate, entries: EntriesBehind): string {
@@ -95,7 +95,7 @@ export function raftStateLabel(t: Translate, raft: RaftPosition): string {
 
 /** Returns a lane's server name, or its peer ID if it has none. */
 export function laneName({ server, peer }: RaftLogLane): string {
-  return shorten(literal(server ?? peer ?? '?'), 40);
+  return fullName(server ?? peer ?? '?');
 }
 
 /** Summarises the diagram in one sentence: the worst replica, and how many others are not in sync. */

@@ -85,7 +85,7 @@ function LaneHeader({ lane, term }: { readonly lane: RaftLogLane; readonly term:
     <div className="min-w-0">
       <div className="flex items-center gap-2">
         <Mark tone={gapMark(lane)} label={t(`model:mark.${gapMark(lane)}`)} />
-        <Name text={server ?? peer ?? '?'} className="type-strong truncate" />
+        <Name text={server ?? peer ?? '?'} among="server" className="type-strong" />
         {role === 'leader' && <Crown />}
       </div>
       <div

@@ -43,7 +43,7 @@ export function Lanes({ log }: { readonly log: RaftLog }) {
       {/* A table keeps its content width even when hidden, so the wrapper is hidden instead. */}
       <div className="relative">
         <div className="sr-only">
-          <LaneTable log={log} isHidden />
+          <LaneTable log={log} />
         </div>
       </div>
     </>

@@ -34,7 +34,7 @@ export function nameColumn(t: Translate): ServerColumn {
         <Name
           text={server.name}
           among="server"
-          className={clsx('type-strong', !isInService(server.presence) && 'max-w-1/2 shrink-0')}
+          className={clsx('type-strong', !isInService(server.presence) && 'max-w-1/4 shrink-0')}
         />
         {server.metaRole === 'leader' && <Crown />}
         {!isUnremarkable(server.presence) && (

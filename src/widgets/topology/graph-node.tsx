@@ -8,8 +8,9 @@ import { formatList, withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
-import { literal, shorten } from '../literal';
+import { literal } from '../literal';
 import { presenceKey } from '../presence';
+import { SvgName } from '../svg-name';
 import type { GraphNodePosition } from './node-position';
 import { dotRadius, maxNameLengths } from './ring-shape';
 
@@ -42,7 +43,7 @@ export function ServerNode(props: ServerNodeProps) {
   const whole = literal(name);
   const kind = presence?.kind ?? 'outside';
   const word = presence === null ? t('topology:outside') : t(`model:presence.${presenceKey(presence)}`);
-  const shape = { place, whole, mark, selected };
+  const shape = { place, name, mark, selected };
   return (
     <g
       role="checkbox"
@@ -84,12 +85,12 @@ export function ServerNode(props: ServerNodeProps) {
 
 interface ShapeProps {
   readonly place: GraphNodePosition;
-  readonly whole: string;
+  readonly name: string;
   readonly mark: MarkValue;
   readonly selected: boolean;
 }
 
-function Plate({ place, whole, mark, selected }: ShapeProps) {
+function Plate({ place, name, mark, selected }: ShapeProps) {
   const { x, y, half } = place;
   const [wide, high] = half;
   const box = (more: number) => ({
@@ -112,19 +113,20 @@ function Plate({ place, whole, mark, selected }: ShapeProps) {
       <g transform={`translate(${String(x - wide + 8)} ${String(y - 6)})`}>
         <Mark tone={mark} />
       </g>
-      <text
+      <SvgName
+        name={name}
+        among="server"
+        room={maxNameLengths.plate}
         x={x - wide + 24}
         y={y + 4}
         className={clsx('type-small', mark === 'unknown' ? 'fill-text-2' : 'fill-text')}
-      >
-        {shorten(whole, maxNameLengths.plate)}
-      </text>
+      />
     </>
   );
 }
 
 /** A dot on a large ring. Its name runs along the radius and is never upside down. */
-function Dot({ place: { x, y, angle }, whole, mark, selected }: ShapeProps) {
+function Dot({ place: { x, y, angle }, name, mark, selected }: ShapeProps) {
   const left = Math.cos(angle) < -1e-9;
   const degrees = (angle * 180) / Math.PI + (left ? 180 : 0);
   return (
@@ -136,13 +138,14 @@ function Dot({ place: { x, y, angle }, whole, mark, selected }: ShapeProps) {
         r={selected ? dotRadius + 1.5 : dotRadius}
         className={clsx(selected ? 'fill-accent' : 'fill-panel', 'stroke-[1.5]', stroke[mark])}
       />
-      <text
+      <SvgName
+        name={name}
+        among="server"
+        room={maxNameLengths.dot}
         transform={`translate(${String(x)} ${String(y)}) rotate(${String(degrees)}) translate(${left ? '-13' : '13'} 4)`}
         textAnchor={left ? 'end' : 'start'}
         className={clsx('type-small', selected ? 'fill-text' : 'fill-text-2')}
-      >
-        {shorten(whole, maxNameLengths.dot)}
-      </text>
+      />
     </>
   );
 }

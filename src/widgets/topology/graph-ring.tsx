@@ -4,8 +4,7 @@ import { linkTallyOf } from '../../domain/cluster/topology/tally';
 import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../format';
-import { literal } from '../literal';
-import { shortenToWidth } from '../text-width';
+import { SvgName } from '../svg-name';
 import type { Ring } from './node-position';
 import { headHeight } from './ring-shape';
 
@@ -44,13 +43,14 @@ export function RingBox({ ring, topology, selected, onToggle }: RingBoxProps) {
         }}
       >
         <rect x={left} y={top} width={2 * halfWidth} height={headHeight} className="fill-transparent" />
-        <text
+        <SvgName
+          name={cluster.name ?? t('topology:noCluster')}
+          among="cluster"
+          room={cluster.name === null ? Infinity : Math.max(8, room)}
           x={left + 12}
           y={top + 22}
           className={clsx('name type-strong', selected && !isOutside ? 'fill-accent' : 'fill-text')}
-        >
-          {cluster.name === null ? t('topology:noCluster') : shortenToWidth(literal(cluster.name), Math.max(8, room))}
-        </text>
+        />
         {of > 0 && (
           <text x={x + halfWidth - 12} y={top + 22} textAnchor="end" className="type-small fill-text-3">
             {t('topology:upOf', { up: formatCount(up), of: formatCount(of) })}

@@ -9,6 +9,7 @@ import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount, unknownText } from '../format';
 import { literal } from '../literal';
 import { Name } from '../name';
+import { nameCell } from '../name-cell';
 import { Status } from '../status';
 import { formatRtt, linkAttributes, useLinkTexts } from './link-text';
 
@@ -65,7 +66,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         width: 'minmax(6rem,1.2fr)',
         compare: (a, b) => compareNaturally(a.from, b.from),
         value: ({ from }) => from,
-        cell: ({ from }) => <Name text={from} />,
+        ...nameCell('server', ({ from }) => from),
       },
       {
         id: 'to',
@@ -73,6 +74,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         width: 'minmax(6rem,1.2fr)',
         compare: (a, b) => compareNaturally(a.to ?? '', b.to ?? ''),
         value: ({ to }) => to,
+        names: { server: ({ to }) => to },
         cell: (link) => <FarEnd link={link} />,
       },
       {
@@ -122,7 +124,7 @@ function useColumns(): readonly Column<TopologyLink>[] {
         width: 'minmax(6rem,1fr)',
         priority: 3,
         value: ({ accounts }) => accounts.join(' '),
-        cell: ({ accounts }) => <Name text={formatList(accounts, 'comma')} className="type-mono text-text-2" />,
+        ...nameCell('other', ({ accounts }) => formatList(accounts, 'comma'), 'type-mono text-text-2'),
       },
       {
         id: 'pending',
@@ -155,7 +157,11 @@ function pendingOf({ pendingBytes, kind, connections }: TopologyLink): Count | n
 
 function FarEnd({ link }: { readonly link: TopologyLink }) {
   const { farEnd } = useLinkTexts();
-  return link.to === null ? <span className="text-text-2">{farEnd(link)}</span> : <Name text={link.to} />;
+  return link.to === null ? (
+    <span className="text-text-2">{farEnd(link)}</span>
+  ) : (
+    <Name text={link.to} among="server" />
+  );
 }
 
 function LinkStateCell({ link }: { readonly link: TopologyLink }) {

@@ -5,7 +5,8 @@ import type { TopologyCluster, TopologyLink, TopologyModel } from '../../domain/
 import { formatDecimal, joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
-import { literal, shorten } from '../literal';
+import { literal } from '../literal';
+import { SvgName } from '../svg-name';
 import { widthInCharacters } from '../text-width';
 import { formatRtt, useLinkTexts } from './link-text';
 import { cellSize, cellsOf, nameStep, rampOf, steps, type RampStep, type RouteMatrixCell } from './matrix-layout';
@@ -59,7 +60,7 @@ function ClusterMatrix({
   const { t } = useTranslation();
   const { name: nameOf, sentence } = useLinkTexts();
   const { servers, name } = cluster;
-  const longest = Math.max(...servers.map((server) => widthInCharacters(shorten(literal(server), maxNameLength))));
+  const longest = Math.max(...servers.map((server) => Math.min(widthInCharacters(literal(server)), maxNameLength)));
   // Space for the row and column names, in px.
   const names = Math.round(longest * 6.9) + 10;
   const size = cellSize(servers.length, width - names - 1);
@@ -160,15 +161,24 @@ function Names({ servers, size, names, selected, hovered, onToggle }: NamesProps
       'type-small hover:underline',
       selected.has(server) ? 'fill-accent' : isNear ? 'fill-text' : 'fill-text-3',
     );
-    const text = shorten(literal(server), maxNameLength);
     return (
       <g key={server} onClick={() => onToggle(server)}>
-        <text x={names - 6} y={middle + 4} textAnchor="end" className={ink}>
-          {text}
-        </text>
-        <text transform={`translate(${String(middle + 4)} ${String(names - 6)}) rotate(-90)`} className={ink}>
-          {text}
-        </text>
+        <SvgName
+          name={server}
+          among="server"
+          room={maxNameLength}
+          x={names - 6}
+          y={middle + 4}
+          textAnchor="end"
+          className={ink}
+        />
+        <SvgName
+          name={server}
+          among="server"
+          room={maxNameLength}
+          transform={`translate(${String(middle + 4)} ${String(names - 6)}) rotate(-90)`}
+          className={ink}
+        />
       </g>
     );
   });

@@ -1,5 +1,5 @@
 import type { TopologyCluster } from '../../domain/cluster/topology/topology-model';
-import { literal, shorten } from '../literal';
+import { literal } from '../literal';
 import { widthInCharacters } from '../text-width';
 
 /** Half the height of a server's plate, in px. */
@@ -96,5 +96,5 @@ export function plateWidth(name: string): number {
 }
 
 function textWidth(name: string, maxLength: number): number {
-  return widthInCharacters(shorten(literal(name), maxLength)) * character;
+  return Math.min(widthInCharacters(literal(name)), maxLength) * character;
 }

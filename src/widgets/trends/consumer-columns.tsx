@@ -13,7 +13,7 @@ import { Age } from '../age';
 import { exportedTime } from '../exported';
 import { formatCount, formatTallyParts, unknownText } from '../format';
 import { Name } from '../name';
-import { useHasOneAccount } from '../one-account';
+import { AccountPrefix } from '../one-account';
 import { provenanceLabel } from '../provenance';
 import { Quantity } from '../quantity';
 import { formatEstimate } from './forecast-text';
@@ -135,23 +135,13 @@ function streamColumn(t: Translate): ConsumerColumn {
     compare: compareStreamsOf,
     value: { account: (row) => row.accountName, stream: (row) => row.streamName },
     names: { stream: (row) => row.streamName },
-    cell: (row) => <StreamOf row={row} />,
+    cell: (row) => (
+      <span className="flex">
+        <AccountPrefix name={row.accountName} isShort />
+        <Name text={row.streamName} among="stream" className="text-text" />
+      </span>
+    ),
   };
-}
-
-function StreamOf({ row }: { readonly row: ConsumerRow }) {
-  const hasOneAccount = useHasOneAccount();
-  return (
-    <span className="flex whitespace-pre text-text-3">
-      {!hasOneAccount && (
-        <>
-          <Name text={row.accountName} among="account" className="max-w-2/5 shrink-0" />
-          {' / '}
-        </>
-      )}
-      <Name text={row.streamName} among="stream" className="text-text" />
-    </span>
-  );
 }
 
 function textColumn(id: string, header: string, read: (row: ConsumerRow) => string | null): ConsumerColumn {

@@ -1,8 +1,9 @@
 import { memo, useMemo } from 'react';
-import { localMs } from '../../domain/base/time';
 import { trendSpans, type Trend, type TrendRange } from '../../domain/cluster/trends/trend';
 import { joinFacts, withLabel } from '../../ui/locale';
+import { NameScope, useSiblings, type NameReaders } from '../../ui/names/name-scope';
 import { Panel } from '../../ui/panel';
+import { Skeleton } from '../../ui/skeleton';
 import { TimeChart } from '../../ui/time-chart/time-chart';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
@@ -13,7 +14,7 @@ import { bandsOf, markersOf, type MarkerSources } from './markers';
 import { RangeSwitch, type RangeSwitchProps } from './range-switch';
 
 export interface TrendChartProps extends MarkerSources {
-  /** `null`: nothing has been recorded yet. */
+  /** `null`: still loading. */
   readonly trend: Trend | null;
   readonly range: TrendRange;
 }
@@ -24,40 +25,40 @@ const overdue = 3 * trendSpans.minutes.step;
 /** The axis starts with the first sample, but is never shorter than this (ms). */
 const minLength = 60_000;
 
-const nothing: Trend = {
-  since: localMs(0),
-  asOf: localMs(0),
-  from: localMs(0),
-  step: trendSpans.minutes.step,
-  isRecentOnly: false,
-  lines: {},
-  shares: [],
-  forecast: null,
-};
+const shareNames: NameReaders<Trend['shares'][number]> = { consumer: ({ name }) => name };
 
 /** The charts of one subject on one time axis. */
 export function TrendChart(props: TrendChartProps) {
+  const { t } = useTranslation();
   const now = useNow();
   const asOf = props.trend?.asOf ?? 0;
   const { step } = trendSpans.minutes;
-  return <Chart {...props} to={Math.floor((now - asOf > overdue ? now : asOf) / step + 1) * step} />;
+  if (props.trend === null) return <Skeleton label={t('model:loading')} lines={9} className="p-3" />;
+  return (
+    <Chart {...props} trend={props.trend} to={Math.floor((now - asOf > overdue ? now : asOf) / step + 1) * step} />
+  );
 }
 
-const Chart = memo(function Chart(props: TrendChartProps & { readonly to: number }) {
+const Chart = memo(function Chart(props: TrendChartProps & { readonly trend: Trend; readonly to: number }) {
   const { t } = useTranslation();
   const { trend, range, to, kind, path, activity, incidents, hrefOf } = props;
   const axis = useMemo(() => {
-    const start = Math.max(trend?.from ?? to, to - trendSpans[range].length);
-    const { from: first, step } = trend ?? nothing;
+    const start = Math.max(trend.from, to - trendSpans[range].length);
+    const { from: first, step } = trend;
     return { from: Math.min(start, to - minLength), to, first, step };
   }, [trend, range, to]);
-  const lanes = useMemo(() => lanesOf(t, kind, trend ?? nothing), [t, kind, trend]);
+  const lanes = useMemo(() => lanesOf(t, kind, trend), [t, kind, trend]);
+  const servers = useSiblings('server');
   const markers = useMemo(
-    () => markersOf(t, { kind, path, activity, incidents, hrefOf }),
-    [t, kind, path, activity, incidents, hrefOf],
+    () => markersOf(t, { kind, path, activity, incidents, hrefOf }, servers),
+    [t, kind, path, activity, incidents, hrefOf, servers],
   );
   const bands = useMemo(() => bandsOf(incidents), [incidents]);
-  return <TimeChart label={t('trends:axis')} axis={axis} lanes={lanes} markers={markers} bands={bands} />;
+  return (
+    <NameScope rows={trend.shares} names={shareNames}>
+      <TimeChart label={t('trends:axis')} axis={axis} lanes={lanes} markers={markers} bands={bands} />
+    </NameScope>
+  );
 });
 
 /** Says how far back the history goes. */
@@ -66,7 +67,7 @@ export function RecordingNote({ trend, range }: Pick<TrendChartProps, 'trend' | 
   return (
     <span data-testid="recording-since" data-since={trend?.since} className="type-small text-text-3">
       {trend === null
-        ? t('trends:waiting')
+        ? t('model:loading')
         : joinFacts([
             t('trends:since', { time: formatWhen(trend.since, trend.asOf) }),
             trend.isRecentOnly && range !== 'minutes' ? t('trends:recentOnly') : '',

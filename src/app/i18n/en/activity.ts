@@ -143,7 +143,6 @@ export default {
     time: 'Failed at',
     read: 'Read',
     readOne: 'Read message {{sequence}}',
-    none: 'No message has reached max_deliver or been terminated since {{time}}.',
     since:
       'Messages that reached max_deliver or were terminated: the latest {{max}}. Some from before {{time}} may be missing.',
     paused: 'Some may be missing: the account sends too many advisories, so Conclave reads them only at intervals.',

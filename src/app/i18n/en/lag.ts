@@ -2,8 +2,6 @@
 export default {
   raftLog: 'Raft log',
   term: 'term {{term}}',
-  view: 'Raft log view',
-  views: { lanes: 'Lanes', table: 'Table' },
   source: {
     tooOld: 'A server older than 2.10.26 does not report its Raft log. Lag in entries is as reported by the leader.',
     notAnswered: 'No server reported its Raft log for this group. Lag in entries is as reported by the leader.',
@@ -151,8 +149,6 @@ export default {
     none: 'No lag recorded',
     dropped: 'history dropped',
     since: 'Recording since {{time}}.',
-    size_one: 'The history of {{count}} replica uses {{bytes}} of {{budget}}.',
-    size_other: 'The history of {{count}} replicas uses {{bytes}} of {{budget}}.',
     droppedReplicas_one: 'The history of {{count}} replica was dropped to make room for replicas with more lag.',
     droppedReplicas_other: 'The history of {{count}} replicas was dropped to make room for replicas with more lag.',
   },

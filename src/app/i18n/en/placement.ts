@@ -81,8 +81,6 @@ export default {
   showConsumers_other: 'Show {{count}} consumers',
   showConsumersAny: 'Show consumers',
   openStream: 'Open stream',
-  noCell: 'Select a cell',
-  noCellBody: 'Point at a cell or use the arrow keys to see why a server does or does not hold a replica.',
   cell: '{{name}} on {{server}}',
   replica: 'Replica',
   contact: 'Last seen',

@@ -104,8 +104,7 @@ export default {
     healthy: 'R{{replicas}}, leader {{leader}}. All replicas are in sync.',
     single: 'Single replica on {{leader}}. The stream is unavailable if that server goes down.',
     catchingUp: 'R{{replicas}}, leader {{leader}}. A replica is catching up.',
-    reduced:
-      'R{{replicas}}, leader {{leader}}. A replica is missing, not responding or shutting down. The stream still accepts writes.',
+    reduced: 'R{{replicas}}, leader {{leader}}. {{cause}} The stream still accepts writes.',
     electing: 'R{{replicas}}. A leader election is in progress. Writes are paused.',
     noQuorum: 'R{{replicas}}. Quorum lost: too few replicas are responding. Writes fail.',
     leaderless: 'R{{replicas}}. Enough replicas are responding, but they have not elected a leader. Writes fail.',
@@ -118,6 +117,16 @@ export default {
     offline: 'The servers store this stream but are not running it: {{reason}}',
     named: 'The account lists this stream, but no responding server has a replica.',
     unknown: 'The current state of this stream is unknown.',
+  },
+  cause: {
+    down_one: '{{servers}} is not responding.',
+    down_other: '{{servers}} are not responding.',
+    leaving_one: '{{servers}} is shutting down.',
+    leaving_other: '{{servers}} are shutting down.',
+    cutOff_one: '{{servers}} has no contact with the leader.',
+    cutOff_other: '{{servers}} have no contact with the leader.',
+    unplaced_one: '{{count}} replica has no server.',
+    unplaced_other: '{{count}} replicas have no server.',
   },
   feeds: {
     title: 'Mirrors and sources',

@@ -6,7 +6,6 @@ export default {
   last: { minutes: 'Last 10 min', hour: 'Last hour', day: 'Last 24 h' },
   since: 'Recording since {{time}}, while this page is open',
   since_service: 'Recording since {{time}}',
-  waiting: 'Nothing has been recorded yet',
   recentOnly: 'only the busiest keep more than 10 min',
   lane: {
     rate: 'Messages/s',

@@ -136,7 +136,6 @@ export default {
     time: '失败时间',
     read: '查看',
     readOne: '查看消息 {{sequence}}',
-    none: '自 {{time}} 起没有消息达到 max_deliver 或被终止。',
     since: '达到 max_deliver 或被终止的消息：最近 {{max}} 条。{{time}} 之前的可能不完整。',
     paused: '可能不完整：该账户的通告过多，Conclave 只能间歇读取。',
     unknown: 'Conclave 目前无法确定能否收到失败消息的通告。',

@@ -1,8 +1,6 @@
 export default {
   raftLog: 'Raft 日志',
   term: '任期 {{term}}',
-  view: 'Raft 日志视图',
-  views: { lanes: '泳道', table: '表格' },
   source: {
     tooOld: '有服务器的版本低于 2.10.26，不报告 Raft 日志。滞后条目数来自领导者的报告。',
     notAnswered: '没有服务器报告此组的 Raft 日志。滞后条目数来自领导者的报告。',
@@ -124,7 +122,6 @@ export default {
     none: '没有滞后记录',
     dropped: '历史已丢弃',
     since: '自 {{time}} 起记录。',
-    size_other: '{{count}} 个副本的历史占用 {{bytes}}，上限 {{budget}}。',
     droppedReplicas_other: '已丢弃 {{count}} 个副本的历史，以便记录滞后更严重的副本。',
   },
   notRespondingFor: '已 {{age}}无响应',

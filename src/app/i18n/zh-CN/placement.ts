@@ -77,8 +77,6 @@ export default {
   showConsumers_other: '显示 {{count}} 个消费者',
   showConsumersAny: '显示消费者',
   openStream: '打开流',
-  noCell: '请选择单元格',
-  noCellBody: '将指针移到单元格上或使用方向键，查看该服务器为何有或没有副本。',
   cell: '{{server}} 上的 {{name}}',
   replica: '副本',
   contact: '最近联系',

@@ -100,7 +100,7 @@ export default {
     healthy: 'R{{replicas}}，领导者 {{leader}}。所有副本均已同步。',
     single: '单副本，位于 {{leader}}。该服务器停机时，此流将不可用。',
     catchingUp: 'R{{replicas}}，领导者 {{leader}}。有副本正在追赶。',
-    reduced: 'R{{replicas}}，领导者 {{leader}}。有副本缺失、无响应或即将关闭。此流仍可写入。',
+    reduced: 'R{{replicas}}，领导者 {{leader}}。{{cause}}此流仍可写入。',
     electing: 'R{{replicas}}。正在选举领导者，写入已暂停。',
     noQuorum: 'R{{replicas}}。已失去法定人数：有响应的副本过少，无法写入。',
     leaderless: 'R{{replicas}}。有响应的副本数量足够，但未能选出领导者，无法写入。',
@@ -112,6 +112,12 @@ export default {
     offline: '服务器上存有此流，但未运行：{{reason}}',
     named: '账户中列有此流，但有响应的服务器上均没有它的副本。',
     unknown: '此流的当前状态未知。',
+  },
+  cause: {
+    down_other: '{{servers}} 无响应。',
+    leaving_other: '{{servers}} 即将关闭。',
+    cutOff_other: '{{servers}} 与领导者失去联系。',
+    unplaced_other: '{{count}} 个副本未分配到服务器。',
   },
   feeds: {
     title: '镜像和源',

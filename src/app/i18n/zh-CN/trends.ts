@@ -5,7 +5,6 @@ export default {
   last: { minutes: '最近 10 分钟', hour: '最近 1 小时', day: '最近 24 小时' },
   since: '自 {{time}} 起记录，仅在此页面打开期间',
   since_service: '自 {{time}} 起记录',
-  waiting: '尚无记录',
   recentOnly: '只有最繁忙的才会保留 10 分钟以上',
   lane: {
     rate: '消息/秒',

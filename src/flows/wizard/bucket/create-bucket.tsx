@@ -19,7 +19,7 @@ import type { DraftKeys } from '../../../state/saved-drafts';
 import { useCluster } from '../../../state/use-rows';
 import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { fullName } from '../../../widgets/name-label';
 import { shownProblems } from '../form/problems';
 import { bucketSearch } from '../search';
 import { plainSteps } from '../steps';
@@ -110,8 +110,8 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, empty, start, stre
     <WizardPage
       title={t(`bucket-fields:title.${kind}`)}
       lead={joinSentences([
-        t('wizard:stream.lead', { account: shorten(literal(name), 40) }),
-        ...(config['name'] === '' ? [] : [t('bucket-fields:made', { name: shorten(literal(stream.name), 60) })]),
+        t('wizard:stream.lead', { account: fullName(name) }),
+        ...(config['name'] === '' ? [] : [t('bucket-fields:made', { name: fullName(stream.name) })]),
       ])}
       steps={plainSteps}
       step={search.step}

@@ -12,7 +12,7 @@ import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { nameInWidth } from '../../../widgets/text-width';
 import { Differences } from '../differences';
 import { ExportsPanel } from '../exports-panel';
 import { useFormFrame } from '../form/frame';
@@ -41,9 +41,7 @@ export function ConsumerReview(props: ConsumerReviewProps) {
   const place = streamPlace(stream);
   const consumer = consumerName(nameOfConsumer(config));
   const href = paths.consumer(cluster, place, consumer);
-  const link = (
-    <ButtonLink href={href}>{t('wizard:consumer.open', { name: shorten(literal(consumer), 24) })}</ButtonLink>
-  );
+  const link = <ButtonLink href={href}>{t('wizard:consumer.open', { name: nameInWidth(consumer, 24) })}</ButtonLink>;
   const mayFetch = useFlows().ConsumerFetchScreen !== undefined && !isPush(config);
   const screen = mayFetch ? { href: paths.fetch(cluster, place, consumer), link } : { href };
   const isRefused = problems.some(({ severity }) => severity === 'error');

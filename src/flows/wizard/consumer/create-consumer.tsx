@@ -7,7 +7,7 @@ import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { fullName } from '../../../widgets/name-label';
 import { createStep } from '../search';
 import { useNewForm } from '../use-new-form';
 import { WithDraftKeys } from '../with-draft-keys';
@@ -60,7 +60,7 @@ function Create({ stream, streamConfig, keys, title }: CreateProps) {
     <ConsumerWizard
       title={title}
       lead={t(isPush(wizard.config) ? 'wizard:consumer.push' : 'wizard:consumer.pull', {
-        stream: shorten(literal(place.name), 60),
+        stream: fullName(place.name),
       })}
       stream={stream}
       streamConfig={first}

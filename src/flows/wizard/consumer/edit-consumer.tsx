@@ -9,7 +9,7 @@ import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { fullName } from '../../../widgets/name-label';
 import { Merge } from '../edit/merge-panels';
 import { OldDraft } from '../edit/old-draft';
 import { RefetchConfig } from '../edit/refetch-config';
@@ -25,7 +25,7 @@ export function EditConsumer({ consumer }: { readonly consumer: ConsumerKey }) {
   const { t } = useTranslation();
   const { stream, name } = consumerPlace(consumer);
   const { account } = streamPlace(stream);
-  const title = t('wizard:consumer.edit', { name: shorten(literal(name), 60) });
+  const title = t('wizard:consumer.edit', { name: fullName(name) });
   return (
     <WithInitialData key={consumer} ask="streamConfig" args={{ stream }} account={account} title={title}>
       {({ config }) => (
@@ -64,7 +64,7 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
   return (
     <ConsumerWizard
       title={title}
-      lead={t('wizard:consumer.lead', { stream: shorten(literal(place.name), 60) })}
+      lead={t('wizard:consumer.lead', { stream: fullName(place.name) })}
       stream={stream}
       streamConfig={first}
       wizard={wizard}

@@ -2,7 +2,7 @@ import type { ProblemParameter } from '../../../domain/config/schema/problem';
 import { formatList, formatNumber } from '../../../ui/locale';
 import type { MessageValues } from '../../../ui/translate';
 import { formatBytes, formatCount } from '../../../widgets/format';
-import { literal, shorten } from '../../../widgets/literal';
+import { fullName } from '../../../widgets/name-label';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;
@@ -23,8 +23,8 @@ export function formatRuleParameters(
 
 function formatParameter(value: ProblemParameter, inBytes: boolean): string {
   if (typeof value === 'number' || typeof value === 'bigint') return inBytes ? formatBytes(value) : formatCount(value);
-  if (typeof value === 'string') return shorten(literal(value), 80);
+  if (typeof value === 'string') return fullName(value);
   const rest = value.length - maxNamesShown;
-  const names = value.slice(0, maxNamesShown).map((one) => shorten(literal(one), 40));
+  const names = value.slice(0, maxNamesShown).map((one) => fullName(one));
   return rest > 0 ? formatList([...names, `+${formatNumber(rest)}`], 'comma') : formatList(names);
 }

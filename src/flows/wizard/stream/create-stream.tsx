@@ -6,7 +6,8 @@ import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
 import { useCluster } from '../../../state/use-rows';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { literal } from '../../../widgets/literal';
+import { fullName } from '../../../widgets/name-label';
 import { createSearch } from '../search';
 import { useNewForm } from '../use-new-form';
 import { usePlaceSearch } from '../use-place-search';
@@ -70,7 +71,7 @@ function NewStreamWizard({ start: { known, replicas, handed, choice }, original,
   const domain = domainName(search.domain);
   if (cluster === null) return null;
   const name = cluster.accounts.find(({ id }) => id === account)?.name ?? account;
-  const accountText = shorten(literal(name), 40);
+  const accountText = fullName(name);
   return (
     <StreamWizard
       title={t('wizard:stream.create')}

@@ -12,7 +12,7 @@ import { useAccountQuery } from '../../../state/use-account-query';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
 import { useStream } from '../../../state/use-rows';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { fullName } from '../../../widgets/name-label';
 import { Merge } from '../edit/merge-panels';
 import { OldDraft } from '../edit/old-draft';
 import { RefetchConfig } from '../edit/refetch-config';
@@ -27,7 +27,7 @@ import { useStreamContext } from './use-stream-context';
 /** Edits a stream: `/c/$cluster/streams/$account/$stream/edit`. */
 export function EditStream({ stream }: { readonly stream: StreamKey }) {
   const { t } = useTranslation();
-  const title = t('wizard:stream.edit', { name: shorten(literal(streamPlace(stream).name), 60) });
+  const title = t('wizard:stream.edit', { name: fullName(streamPlace(stream).name) });
   return (
     <WithInitialData
       key={stream}
@@ -86,7 +86,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
   return (
     <StreamWizard
       title={title}
-      lead={t('wizard:stream.lead', { account: shorten(literal(model?.accountName ?? place.account), 40) })}
+      lead={t('wizard:stream.lead', { account: fullName(model?.accountName ?? place.account) })}
       account={place.account}
       domain={place.domain}
       wizard={wizard}

@@ -11,7 +11,7 @@ import { isRefused } from '../../../domain/config/stream/validate';
 import { streamRequest } from '../../../domain/config/stream/wire';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { nameInWidth } from '../../../widgets/text-width';
 import { Differences } from '../differences';
 import { ExportsPanel } from '../exports-panel';
 import { useFormFrame } from '../form/frame';
@@ -73,7 +73,7 @@ export function StreamReview({
         created={edited === null ? { stream, href } : null}
         after={
           <ButtonLink href={href} look="primary">
-            {t('wizard:stream.open', { name: shorten(literal(config.name), 40) })}
+            {t('wizard:stream.open', { name: nameInWidth(config.name, 40) })}
           </ButtonLink>
         }
       />

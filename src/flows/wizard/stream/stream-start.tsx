@@ -7,7 +7,8 @@ import { ButtonLink } from '../../../ui/button';
 import { Select } from '../../../ui/field';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
-import { literal, shorten } from '../../../widgets/literal';
+import { literal } from '../../../widgets/literal';
+import { useHasOneAccount } from '../../../widgets/one-account';
 import { useFormFrame } from '../form/frame';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
@@ -84,6 +85,7 @@ function Duplicate({ account, domain }: { readonly account: string; readonly dom
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { rows } = useStreams();
+  const hasOneAccount = useHasOneAccount();
   if (rows.length === 0) return null;
   return (
     <Panel title={t('wizard:start.duplicate')}>
@@ -95,7 +97,7 @@ function Duplicate({ account, domain }: { readonly account: string; readonly dom
           { value: '', label: t('wizard:start.duplicateChoose') },
           ...rows.slice(0, maxStreamsListed).map((stream) => ({
             value: String(stream.key),
-            label: shorten(`${literal(stream.accountName)} / ${literal(stream.name)}`, 80),
+            label: literal(hasOneAccount ? stream.name : `${stream.accountName} / ${stream.name}`),
           })),
         ]}
         onValue={(key) => {

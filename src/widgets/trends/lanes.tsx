@@ -13,6 +13,7 @@ import {
   type FormattedValue,
 } from '../format';
 import { literal } from '../literal';
+import { Name } from '../name';
 
 type Unit = Pick<Lane, 'base' | 'format' | 'formatScale'>;
 
@@ -58,6 +59,7 @@ export function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend)
     const layers = shares.map(({ name, ...line }, index) => ({
       ...line,
       label: name === null ? t('trends:layer.others') : literal(name),
+      name: name && <Name text={name} among={kind === 'cluster' ? 'account' : 'consumer'} />,
       shade: quantityShades[name === null ? -1 : index] ?? 3,
     }));
     return layers.length === 0 ? whole : { ...whole, layers };

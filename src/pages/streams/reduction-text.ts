@@ -1,0 +1,25 @@
+import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { isNotResponding } from '../../domain/cluster/model/presence';
+import { formatList, joinSentences } from '../../ui/locale';
+import type { Translate } from '../../ui/translator';
+import { fullName } from '../../widgets/name-label';
+
+const causes = ['down', 'leaving', 'cutOff'] as const;
+
+function causeOf({ presence, contact }: ReplicaModel): (typeof causes)[number] | null {
+  if (isNotResponding(presence)) return 'down';
+  if (presence.kind === 'answering' && presence.leaving !== undefined) return 'leaving';
+  return contact.kind === 'lost' ? 'cutOff' : null;
+}
+
+/** Says which replicas a degraded stream cannot count on, and why. */
+export function describeReduction(t: Translate, { replicas, configuredReplicas }: StreamModel): string {
+  const sentences = causes.flatMap((cause) => {
+    const servers = replicas.flatMap((one) => (causeOf(one) === cause ? fullName(one.server ?? one.peer ?? '?') : []));
+    return servers.length === 0
+      ? []
+      : t(`streams:cause.${cause}`, { count: servers.length, servers: formatList(servers) });
+  });
+  const unplaced = (configuredReplicas ?? 0) - replicas.length;
+  return joinSentences([...sentences, unplaced > 0 ? t('streams:cause.unplaced', { count: unplaced }) : '']);
+}
