@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { chooseTriage } from './support/action-menu';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openDemo, openHealthy } from './support/console';
 import { actorName, isServiceMode } from './support/mode';
@@ -21,7 +22,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await openHealthy(page, world);
   // The only replica of RETURNS is there.
   await world.cluster.kill('n3');
-  await expect(problems(page)).toHaveText([/n3 is not responding.*unavailable.*under-replicated/], settled);
+  await expect(problems(page)).toHaveText([/A server is not responding: n3.*unavailable.*under-replicated/], settled);
   await expect(badge(page)).toBeVisible();
 
   await problems(page).getByRole('link').click();
@@ -45,9 +46,9 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await goTo(page, 'overview');
   await problems(page).getByRole('link').click();
 
-  await guide.getByRole('button', { name: 'Acknowledge' }).click();
+  await chooseTriage(guide, 'Acknowledge');
   await expect(problems(page)).toContainText(new RegExp(`Acknowledged .* by ${actorName()}`));
-  await guide.getByRole('button', { name: 'Mute…' }).click();
+  await chooseTriage(guide, 'Mute…');
   const dialog = page.getByRole('dialog', { name: 'Mute this incident' });
   await dialog.getByRole('button', { name: 'Mute', exact: true }).click();
   await expect(dialog).toContainText('Give a reason');

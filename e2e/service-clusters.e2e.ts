@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { startReceiver } from '../src/testing/webhook-receiver';
-import { chooseAction } from './support/action-menu';
+import { chooseAction, chooseTriage } from './support/action-menu';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, pressEnter, serverRow, waitForOverview } from './support/console';
 import { exportFile, type ExportedTable } from './support/export';
@@ -161,7 +161,7 @@ test(
     const other = await context.newPage();
     await other.goto(`${service.url}/clusters/us/`);
     for (const one of [page, other]) await expect(switchOf(one)).toHaveAccessibleName(/Healthy/, patient);
-    const incidents = (one: Page) => one.getByTestId('finding').filter({ hasText: 'n3 is not responding' });
+    const incidents = (one: Page) => one.getByTestId('finding').filter({ hasText: 'A server is not responding: n3' });
 
     await clusters.us.kill('n3');
     await expect(switchOf(page)).toContainText('us: Degraded', patient);
@@ -174,7 +174,7 @@ test(
     const up = ['conclave_server_up{context="eu",server="n3"} 1', 'conclave_server_up{context="us",server="n3"} 0'];
     await expect.poll(metrics).toEqual(expect.arrayContaining(up));
     await incidents(other).getByRole('link').click();
-    await other.getByRole('button', { name: 'Acknowledge' }).click();
+    await chooseTriage(other, 'Acknowledge');
     await expect(incidents(other)).toContainText('Acknowledged');
     await expect.poll(lostServers, patient).toMatchObject([{ context: 'us', cluster: 'C1' }]);
 

@@ -87,7 +87,10 @@ test('a stalled consumer stands out in the list and replaces the tiles', { tag: 
   await expectCleanInBothThemes(page);
 
   await goTo(page, 'overview');
-  await expect(page.getByTestId('finding').filter({ hasText: 'stuck is stalled' })).toHaveCount(1, settled);
+  await expect(page.getByTestId('finding').filter({ hasText: /^A consumer is stalled: .*stuck/ })).toHaveCount(
+    1,
+    settled,
+  );
   await expect(page.getByTestId('overview-sentence')).toHaveText('Degraded');
   await expect(page.getByTestId('tile')).toHaveCount(0);
   await askAs(world.cluster, 'orders', 'CONSUMER.DELETE.ORDERS.stuck');

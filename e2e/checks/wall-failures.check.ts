@@ -6,6 +6,7 @@ import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
 import { servePages } from '../../scripts/serve/page-server.mjs';
 import { serveCluster } from '../../scripts/service/for-cluster.mjs';
 import { demoBuild } from '../../scripts/setup/build.mjs';
+import { chooseTriage } from '../support/action-menu';
 import { writeNextBuild } from '../support/next-build';
 import { test as base, expect } from '../support/test';
 import { healthy, notLive, notResponding, typeLogin, watchWall, type WallWatch } from '../support/wall-watch';
@@ -121,7 +122,7 @@ async function failServers(wall: WallWatch, cluster: Cluster, unreachable: strin
   await wall.step('n2 frozen', () => cluster.freeze('n2'), notResponding('n2'));
   await wall.step('n2 thawed', () => cluster.thaw('n2'), healthy, recovered);
   await wall.step('n1 stopped cleanly', () => cluster.stop('n1'), notResponding('n1'));
-  await wall.step('engine restarted', restart, /^live incident.*n1 is not responding/);
+  await wall.step('engine restarted', restart, /^live incident.*is not responding.*n1/);
   await wall.step(
     'all servers gone',
     () => Promise.all(['n2', 'n3'].map((n) => cluster.kill(n))),
@@ -153,10 +154,10 @@ async function loseCoreServer(wall: WallWatch, cluster: Cluster, restart: () => 
   } finally {
     await stop();
   }
-  await wall.step('engine restarted', restart, /^live incident.*core is not responding/);
+  await wall.step('engine restarted', restart, /^live incident.*is not responding.*core/);
   const accept = async () => {
     await console.getByTestId('finding').filter({ hasText: 'core is' }).getByRole('link').click();
-    await console.getByRole('button', { name: 'Accept…' }).click();
+    await chooseTriage(console, 'Accept…');
     await console.getByLabel('Reason').fill('retired');
     await console.getByRole('button', { name: 'Accept', exact: true }).click();
   };

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { createStream, publishAsApp } from '../support/account';
-import { actionsButton, chooseAction, openStreamTab } from '../support/action-menu';
+import { actionsButton, chooseAction, chooseTriage, openStreamTab } from '../support/action-menu';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openHealthy, pressEnter } from '../support/console';
 import { proceedTo, verdict } from '../support/maintenance';
@@ -142,6 +142,6 @@ test('an incident’s banner and guide, and muting it', async ({ page }) => {
   await expectAccessible(page, 'banner', banner);
   await banner.getByRole('link', { name: 'Open guide' }).first().press('Enter');
   await expectAccessible(page, 'guide', page.getByTestId('guide-step'));
-  await page.getByRole('button', { name: 'Mute…' }).press('Enter');
+  await chooseTriage(page, 'Mute…');
   await expectAccessible(page, 'mute', page.getByLabel('Reason'));
 });

@@ -6,6 +6,7 @@ import { launchService } from '../../scripts/service/process.mjs';
 import { demoBuild } from '../../scripts/setup/build.mjs';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
+import { chooseTriage } from '../support/action-menu';
 import { afterServices } from '../support/service';
 import { expect } from '../support/test';
 import { addToReplies } from './replies';
@@ -58,7 +59,7 @@ export async function showClusters(page: Page, witness: Witness, texts: readonly
     await witness.reads(text, 'findingTitle', textsOf(finding), `${text} is configured differently`);
     await witness.reads(text, 'featureFlag', textsOf(finding), `feature_flags.${text} is true`);
     await finding.getByRole('link').click();
-    await guide.getByRole('button', { name: 'Mute…' }).click();
+    await chooseTriage(guide, 'Mute…');
     await page.getByLabel('Reason').fill(marked(text, 'muteReason'));
     await page.keyboard.press('Enter');
     await witness.sees(text, guide, 'muteReason');

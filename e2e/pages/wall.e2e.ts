@@ -63,7 +63,8 @@ test(
 
     nodeOf(cluster, longName(12)).up = false;
     await expect(page.getByTestId('wall-sentence')).toHaveText('Outage', settled);
-    await expect(page.getByTestId('wall-detail')).toHaveText(`${longName(12)} is not responding`, settled);
+    await expect(page.getByTestId('wall-detail')).toHaveText('A server is not responding', settled);
+    await expect(page.getByTestId('wall-subject').first()).toHaveText(longName(12));
     await expect(page.getByTestId('wall-server').first()).toContainText('not responding');
     await expect(page.getByTestId('wall-fact').first()).toContainText('ALONE', settled);
     await expectReadable(page, 'incident');

@@ -27,3 +27,9 @@ export async function offeredActions(scope: Scope): Promise<readonly string[]> {
 export async function openStreamTab(scope: Scope, name: string) {
   await scope.getByRole('navigation', { name: 'Stream', exact: true }).getByRole('link', { name }).click();
 }
+
+/** Chooses from the menu of the open incident guide. */
+export async function chooseTriage(within: Scope, name: string) {
+  await within.getByRole('button', { name: 'Triage' }).click();
+  await within.getByRole('menuitem', { name }).click();
+}

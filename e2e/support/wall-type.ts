@@ -26,7 +26,7 @@ export function measureWall(page: Page) {
       const range = document.createRange();
       range.selectNode(walker.currentNode);
       // A text that is too long ends in an ellipsis, so only its first line must be whole.
-      const [line] = range.getClientRects();
+      const [line] = (parent.matches('[data-label]') ? parent : range).getClientRects();
       if (line === undefined || parent.matches('.truncate')) continue;
       // The box of a line is higher than its letters.
       const box = new DOMRect(line.x + 1, line.y + line.height * 0.2, line.width - 2, line.height * 0.6);

@@ -7,6 +7,7 @@ import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { Select, TextField } from '../ui/field';
 import { formatMoment, joinSentences } from '../ui/locale';
+import { Menu } from '../ui/menu';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { formatDuration } from '../widgets/format';
@@ -34,6 +35,13 @@ export function TriageActions({ incident }: { readonly incident: Incident }) {
     if (ok) setAsked(null);
   };
   const { triage, severity } = incident;
+  const isAdvice = severity === 'advice';
+  const items = [
+    triage === null &&
+      !isAdvice && { label: t('incidents:acknowledge'), onChoose: () => void decide({ kind: 'acknowledged' }) },
+    !isAdvice && { label: t('incidents:muted.open'), onChoose: () => setAsked('muted') },
+    !needsPerson(incident) && { label: t('incidents:accepted.open'), onChoose: () => setAsked('accepted') },
+  ].filter((item) => item !== false);
   const failure = hasFailed && (
     <p role="alert" className="text-crit-ink">
       {t('incidents:triage.failed')}
@@ -41,17 +49,8 @@ export function TriageActions({ incident }: { readonly incident: Incident }) {
   );
   return (
     <>
-      <div className="flex flex-wrap gap-2">
-        {triage !== null ? (
-          <Button onClick={() => void decide(null)}>{t(`incidents:withdraw.${triage.kind}`)}</Button>
-        ) : (
-          severity !== 'advice' && (
-            <Button onClick={() => void decide({ kind: 'acknowledged' })}>{t('incidents:acknowledge')}</Button>
-          )
-        )}
-        {severity !== 'advice' && <Button onClick={() => setAsked('muted')}>{t('incidents:muted.open')}</Button>}
-        {!needsPerson(incident) && <Button onClick={() => setAsked('accepted')}>{t('incidents:accepted.open')}</Button>}
-      </div>
+      {triage !== null && <Button onClick={() => void decide(null)}>{t(`incidents:withdraw.${triage.kind}`)}</Button>}
+      <Menu label={t('incidents:triageMenu')} align="left" groups={[{ id: 'triage', items }]} />
       {asked === null ? (
         failure
       ) : (

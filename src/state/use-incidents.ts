@@ -1,11 +1,19 @@
+import { useMemo } from 'react';
 import type { Incident } from '../domain/cluster/diagnosis/incident';
+import { withoutAccount } from '../domain/cluster/diagnosis/without-account';
 import type { Loss } from '../domain/cluster/losses/loss';
 import type { TopicListing } from './row-store';
+import { useOnlyAccount } from './use-only-account';
 import { useSelected, whole } from './use-topic';
 
 /** Unordered. They are only current while the cluster's `link` is live. */
 export function useIncidents(): TopicListing<Incident> {
-  return useSelected('incidents', {}, whole);
+  const listing = useSelected('incidents', {}, whole);
+  const account = useOnlyAccount();
+  return useMemo(
+    () => (account === null ? listing : { ...listing, rows: listing.rows.map((row) => withoutAccount(row, account)) }),
+    [listing, account],
+  );
 }
 
 export function useLosses(): TopicListing<Loss> {

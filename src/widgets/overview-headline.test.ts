@@ -118,7 +118,7 @@ describe('the overview headline', () => {
         nextLoss: losses(['n4', 7]),
         ...noSingles,
       },
-      `Outage. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. | Losing n4 as well would stop 7 replicated streams.`,
+      `Outage. 3 streams are unavailable: their only replica is on n3. | n3 has not responded for 14 s. Losing n4 as well would stop 7 replicated streams.`,
     ],
     [
       'does not call it the only copy when several servers are silent',
@@ -129,22 +129,22 @@ describe('the overview headline', () => {
         surviveOne: 10,
         ...noSingles,
       },
-      `Outage. n3 and n4 have not responded for up to 14 s. 1 stream is unavailable: it has no replica on a responding server.`,
+      `Outage. 1 stream is unavailable: it has no replica on a responding server. | n3 and n4 have not responded for up to 14 s.`,
     ],
     [
       'does not say where, when a copy was on a server that is no longer known',
       { unresponsive: unresponsive(['n3', 14_000]), unreachable: 3, stranded: 2, surviveOne: 10, ...noSingles },
-      `Outage. n3 has not responded for 14 s. 3 streams are unavailable.`,
+      `Outage. 3 streams are unavailable. | n3 has not responded for 14 s.`,
     ],
     [
       'gives no age to a server that was never heard',
       { unresponsive: unresponsive(['n9', null], ['n3', 14_000]), surviveOne: 10, ...noSingles },
-      `Degraded. n3 has not responded for 14 s. n9 is in the cluster but has not responded since Conclave connected.`,
+      `Degraded. n3 has not responded for 14 s. | n9 is in the cluster but has not responded since Conclave connected.`,
     ],
     [
       'tells of a member that no server can name',
       { unnamedPeers: [peerId('C8OtEtgR')], unreachable: 1, surviveOne: 10, ...noSingles },
-      `Outage. C8OtEtgR is in the cluster but has not responded since Conclave connected. 1 stream is unavailable.`,
+      `Outage. 1 stream is unavailable. | C8OtEtgR is in the cluster but has not responded since Conclave connected.`,
     ],
     [
       'names the servers that would each stop something',
@@ -171,17 +171,17 @@ describe('the overview headline', () => {
         surviveOne: 10,
         ...noSingles,
       },
-      `Outage. n3 has not responded for 14 s. 3 streams are unavailable: their only replica is on n3. 4 streams have lost quorum; writes fail.`,
+      `Outage. 4 streams have lost quorum; writes fail. | 3 streams are unavailable: their only replica is on n3. n3 has not responded for 14 s.`,
     ],
     [
       'puts what takes no writes before what waits for a leader',
       { noQuorum: 2, electing: 1, surviveOne: 0, ...noSingles },
-      'Outage. 2 streams have lost quorum; writes fail. 1 stream is electing a leader; writes are paused.',
+      'Outage. 2 streams have lost quorum; writes fail. | 1 stream is electing a leader; writes are paused.',
     ],
     [
       'claims nothing of streams whose state is not known',
       { uncertain: 6, unknown: 7, surviveOne: 20, unknownServers: n('n2'), ...noSingles },
-      'Unknown. The state of n2 is unknown. 7 streams are in an unknown state.',
+      'Unknown. The state of n2 is unknown. | 7 streams are in an unknown state.',
     ],
     [
       'claims nothing of survival when no quorum is known',

@@ -3,6 +3,7 @@ import type { LocalMs } from '../domain/base/time';
 import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
 import { isDegraded, type ProblemCount } from '../domain/cluster/diagnosis/incident';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
+import type { Leadership } from '../domain/cluster/raft/leadership';
 import { formatList, formatNumber, joinSentences, type ListKind } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatAge, formatShare } from './format';
@@ -13,6 +14,7 @@ export interface OverviewHeadline {
   /** One word. */
   readonly verdict: string;
   readonly mark: HealthMark;
+  /** One sentence: the worst. */
   readonly reason: string;
   readonly rest: string;
 }
@@ -51,8 +53,8 @@ export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): Ov
   const fallback = verdict === 'healthy' ? allUp(t, summary) : t('overview:sentence.details');
   return {
     ...worded(verdict),
-    reason: reasons.length > 0 ? joinSentences(reasons.slice(0, maxHeadSentences)) : fallback,
-    rest: joinSentences([...reasons.slice(maxHeadSentences), ...quietProblems(t, input), ...risks, ...notes]),
+    reason: reasons[0] ?? fallback,
+    rest: joinSentences([...reasons.slice(1), ...quietProblems(t, input), ...risks, ...notes]),
   };
 }
 
@@ -83,11 +85,14 @@ function allUp(t: Translate, { servers, streams }: Summary): string {
 
 /** Problems that the summary does not count, such as a full stream or disk, are only known from the findings. */
 function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly string[] {
-  const { summary, problems } = input;
+  const { summary, problems, metas, tenant } = input;
+  const hasNoMeta = metas.length === 0 && summary.alone.length === 0 && tenant === undefined;
   const wrong = [
-    ...notRespondingSentences(t, input),
+    ...metaGroups(t, input, ['noQuorum']),
     ...stopped(t, summary),
-    ...metaGroups(t, input),
+    ...notRespondingSentences(t, input),
+    ...(hasNoMeta ? [t('overview:sentence.metaNone')] : []),
+    ...metaGroups(t, input, ['electing', 'unknown']),
     ...waiting(t, summary),
   ];
   const count = problems?.count ?? 0;
@@ -101,9 +106,6 @@ function quietProblems(t: Translate, { problems }: OverviewHeadlineInput): reado
     ...(problems.setAside > 0 ? [t('overview:sentence.setAside', { count: problems.setAside })] : []),
   ];
 }
-
-/** Problems come first, as many as fit on two lines. */
-const maxHeadSentences = 3;
 
 function notRespondingSentences(t: Translate, { summary, now }: OverviewHeadlineInput): readonly string[] {
   const fell = summary.unresponsive.filter(({ since }) => since !== null);
@@ -135,8 +137,8 @@ function stopped(t: Translate, summary: Summary): readonly string[] {
   const { unreachable, noQuorum, leaderless, unresponsive } = summary;
   const server = literal(unresponsive[0]?.server ?? '');
   return [
-    ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable, server })]),
     ...(noQuorum === 0 ? [] : [t('overview:sentence.noQuorum', { count: noQuorum })]),
+    ...(unreachable === 0 ? [] : [t(`overview:sentence.${whereUnreachable(summary)}`, { count: unreachable, server })]),
     ...(leaderless === 0 ? [] : [t('overview:sentence.leaderless', { count: leaderless })]),
   ];
 }
@@ -154,11 +156,13 @@ function waiting(t: Translate, { electing }: Summary): readonly string[] {
   return electing === 0 ? [] : [t('overview:sentence.electing', { count: electing })];
 }
 
-function metaGroups(t: Translate, { metas, summary, tenant }: OverviewHeadlineInput): readonly string[] {
-  if (metas.length === 0 && summary.alone.length === 0 && tenant === undefined)
-    return [t('overview:sentence.metaNone')];
+function metaGroups(
+  t: Translate,
+  { metas }: OverviewHeadlineInput,
+  kinds: readonly Leadership['kind'][],
+): readonly string[] {
   return metas.flatMap(({ domain, leadership: { kind }, quorum: { have, need, of } }) => {
-    if (kind === 'led') return [];
+    if (kind === 'led' || !kinds.includes(kind)) return [];
     const group = metas.length === 1 ? 'only' : domain === '' ? 'plain' : 'domain';
     return [t(`overview:sentence.meta.${group}.${kind}`, { domain: literal(domain), have: have ?? 0, need, of })];
   });

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startReceiver } from '../../../src/testing/webhook-receiver';
+import { chooseTriage } from '../../support/action-menu';
 import { expectCleanInBothThemes } from '../../support/axe';
 import { goTo } from '../../support/console';
 import { signInAs } from '../../support/people';
@@ -46,7 +47,7 @@ for (const code of ['ENOSPC', 'EROFS'] as const) {
     await expect.poll(alerts, patient).toHaveLength(1);
     expect(await metrics()).toContain('conclave_state_failing 1');
     await page.getByRole('link', { name: title }).first().click();
-    await page.getByRole('button', { name: 'Acknowledge' }).click();
+    await chooseTriage(page, 'Acknowledge');
     await expect(page.getByText(/Acknowledged .* by/).first()).toBeVisible();
     await expectCleanInBothThemes(page);
     await page.screenshot({ path: info.outputPath('incident.png') });

@@ -35,7 +35,7 @@ for (const [job, failure, cause, viewport] of [
     const server = await otherServer();
     await world.cluster[failure](server);
     const user = startTally(page);
-    await user.click(page.getByRole('link', { name: `${server} is not responding` }));
+    await user.click(page.getByRole('link', { name: `A server is not responding: ${server}` }));
     await user.see(guide(page).getByText(cause));
     await user.see(guide(page).getByText('systemctl status nats-server'));
     user.end(job, 1);

@@ -64,7 +64,7 @@ journey('restart a server through its maintenance page', async ({ page, keys, wo
 journey('read the guide of a crashed server and copy its summary', async ({ page, keys, world }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await world.cluster.kill('n3');
-  const guide = await openGuide(page, keys, 'n3 is not responding');
+  const guide = await openGuide(page, keys, 'A server is not responding: n3');
   await expect(guide.getByTestId('likely-cause')).toContainText('The process has ended', patient);
   await keys.activate(button(guide, 'Copy summary'));
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^\*\*n3 is not responding/);
@@ -74,9 +74,10 @@ journey('read the guide of a crashed server and copy its summary', async ({ page
 
 journey('mute an incident, and unmute it', async ({ page, keys, world }) => {
   await world.cluster.stop('n2');
-  const guide = await openGuide(page, keys, 'n2 is stopped');
-  const listed = page.getByTestId('finding').filter({ hasText: 'n2 is stopped' });
-  await keys.activate(button(guide, 'Mute…'));
+  const guide = await openGuide(page, keys, 'A server is stopped: n2');
+  const listed = page.getByTestId('finding').filter({ hasText: 'A server is stopped: n2' });
+  await keys.activate(button(guide, 'Triage'));
+  await keys.press('m', 'Enter');
   await keys.fill(field(dialog(page), 'Reason'), 'disk swap');
   await keys.press('Enter');
   await expect(listed).toHaveCount(0);

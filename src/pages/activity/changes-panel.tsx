@@ -3,6 +3,7 @@ import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { isOperation } from '../../domain/actions/audit/operation';
 import { useFrame } from '../../state/frame';
 import { useAccountNames } from '../../state/use-account-names';
+import { useShortPath } from '../../state/use-only-account';
 import { Chip } from '../../ui/chip';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -17,7 +18,6 @@ import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import { describeEntryEnd, entryName, entryPath } from './entry-text';
 import { LeaderChange } from './leader-change';
-import { useShortPath } from './use-short-path';
 
 interface ChangesPanelProps {
   readonly title: string;

@@ -5,6 +5,7 @@ import { useAccessHref } from '../../state/use-access-href';
 import { useAccountNames } from '../../state/use-account-names';
 import { useAdvisoryCoverage } from '../../state/use-activity';
 import { useStatus } from '../../state/use-engine-state';
+import { useShortPath } from '../../state/use-only-account';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useActivity } from '../../state/use-rows';
 import { Button } from '../../ui/button';
@@ -20,7 +21,6 @@ import { CoverageNotice } from '../../widgets/activity/coverage-notice';
 import { eventColumns } from './event-columns';
 import { EventDialog } from './event-dialog';
 import { eventSearch, isFiltered, noFilter, selectEvents } from './event-search';
-import { useShortPath } from './use-short-path';
 
 const rowKey = ({ id }: ActivityRow) => id;
 const rowData = ({ kind, times }: ActivityRow) => ({

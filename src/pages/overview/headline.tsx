@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { localMs } from '../../domain/base/time';
 import type { ClusterRow } from '../../engine/protocol';
 import { paths } from '../../state/paths';
@@ -33,19 +34,28 @@ export function Verdict({ cluster }: { readonly cluster: ClusterRow }) {
   );
 }
 
-/** Why that is the verdict, and what the next failure would cost. */
+/** Why that is the verdict, in one sentence. The other reasons, and what the next failure would cost, are folded. */
 export function Reasons({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const key = useClusterKey();
+  const [isOpen, setOpen] = useState(false);
   const { reason, rest } = useHeadline(cluster);
   return (
     <span data-testid="overview-reasons" className="block pl-7 text-pretty @3xl:max-w-[calc(100cqw-16rem)]">
-      <span className="text-text">{reason}</span> {rest !== '' && `${rest} `}
-      {rest !== '' && cluster.link === 'live' && (
-        <a href={paths.whatIf(key)} className="whitespace-nowrap text-accent underline">
-          {t('what-if:link')}
-        </a>
-      )}
+      <span className="text-text">{reason}</span>{' '}
+      {rest !== '' && (
+        <button type="button" aria-expanded={isOpen} className="text-accent underline" onClick={() => setOpen(!isOpen)}>
+          {t('overview:details')}
+        </button>
+      )}{' '}
+      <span hidden={!isOpen}>
+        {rest}{' '}
+        {rest !== '' && cluster.link === 'live' && (
+          <a href={paths.whatIf(key)} className="whitespace-nowrap text-accent underline">
+            {t('what-if:link')}
+          </a>
+        )}
+      </span>
     </span>
   );
 }

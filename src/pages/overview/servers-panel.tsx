@@ -40,7 +40,7 @@ export function ServersPanel({ cluster, servers, metas, range }: ServersPanelPro
       [
         ...all.map((column) =>
           isTenant || shown.includes(column.id)
-            ? { ...column, ...(column.id === 'tags' && { isHidden: false, priority: 3 as const }) }
+            ? { ...column, ...(column.id === 'tags' && { priority: 3 as const }) }
             : { ...column, isHidden: true },
         ),
         ...(isTenant ? [] : serverTrendColumns(t, trends, range)),

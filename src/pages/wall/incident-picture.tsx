@@ -1,19 +1,22 @@
 import { clsx } from 'clsx';
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { streamPlace } from '../../domain/base/ids';
+import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import { Siblings } from '../../lib/names/siblings';
 import { formatList, joinSentences } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { describeFinding } from '../../widgets/findings/finding-text';
+import { describeFinding, findingHeadline } from '../../widgets/findings/finding-text';
 import { triageText } from '../../widgets/findings/incident-text';
-import { literal } from '../../widgets/literal';
 import type { OverviewHeadline } from '../../widgets/overview-headline';
+import { nameInWidth } from '../../widgets/text-width';
 import type { Liveness } from '../../widgets/wall/liveness';
 import { PagedList } from './paged-list';
 import { ServerRates } from './server-list';
 import { Verdict } from './verdict';
 import { WallHead } from './wall-head';
+import { SubjectName, WallHeadline } from './wall-headline';
 
 interface IncidentPictureProps {
   readonly headline: OverviewHeadline;
@@ -26,9 +29,10 @@ export function IncidentPicture({ headline, problems, liveness }: IncidentPictur
   const { t } = useTranslation();
   const [worst, ...others] = problems;
   const tone = headline.mark === 'crit' ? 'crit' : 'warn';
+  const { problem = headline.reason, name = null } = worst ? findingHeadline(t, leadFinding(worst)) : {};
   const blocks = [
     ...(worst === undefined ? [] : explain(t, worst)),
-    ...others.map((other) => block(other.id, t('wall:incident.also'), titleOf(t, other))),
+    ...others.map((other) => block(other.id, t('wall:incident.also'), <WallHeadline finding={leadFinding(other)} />)),
   ];
   return (
     <>
@@ -40,10 +44,11 @@ export function IncidentPicture({ headline, problems, liveness }: IncidentPictur
           <Verdict tone={tone} word={headline.verdict} isPlain />
           <div className="wall-sentence flex gap-x-8 portrait:flex-col">
             <p data-testid="wall-detail" className="line-clamp-2 flex-1 wrap-anywhere portrait:line-clamp-4">
-              {worst === undefined ? headline.reason : titleOf(t, worst)}
+              {problem}
             </p>
             <p className="font-normal whitespace-nowrap">{worst && <Age at={worst.since} />}</p>
           </div>
+          {name !== null && <SubjectName name={name} className="wall-lead" />}
         </div>
       </div>
       <div className="flex min-h-0 flex-1 gap-8 px-8 pt-5 pb-7 portrait:flex-col">
@@ -55,7 +60,7 @@ export function IncidentPicture({ headline, problems, liveness }: IncidentPictur
 }
 
 export function titleOf(t: Translate, incident: Incident): string {
-  return describeFinding(t, leadFinding(incident)).title;
+  return findingHeadline(t, leadFinding(incident)).text;
 }
 
 /** The worst consequence and what to do come first, to share the first screenful. */
@@ -65,13 +70,8 @@ function explain(t: Translate, incident: Incident): readonly ReactElement[] {
   const [worst, ...lesser] = incident.findings
     .filter((finding) => finding !== lead && finding.phase === 'open')
     .map((finding) => {
-      const { title } = describeFinding(t, finding);
-      if (finding.count === 1) return block(finding.id, t('wall:incident.impact'), title);
-      const names = finding.subjects.map((one) =>
-        literal(one.kind === 'stream' ? streamPlace(one.stream).name : one.name),
-      );
-      const more = finding.count > names.length ? [t('incidents:more', { count: finding.count - names.length })] : [];
-      return block(finding.id, title, formatList([...names, ...more], 'comma'));
+      if (finding.count === 1) return block(finding.id, t('wall:incident.impact'), <WallHeadline finding={finding} />);
+      return block(finding.id, findingHeadline(t, finding).problem, subjectList(t, finding));
     });
   return [
     worst ?? block('evidence', t('wall:incident.evidence'), evidence),
@@ -82,11 +82,26 @@ function explain(t: Translate, incident: Incident): readonly ReactElement[] {
   ];
 }
 
-function block(key: string, label: string, text: string): ReactElement {
+/** In characters: two lines, and one name in them. */
+const room = { list: 64, name: 24 };
+
+function subjectList(t: Translate, { subjects, count }: Finding): string {
+  const names = subjects.map((one) => (one.kind === 'stream' ? streamPlace(one.stream).name : one.name));
+  const siblings = new Siblings(names);
+  const shown = names
+    .map((name) => nameInWidth(name, room.name, siblings))
+    .filter((_, at, all) => all.slice(0, at + 1).join().length <= room.list);
+  const more = count > shown.length ? [t('incidents:more', { count: count - shown.length })] : [];
+  return formatList([...shown, ...more], 'comma');
+}
+
+function block(key: string, label: string, text: ReactNode): ReactElement {
   return (
     <div key={key} data-testid="wall-fact" className="pb-4 wrap-anywhere">
       <p className="line-clamp-2 text-text-2">{label}</p>
-      <p className="line-clamp-3 text-[1.3em] font-medium portrait:line-clamp-5">{text}</p>
+      <p className={clsx('text-[1.3em] font-medium', typeof text === 'string' && 'line-clamp-3 portrait:line-clamp-5')}>
+        {text}
+      </p>
     </div>
   );
 }

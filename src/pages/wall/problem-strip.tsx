@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
 import { joinFacts } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { incidentTone } from '../../widgets/findings/incident-text';
-import { titleOf } from './incident-picture';
+import { WallHeadline } from './wall-headline';
 import { WallMark } from './wall-mark';
 
 /** Keeps an early warning, or a problem that someone has acknowledged, above every page. */
@@ -18,7 +18,7 @@ export function ProblemStrip({ problems: [worst, ...others] }: { readonly proble
       className={clsx('mt-3 flex items-center gap-3 px-8 py-2', isWarning ? 'bg-busy-tint' : 'wall-amber')}
     >
       <WallMark tone={tone} isPlain={!isWarning} />
-      <span className="line-clamp-2 font-medium wrap-anywhere">{titleOf(t, worst)}</span>
+      <WallHeadline finding={leadFinding(worst)} />
       <span className="ml-auto max-w-1/3 shrink-0 text-right">
         {joinFacts([
           worst.triage === null ? '' : t('wall:acknowledged'),

@@ -32,7 +32,8 @@ export function ServerList({ describe, className }: ServerListProps) {
       key={name}
       testId="wall-server"
       tone={state === 'leaving' || state === 'offline' ? 'busy' : 'unknown'}
-      name={<Name text={name} />}
+      name={<Name text={name} among="server" />}
+      isNarrow
       value={t(`model:presence.${state}`)}
       valueTone={state === 'unknown' || state === 'late' ? undefined : 'warn'}
       isHatched={state !== 'unknown' && state !== 'late'}
@@ -44,7 +45,8 @@ export function ServerList({ describe, className }: ServerListProps) {
         key={server.name}
         testId="wall-server"
         tone={server.mark}
-        name={<Name text={server.name} />}
+        name={<Name text={server.name} among="server" />}
+        isNarrow
         {...describe(server)}
       />
     ) : (

@@ -39,7 +39,7 @@ export function WallHead({ liveness, isPlain = false, children }: WallHeadProps)
 }
 
 export function ClusterName() {
-  return <Name text={useClusterLabel() ?? ''} className="max-w-[12em] truncate" />;
+  return <Name text={useClusterLabel() ?? ''} among="cluster" className="max-w-[15em]" />;
 }
 
 export function Clock() {

@@ -16,11 +16,23 @@ interface WallRowProps {
   readonly share?: number | undefined;
   /** Of something that is not responding. */
   readonly isHatched?: boolean;
+  /** The name is shortened, so that the value stays beside it. */
+  readonly isNarrow?: boolean;
   readonly testId: string;
 }
 
 /** One line of a list. What does not fit beside the name goes below it. */
-export function WallRow({ tone, name, note, value, valueTone, share, isHatched = false, testId }: WallRowProps) {
+export function WallRow({
+  tone,
+  name,
+  note,
+  value,
+  valueTone,
+  share,
+  isHatched = false,
+  isNarrow,
+  testId,
+}: WallRowProps) {
   return (
     <div
       data-testid={testId}
@@ -36,8 +48,8 @@ export function WallRow({ tone, name, note, value, valueTone, share, isHatched =
         </span>
       )}
       <div className="relative flex min-w-0 flex-1 flex-wrap items-baseline gap-x-4">
-        <span className="wall-name line-clamp-2 wrap-anywhere">{name}</span>
-        {note && <span className="line-clamp-2 text-text-2 wrap-anywhere">{note}</span>}
+        <span className={clsx('wall-name flex min-w-0 wrap-anywhere', isNarrow && 'flex-1 basis-[2.5em]')}>{name}</span>
+        {note && <span className="flex min-w-0 text-text-2 wrap-anywhere">{note}</span>}
         <span className={clsx('ml-auto text-right', valueTone === undefined ? 'text-text-2' : toneText[valueTone])}>
           {value}
         </span>

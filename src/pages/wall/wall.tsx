@@ -3,6 +3,7 @@ import { localMs } from '../../domain/base/time';
 import type { ClusterRow } from '../../engine/protocol';
 import { useIncidents } from '../../state/use-incidents';
 import { useCluster, useServers } from '../../state/use-rows';
+import { NameScope } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { overviewHeadline } from '../../widgets/overview-headline';
@@ -23,6 +24,7 @@ import { ProblemStrip } from './problem-strip';
 import { PacingContext, useRotation } from './rotation';
 import { StalePicture, type LastState } from './stale-picture';
 import { WallHead } from './wall-head';
+import { subjectNames } from './wall-headline';
 import { IsLiveContext, WallMark } from './wall-mark';
 import { WallMessage } from './wall-message';
 import { WallScreen } from './wall-screen';
@@ -51,8 +53,13 @@ export function Wall(props: WallProps) {
   const cluster = useCluster();
   // Watched on all pages, so that the servers are still listed when the connection is lost.
   useServers();
+  const incidents = useIncidents().rows;
   if (cluster === null) return <WallMessage tone="unknown" title={t('shell:waiting')} lines={props.notices} />;
-  return <WallOfCluster {...props} cluster={cluster} />;
+  return (
+    <NameScope rows={incidents} names={subjectNames}>
+      <WallOfCluster {...props} cluster={cluster} />
+    </NameScope>
+  );
 }
 
 function WallOfCluster({ settings, liveness, notices, cluster }: WallProps & { readonly cluster: ClusterRow }) {

@@ -6,10 +6,11 @@ import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/findi
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
 import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
-import { formatList, formatMoment } from '../../ui/locale';
+import { asSentence, formatList, formatMoment, withLabel } from '../../ui/locale';
 import type { MessageKey, Translate } from '../../ui/translator';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
+import { fullName } from '../name-label';
 import type { StepAid } from './guides/guide';
 import { guides } from './guides/guides';
 
@@ -41,6 +42,25 @@ export function describeFinding(t: Translate, finding: Finding): FindingText {
   };
 }
 
+/** A title that gives the news first, however long the name is. */
+export interface FindingHeadline {
+  /** "A consumer is stalled". */
+  readonly problem: string;
+  /** What it is about, as reported. `null` if the problem says all. */
+  readonly name: string | null;
+  /** Both in one line. */
+  readonly text: string;
+}
+
+export function findingHeadline(t: Translate, finding: Finding): FindingHeadline {
+  const title = textOf(t, finding, 'title');
+  const [{ kind, name }] = finding.subjects;
+  const isOfOne = finding.count === 1 && kind !== 'meta' && kind !== 'cluster' && finding.code !== 'duplicateName';
+  const problem = isOfOne ? textOf(t, finding, 'title', t(`incidents:any.${kind}`)) : title;
+  if (problem === title) return { problem, name: null, text: title };
+  return { problem: asSentence(problem), name, text: withLabel(asSentence(problem), literal(name)) };
+}
+
 export interface GuideStep {
   readonly text: string;
   readonly aids: readonly StepAid[];
@@ -54,10 +74,13 @@ export function guideSteps(t: Translate, finding: Finding): readonly GuideStep[]
     .flatMap((text, index) => (guide[index] === null ? [] : { text, aids: guide[index] ?? [] }));
 }
 
-function textOf(t: Translate, finding: Finding, part: keyof FindingText): string {
+function textOf(t: Translate, finding: Finding, part: keyof FindingText, noun?: string): string {
   const { code, count } = finding;
+  const subject = noun ?? subjectText(t, finding);
+  const theAccount = noun ?? t('incidents:theAccount', { subject });
   const formatted = Object.entries(finding.values).map(([name, value]) => [name, formatValue(value)] as const);
-  return t(messageOf(code, part), { ...Object.fromEntries(formatted), subject: subjectText(t, finding), count });
+  const subjects = { subject, theAccount, TheAccount: asSentence(theAccount) };
+  return t(messageOf(code, part), { ...Object.fromEntries(formatted), ...subjects, count });
 }
 
 function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {
@@ -75,16 +98,16 @@ function isIn<Code extends FindingCode>(codes: readonly Code[], code: FindingCod
 }
 
 export function subjectText(t: Translate, { subjects: [{ kind, name }], count }: Finding): string {
-  return count === 1 ? shorten(literal(name), 120) : t(`incidents:several.${kind}`, { count });
+  return count === 1 ? fullName(name) : t(`incidents:several.${kind}`, { count });
 }
 
 function formatValue(value: FindingValue): string | number {
   if (typeof value === 'number') return value;
-  if (typeof value === 'string') return shorten(literal(value), 60);
+  if (typeof value === 'string') return fullName(value);
   if ('bytes' in value) return formatBytes(Math.round(value.bytes));
   if ('duration' in value) return formatDuration(value.duration);
   if ('share' in value) return formatShare(value.share);
   if ('time' in value) return formatMoment(value.time);
   if ('text' in value) return shorten(literal(value.text), 200);
-  return value.length === 0 ? unknownText : shorten(formatList(value.map(literal), 'comma'), 120);
+  return value.length === 0 ? unknownText : shorten(formatList(value.map(literal), 'comma'), 400);
 }

@@ -6,7 +6,7 @@ import { formatAge, formatCount } from '../format';
 import { literal } from '../literal';
 import { describeCause } from './cause-text';
 import { describeFinding } from './finding-text';
-import { summariseIncident, triageText } from './incident-text';
+import { triageText, withPhase } from './incident-text';
 import { recoveryChecks } from './recovery-checks';
 
 interface SummaryContext {
@@ -24,7 +24,7 @@ export function incidentMarkdown(t: Translate, incident: Incident, context: Summ
   const { cluster, now, isLive, url, hasSteps } = context;
   const { since, resolvedAt, severity, triage, phase, findings } = incident;
   const lead = leadFinding(incident);
-  const { risk, steps, avoid } = describeFinding(t, lead);
+  const { title, risk, steps, avoid } = describeFinding(t, lead);
   const { verdict, evidence, doubt } = describeCause(t, lead);
   const duration = formatAge(Math.max(0, (resolvedAt ?? (isLive ? now : lead.lastSeen)) - since));
   const facts = joinFacts([
@@ -42,7 +42,7 @@ export function incidentMarkdown(t: Translate, incident: Incident, context: Summ
     return `- [${done === of ? 'x' : ' '}] ${escaped(text)}`;
   });
   return [
-    `**${escaped(summariseIncident(t, incident).title)}**`,
+    `**${escaped(withPhase(t, incident, title))}**`,
     escaped(facts),
     section(t('incidents:guide.impact'), bullets(phase === 'open' ? [...listed, risk] : listed)),
     section(

@@ -4,7 +4,7 @@ import { formatMoment, joinFacts } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { literal } from '../literal';
-import { describeFinding } from './finding-text';
+import { describeFinding, findingHeadline } from './finding-text';
 
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
 
@@ -18,18 +18,21 @@ export function findingTone({ phase, severity }: Finding, isLive: boolean): Tone
   return isLive ? (phase === 'open' ? tones[severity] : 'ok') : 'unknown';
 }
 
+export function withPhase(t: Translate, { phase }: Incident, title: string): string {
+  return phase === 'open' ? title : t(`incidents:titled.${phase}`, { title });
+}
+
 const maxNamedConsequences = 3;
 
 /** An incident in two lines: what it is, and what follows from it or else the evidence. */
 export function summariseIncident(t: Translate, incident: Incident) {
   const lead = leadFinding(incident);
-  const { title, evidence, steps } = describeFinding(t, lead);
+  const { evidence, steps } = describeFinding(t, lead);
   const open = incident.findings.filter((one) => one !== lead && one.phase === 'open');
-  const named = open.slice(0, maxNamedConsequences).map((one) => describeFinding(t, one).title);
+  const named = open.slice(0, maxNamedConsequences).map((one) => findingHeadline(t, one).text);
   const more = open.length > named.length ? t('incidents:more', { count: open.length - named.length }) : '';
-  const { phase } = incident;
   return {
-    title: phase === 'open' ? title : t(`incidents:titled.${phase}`, { title }),
+    title: withPhase(t, incident, findingHeadline(t, lead).text),
     detail: named.length > 0 ? joinFacts([...named, more]) : evidence,
     firstStep: steps[0] ?? '',
   };

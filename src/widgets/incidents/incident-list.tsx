@@ -7,6 +7,7 @@ import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { Name } from '../name';
+import { useHasOneAccount } from '../one-account';
 import {
   incidentGaps,
   incidentLength,
@@ -60,6 +61,7 @@ export function IncidentHeadline({ incident }: { readonly incident: IncidentReco
 
 function Impact({ incident, hrefOf }: IncidentLinks & { readonly incident: IncidentRecord }) {
   const { t } = useTranslation();
+  const hasOneAccount = useHasOneAccount();
   const metas = incidentMetas(t, incident);
   const servers = (announced: boolean) => {
     const links = incident.servers
@@ -76,7 +78,7 @@ function Impact({ incident, hrefOf }: IncidentLinks & { readonly incident: Incid
   };
   const streams = (state: 'unavailable' | 'degraded', { count, named }: AffectedStreams) => {
     const links = named.map(({ key, accountName }) => ({
-      text: `${accountName}/${streamPlace(key).name}`,
+      text: hasOneAccount ? streamPlace(key).name : `${accountName}/${streamPlace(key).name}`,
       href: hrefOf({ kind: 'stream', stream: key }),
     }));
     const more = count - named.length;

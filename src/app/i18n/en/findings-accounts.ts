@@ -1,7 +1,7 @@
 /** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
 export default {
   accountFull: {
-    title: 'Account {{subject}} is full and rejecting messages',
+    title: '{{TheAccount}} is full and rejecting messages',
     evidence: '{{used}} of {{limit}} is used ({{setting}}), counting every replica. Another message does not fit.',
     risk: 'Every stream and bucket under this limit rejects writes, however much room it has itself.',
     steps:
@@ -9,7 +9,7 @@ export default {
     avoid: 'Do not add replicas: each counts against the limit. Do not purge messages that consumers still need.',
   },
   accountFullSoon: {
-    title: 'Account {{subject}} will be full in about {{left}}',
+    title: '{{TheAccount}} will be full in about {{left}}',
     evidence: '{{used}} of {{limit}} is used ({{setting}}), and that grows by {{hourly}} an hour.',
     risk: 'At the limit, every stream and bucket under it rejects writes.',
     steps:
@@ -17,7 +17,7 @@ export default {
     avoid: 'Do not raise the limit beyond what the servers can store.',
   },
   accountNearlyFull: {
-    title: 'Account {{subject}} is {{share}} full',
+    title: '{{TheAccount}} is {{share}} full',
     evidence: '{{used}} of {{limit}} is used ({{setting}}), counting every replica.',
     risk: 'At the limit, every stream and bucket under it rejects writes.',
     steps:
@@ -25,7 +25,7 @@ export default {
     avoid: 'Do not add replicas: each counts against the limit.',
   },
   accountConnections: {
-    title: 'Account {{subject}} uses {{share}} of its connections',
+    title: '{{TheAccount}} uses {{share}} of its connections',
     evidence: 'Connections: {{used}} of {{limit}}.',
     risk: 'At the limit, servers refuse new clients, including those that only reconnect.',
     steps:
@@ -33,7 +33,7 @@ export default {
     avoid: 'Do not kick clients that are needed: another may take their place.',
   },
   accountLeafNodes: {
-    title: 'Account {{subject}} uses {{share}} of its leaf node connections',
+    title: '{{TheAccount}} uses {{share}} of its leaf node connections',
     evidence: 'Leaf node connections: {{used}} of {{limit}}.',
     risk: 'At the limit, servers refuse further leaf nodes of this account.',
     steps:
@@ -41,7 +41,7 @@ export default {
     avoid: 'Do not kick a leaf node: its clients lose the rest of the cluster.',
   },
   accountStreams: {
-    title: 'Account {{subject}} uses {{share}} of its streams',
+    title: '{{TheAccount}} uses {{share}} of its streams',
     evidence: 'Streams: {{used}} of {{limit}} ({{setting}}). Buckets count as streams.',
     risk: 'At the limit, no stream or bucket can be created or restored. Existing ones keep working.',
     steps:
@@ -49,7 +49,7 @@ export default {
     avoid: 'Do not delete a stream in order to create it again: another client may take its place.',
   },
   accountConsumers: {
-    title: 'A stream of account {{subject}} uses {{share}} of its consumers',
+    title: 'A stream of {{theAccount}} uses {{share}} of its consumers',
     evidence: 'Consumers on {{streams}}: {{used}} of {{limit}} ({{setting}}). The limit applies to each stream.',
     risk: 'At the limit, no consumer can be created there. Ordered consumers and key watchers fail too.',
     steps:
@@ -73,7 +73,7 @@ export default {
     avoid: 'Do not restart or upgrade a server before its configuration has the new JWT.',
   },
   accountJwtExpiring: {
-    title: 'The JWT of account {{subject}} expires soon',
+    title: 'The JWT of {{theAccount}} expires soon',
     evidence: 'Expiry: {{expires}}.',
     risk: 'Servers will then disconnect all of the account’s clients and refuse new ones.',
     steps:
@@ -81,7 +81,7 @@ export default {
     avoid: 'Do not create a new account instead: streams belong to the account’s key.',
   },
   accountJwtExpired: {
-    title: 'The JWT of account {{subject}} has expired',
+    title: 'The JWT of {{theAccount}} has expired',
     evidence: 'Expiry: {{expires}}.',
     risk: 'None of the account’s clients can connect.',
     steps:
@@ -89,7 +89,7 @@ export default {
     avoid: 'Do not create a new account instead: streams belong to the account’s key.',
   },
   userJwtExpiring: {
-    title: 'User JWTs in account {{subject}} expire soon',
+    title: 'User JWTs in {{theAccount}} expire soon',
     evidence: 'Connected users: {{users}} ({{number}} in all). First expiry: {{expires}}.',
     risk: 'Servers will then disconnect these users and refuse their credentials.',
     steps:
@@ -97,7 +97,7 @@ export default {
     avoid: 'Do not revoke the users before their clients have the new credentials.',
   },
   userJwtExpired: {
-    title: 'User JWTs in account {{subject}} have expired',
+    title: 'User JWTs in {{theAccount}} have expired',
     evidence: 'Users not seen with a new JWT since: {{users}} ({{number}} in all). First expiry: {{expires}}.',
     risk: 'Servers have disconnected these users and refuse their old credentials.',
     steps:

@@ -94,6 +94,7 @@ export default {
     open: 'not yet',
     unknown: 'unknown',
   },
+  triageMenu: 'Triage',
   acknowledge: 'Acknowledge',
   cancel: 'Cancel',
   reason: 'Reason',
@@ -151,6 +152,8 @@ export default {
     scope_service: 'This applies to everyone who uses this Conclave service.',
     failed: 'This could not be stored. Check the connection and try again.',
   },
+  theAccount: 'account {{subject}}',
+  any: { server: 'a server', stream: 'a stream', consumer: 'a consumer', account: 'an account' },
   several: {
     server_one: '{{count}} server',
     server_other: '{{count}} servers',

@@ -20,6 +20,7 @@ export default {
     peak: 'peak {{rate}}/s',
     of: '{{unit}} of {{limit}}',
   },
+  details: 'Details',
   sentence: {
     lost: {
       link: 'Disconnected from the cluster. Its current state is unknown.',

@@ -1,6 +1,6 @@
 export default {
   accountFull: {
-    title: '账户 {{subject}} 已满，正在拒绝消息',
+    title: '{{TheAccount}} 已满，正在拒绝消息',
     evidence: '已使用 {{used}}，限额为 {{limit}}（{{setting}}），每个副本都计算在内。已容纳不下新的消息。',
     risk: '受此限额约束的所有流和存储桶都会拒绝写入，无论它们自身还有多少空间。',
     steps:
@@ -8,7 +8,7 @@ export default {
     avoid: '不要增加副本：每个副本都计入限额。不要清除消费者仍需要的消息。',
   },
   accountFullSoon: {
-    title: '账户 {{subject}} 将在约 {{left}} 后写满',
+    title: '{{TheAccount}} 将在约 {{left}} 后写满',
     evidence: '已使用 {{used}}，限额为 {{limit}}（{{setting}}），每小时增长 {{hourly}}。',
     risk: '达到限额后，受其约束的所有流和存储桶都会拒绝写入。',
     steps:
@@ -16,14 +16,14 @@ export default {
     avoid: '不要把限额提高到超出服务器的存储能力。',
   },
   accountNearlyFull: {
-    title: '账户 {{subject}} 的存储已使用 {{share}}',
+    title: '{{TheAccount}} 的存储已使用 {{share}}',
     evidence: '已使用 {{used}}，限额为 {{limit}}（{{setting}}），每个副本都计算在内。',
     risk: '达到限额后，受其约束的所有流和存储桶都会拒绝写入。',
     steps: '请打开该账户的页面，再按大小对其流排序。\n请提高账户的限额，或降低最大的几个流的上限。',
     avoid: '不要增加副本：每个副本都计入限额。',
   },
   accountConnections: {
-    title: '账户 {{subject}} 已使用连接数限额的 {{share}}',
+    title: '{{TheAccount}} 已使用连接数限额的 {{share}}',
     evidence: '连接数：{{used}}，限额为 {{limit}}。',
     risk: '达到限额后，服务器会拒绝新的客户端，包括只是重连的客户端。',
     steps:
@@ -31,7 +31,7 @@ export default {
     avoid: '不要踢出仍需要的客户端：其名额可能被其他客户端占用。',
   },
   accountLeafNodes: {
-    title: '账户 {{subject}} 已使用叶子节点连接数限额的 {{share}}',
+    title: '{{TheAccount}} 已使用叶子节点连接数限额的 {{share}}',
     evidence: '叶子节点连接数：{{used}}，限额为 {{limit}}。',
     risk: '达到限额后，服务器会拒绝此账户的其他叶子节点。',
     steps:
@@ -39,14 +39,14 @@ export default {
     avoid: '不要踢出叶子节点：其客户端会与集群的其余部分断开。',
   },
   accountStreams: {
-    title: '账户 {{subject}} 已使用流数量限额的 {{share}}',
+    title: '{{TheAccount}} 已使用流数量限额的 {{share}}',
     evidence: '流数量：{{used}}，限额为 {{limit}}（{{setting}}）。存储桶也算作流。',
     risk: '达到限额后，无法创建或恢复流和存储桶。现有的流不受影响。',
     steps: '请打开该账户的流，查找不再使用的流。\n请删除它们，或提高账户的限额。',
     avoid: '不要为了重新创建而删除流：其名额可能被其他客户端占用。',
   },
   accountConsumers: {
-    title: '账户 {{subject}} 的某个流已使用消费者数量限额的 {{share}}',
+    title: '{{theAccount}} 的某个流已使用消费者数量限额的 {{share}}',
     evidence: '{{streams}} 上的消费者数量：{{used}}，限额为 {{limit}}（{{setting}}）。该限额对每个流分别生效。',
     risk: '达到限额后，无法在该流上创建消费者。有序消费者和键监视也会失败。',
     steps: '请打开该流，查找不再使用的消费者。\n请删除它们，并让其应用设置不活动阈值。也可以提高账户的限额。',
@@ -69,7 +69,7 @@ export default {
     avoid: '在服务器的配置包含新的 JWT 之前，不要重启或升级它。',
   },
   accountJwtExpiring: {
-    title: '账户 {{subject}} 的 JWT 即将过期',
+    title: '{{theAccount}} 的 JWT 即将过期',
     evidence: '过期时间：{{expires}}。',
     risk: '届时服务器会断开该账户的所有客户端，并拒绝新的客户端。',
     steps:
@@ -77,7 +77,7 @@ export default {
     avoid: '不要改为创建新账户：流属于账户的密钥。',
   },
   accountJwtExpired: {
-    title: '账户 {{subject}} 的 JWT 已过期',
+    title: '{{theAccount}} 的 JWT 已过期',
     evidence: '过期时间：{{expires}}。',
     risk: '该账户的客户端都无法连接。',
     steps:
@@ -85,7 +85,7 @@ export default {
     avoid: '不要改为创建新账户：流属于账户的密钥。',
   },
   userJwtExpiring: {
-    title: '账户 {{subject}} 中有用户 JWT 即将过期',
+    title: '{{theAccount}} 中有用户 JWT 即将过期',
     evidence: '已连接的用户：{{users}}（共 {{number}} 个）。最早的过期时间：{{expires}}。',
     risk: '届时服务器会断开这些用户，并拒绝其凭据。',
     steps:
@@ -93,7 +93,7 @@ export default {
     avoid: '在客户端拿到新凭据之前，不要吊销这些用户。',
   },
   userJwtExpired: {
-    title: '账户 {{subject}} 中有用户 JWT 已过期',
+    title: '{{theAccount}} 中有用户 JWT 已过期',
     evidence: '此后未使用新 JWT 连接的用户：{{users}}（共 {{number}} 个）。最早的过期时间：{{expires}}。',
     risk: '服务器已断开这些用户，并拒绝其旧凭据。',
     steps:

@@ -82,6 +82,7 @@ export default {
     open: '尚未完成',
     unknown: '未知',
   },
+  triageMenu: '处置',
   acknowledge: '认领',
   cancel: '取消',
   reason: '理由',
@@ -137,6 +138,8 @@ export default {
     scope_service: '此设置对使用此 Conclave 服务的所有人生效。',
     failed: '无法保存。请检查连接后重试。',
   },
+  theAccount: '账户 {{subject}}',
+  any: { server: '服务器', stream: '流', consumer: '消费者', account: '账户' },
   several: {
     server_other: '{{count}} 台服务器',
     meta_other: '{{count}} 个元组',

@@ -17,6 +17,7 @@ export default {
     peak: '峰值 {{rate}}/s',
     of: '{{unit}}，共 {{limit}}',
   },
+  details: '详情',
   sentence: {
     lost: {
       link: '与集群的连接已断开，集群现状未知。',

@@ -31,15 +31,6 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
   const warned = [shown, ...others.filter(({ phase, severity }) => phase === 'open' && severity === 'P1')];
   return (
     <>
-      <Section title={t('incidents:guide.impact')}>
-        <ImpactList incident={incident.id} findings={others} isLive={isLive} />
-        <div className="flex flex-wrap gap-x-3 gap-y-1">
-          <SubjectLinks finding={shown} />
-          {isOpen && <p className="text-text-2">{describeFinding(t, shown).risk}</p>}
-        </div>
-        {isOpen && isLossCode(shown.code) && <LossList finding={shown.id} />}
-      </Section>
-      <Cause finding={shown} />
       {isOpen && isProviders && (
         <Section title={t('incidents:guide.steps')}>
           <p>{joinSentences([t('incidents:forProvider.all'), t('incidents:forProvider.meanwhile')])}</p>
@@ -58,6 +49,15 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
           </Section>
         </>
       )}
+      <Section title={t('incidents:guide.impact')}>
+        <ImpactList incident={incident.id} findings={others} isLive={isLive} />
+        <div className="flex flex-wrap gap-x-3 gap-y-1">
+          <SubjectLinks finding={shown} />
+          {isOpen && <p className="text-text-2">{describeFinding(t, shown).risk}</p>}
+        </div>
+        {isOpen && isLossCode(shown.code) && <LossList finding={shown.id} />}
+      </Section>
+      <Cause finding={shown} />
       {incident.severity !== 'advice' && (
         <Section title={t('incidents:guide.recovery')}>
           <RecoveryList incident={incident} isLive={isLive} />

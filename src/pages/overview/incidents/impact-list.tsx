@@ -2,7 +2,7 @@ import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { Mark } from '../../../ui/mark';
 import { useTranslation } from '../../../ui/translate';
-import { describeFinding } from '../../../widgets/findings/finding-text';
+import { findingHeadline } from '../../../widgets/findings/finding-text';
 import { findingTone } from '../../../widgets/findings/incident-text';
 import { SubjectLinks } from './subject-links';
 import { useGuideHref } from './use-guide-href';
@@ -30,7 +30,7 @@ export function ImpactList({ incident, findings, isLive }: ImpactListProps) {
     <ul className="flex flex-col gap-2 empty:hidden">
       {findings.map((finding) => {
         const { id, code, phase, severity, count } = finding;
-        const { title } = describeFinding(t, finding);
+        const title = findingHeadline(t, finding).text;
         const brief = briefCodes.find((one) => one === code);
         return (
           <li key={id} className="flex gap-2" data-code={code} data-phase={phase}>

@@ -10,7 +10,7 @@ import { ButtonLink } from '../../../ui/button';
 import { joinFacts } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { useTranslation } from '../../../ui/translate';
-import { describeFinding } from '../../../widgets/findings/finding-text';
+import { findingHeadline } from '../../../widgets/findings/finding-text';
 import { incidentTone, summariseIncident } from '../../../widgets/findings/incident-text';
 import { IncidentAge } from './incident-rows';
 import { link } from './subject-links';
@@ -89,7 +89,7 @@ function Row({ incident, finding, isSelected }: RowProps) {
   const href = useGuideHref()(incident.id);
   const { title, firstStep } = summariseIncident(t, incident);
   const step = useIsProviders(incident) ? t('incidents:forProvider.all') : firstStep;
-  const own = finding === leadFinding(incident) ? '' : describeFinding(t, finding).title;
+  const own = finding === leadFinding(incident) ? '' : findingHeadline(t, finding).text;
   return (
     <div data-testid="incident-banner" className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1.5">
       <Mark tone={incidentTone(incident, isLive)} label={t(`incidents:severity.${incident.severity}`)} size={14} />

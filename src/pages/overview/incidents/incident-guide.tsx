@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { useEffect, useId, useRef } from 'react';
 import { findAddressed } from '../../../domain/cluster/diagnosis/concern';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../../domain/cluster/diagnosis/incident';
+import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { needsPerson } from '../../../domain/cluster/diagnosis/lasting';
 import { useDocumentFlows, useFlows } from '../../../state/flows';
 import { useIncidents } from '../../../state/use-incidents';
@@ -12,9 +12,10 @@ import { formatMoment } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { offerFocus } from '../../../ui/offer-focus';
 import { Skeleton } from '../../../ui/skeleton';
-import { useTranslation, type Translate } from '../../../ui/translate';
-import { describeFinding } from '../../../widgets/findings/finding-text';
-import { findingTone, incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
+import { useTranslation } from '../../../ui/translate';
+import { findingHeadline } from '../../../widgets/findings/finding-text';
+import { findingTone, incidentTone, triageText, withPhase } from '../../../widgets/findings/incident-text';
+import { Name } from '../../../widgets/name';
 import { CopySummary } from './copy-summary';
 import { GuideSections } from './guide-sections';
 import { IncidentAge } from './incident-rows';
@@ -33,7 +34,7 @@ interface IncidentGuideProps {
 
 const frame = 'flex min-w-0 flex-1 flex-col border-line bg-panel @5xl:w-110 @5xl:flex-none @5xl:border-l';
 
-/** One incident: what is affected, why, what to do and not to do, and whether it worked. */
+/** One incident: what to do and not to do, what is affected, why, and whether it worked. */
 export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideProps) {
   const { t } = useTranslation();
   const { TriageActions } = useFlows();
@@ -54,7 +55,7 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
       data-testid="incident-guide"
       data-phase={incident?.phase}
       onKeyDown={({ key, target }) => {
-        if (key === 'Escape' && target instanceof Element && target.closest('dialog') === null) onClose();
+        if (key === 'Escape' && target instanceof Element && target.closest('dialog, [role=menu]') === null) onClose();
       }}
       className={`${frame} [@media(max-height:30rem)]:overflow-y-auto`}
     >
@@ -68,11 +69,11 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
         )}
         <div className="min-w-0 flex-1 wrap-anywhere">
           <h2 id={headingId} ref={heading} tabIndex={-1} className="type-title outline-none">
-            {titleOf(t, incident, consequence)}
+            {incident ? <Title incident={incident} consequence={consequence} /> : t('incidents:gone.title')}
           </h2>
           {incident && consequence && (
             <a href={guideHref(incident.id)} className={link}>
-              {t('incidents:partOf', { title: describeFinding(t, incident.findings[0]).title })}
+              {t('incidents:partOf', { title: findingHeadline(t, incident.findings[0]).text })}
             </a>
           )}
           {incident && !consequence && (
@@ -112,9 +113,14 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
   );
 }
 
-function titleOf(t: Translate, incident: Incident | undefined, consequence: Finding | undefined): string {
-  if (incident === undefined) return t('incidents:gone.title');
-  if (consequence === undefined) return summariseIncident(t, incident).title;
-  const { title } = describeFinding(t, consequence);
-  return consequence.phase === 'open' ? title : t('incidents:titled.cleared', { title });
+function Title({ incident, consequence }: { readonly incident: Incident; readonly consequence: Finding | undefined }) {
+  const { t } = useTranslation();
+  const { problem: title, name } = findingHeadline(t, consequence ?? leadFinding(incident));
+  const ofConsequence = consequence?.phase === 'open' ? title : t('incidents:titled.cleared', { title });
+  return (
+    <>
+      {consequence ? ofConsequence : withPhase(t, incident, title)}{' '}
+      {name !== null && <Name text={name} className="type-strong block" />}
+    </>
+  );
 }

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import { lossFindingId, lossId, type Loss } from '../../../domain/cluster/losses/loss';
 import { useLosses } from '../../../state/use-incidents';
+import { useOnlyAccount } from '../../../state/use-only-account';
 import { useMay } from '../../../state/use-person';
 import { Button } from '../../../ui/button';
 import type { Column } from '../../../ui/data-table/column';
@@ -12,7 +13,7 @@ import { formatMoment } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { exportedTime } from '../../../widgets/exported';
 import { formatBytes, formatCount } from '../../../widgets/format';
-import { Name } from '../../../widgets/name';
+import { nameCell } from '../../../widgets/name-cell';
 
 /** Opens the streams of a finding about a loss, each with what it held. */
 export function LossList({ finding }: { readonly finding: string }) {
@@ -42,7 +43,8 @@ function LossTable({ finding }: { readonly finding: string }) {
   const { t } = useTranslation();
   const { rows: all, loaded } = useLosses();
   const rows = useMemo(() => all.filter((loss) => lossFindingId(loss) === finding), [all, finding]);
-  const columns = useMemo(() => lossColumns(t), [t]);
+  const onlyAccount = useOnlyAccount();
+  const columns = useMemo(() => lossColumns(t, onlyAccount), [t, onlyAccount]);
   if (!loaded) return <TableSkeleton label={t('ui:loading')} lines={3} />;
   return (
     <DataTable
@@ -57,7 +59,7 @@ function LossTable({ finding }: { readonly finding: string }) {
   );
 }
 
-function lossColumns(t: Translate): readonly Column<Loss>[] {
+function lossColumns(t: Translate, onlyAccount: string | null): readonly Column<Loss>[] {
   const figure = { width: '7.5rem', align: 'end', priority: 2 } as const;
   return [
     {
@@ -70,7 +72,11 @@ function lossColumns(t: Translate): readonly Column<Loss>[] {
         account: ({ held }) => held.accountName,
         stream: ({ held }) => held.name,
       },
-      cell: ({ held }) => <Name text={`${held.accountName} / ${held.name}`} className="type-strong truncate" />,
+      ...nameCell(
+        'other',
+        ({ held }) => (held.accountName === onlyAccount ? held.name : `${held.accountName} / ${held.name}`),
+        'type-strong',
+      ),
     },
     {
       ...figure,

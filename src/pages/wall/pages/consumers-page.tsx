@@ -3,10 +3,11 @@ import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
 import type { ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
 import { useConsumersBehind } from '../../../state/use-trends';
 import { joinFacts } from '../../../ui/locale';
+import { NameScope } from '../../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { formatCountParts, joinValueAndUnit } from '../../../widgets/format';
-import { literal } from '../../../widgets/literal';
 import { Name } from '../../../widgets/name';
+import { AccountPrefix } from '../../../widgets/one-account';
 import { formatEstimate } from '../../../widgets/trends/forecast-text';
 import { PagedList } from '../paged-list';
 import { WallRow } from '../wall-row';
@@ -26,25 +27,32 @@ export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps)
       hasNoRows={found.rows.length === 0}
       detail={found.unknown > 0 ? t('wall:consumers.unknown', { count: found.unknown }) : ''}
     >
-      <PagedList
-        className="flex-1"
-        total={found.behind}
-        rows={found.rows.map((row) => (
-          <WallRow
-            key={row.key}
-            testId="wall-consumer"
-            // A consumer that is behind is not fine, even if nothing is wrong with it.
-            tone={row.mark === 'ok' ? 'busy' : row.mark}
-            name={<Name text={row.name} />}
-            note={`${literal(row.accountName)} / ${literal(row.streamName)}`}
-            value={joinFacts([
-              t('wall:consumers.unprocessed', { amount: joinValueAndUnit(formatCountParts(row.unprocessed)) }),
-              headingOf(t, row),
-            ])}
-            share={backlog(row) / largest}
-          />
-        ))}
-      />
+      <NameScope rows={found.rows} names={{ consumer: (row) => row.name, stream: (row) => row.streamName }}>
+        <PagedList
+          className="flex-1"
+          total={found.behind}
+          rows={found.rows.map((row) => (
+            <WallRow
+              key={row.key}
+              testId="wall-consumer"
+              // A consumer that is behind is not fine, even if nothing is wrong with it.
+              tone={row.mark === 'ok' ? 'busy' : row.mark}
+              name={<Name text={row.name} among="consumer" />}
+              note={
+                <>
+                  <AccountPrefix name={row.accountName} isShort />
+                  <Name text={row.streamName} among="stream" />
+                </>
+              }
+              value={joinFacts([
+                t('wall:consumers.unprocessed', { amount: joinValueAndUnit(formatCountParts(row.unprocessed)) }),
+                headingOf(t, row),
+              ])}
+              share={backlog(row) / largest}
+            />
+          ))}
+        />
+      </NameScope>
     </PageLayout>
   );
 }

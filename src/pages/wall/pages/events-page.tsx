@@ -1,7 +1,9 @@
 import { useMemo } from 'react';
 import { isRoutine, type ActivityRow } from '../../../domain/actions/audit/activity';
 import type { DurationMs } from '../../../domain/base/time';
+import { useShortPath } from '../../../state/use-only-account';
 import { useActivity } from '../../../state/use-rows';
+import { NameScope } from '../../../ui/names/name-scope';
 import { toneText } from '../../../ui/tone';
 import { useTranslation } from '../../../ui/translate';
 import { useNow } from '../../../ui/use-now';
@@ -19,6 +21,8 @@ const minute: DurationMs = 60_000;
 
 export function EventsPage() {
   const { t } = useTranslation();
+  const shortPath = useShortPath();
+  const nameOf = ({ subject, to }: ActivityRow) => shortPath(subject) || (to ?? '');
   const now = useNow();
   const { rows, loaded } = useActivity();
   const events = useMemo(
@@ -38,19 +42,21 @@ export function EventsPage() {
       page="events"
       sentence={age < minute ? t('wall:events.justNow') : t('wall:events.latest', { age: formatAge(age) })}
     >
-      <PagedList
-        className="flex-1"
-        rows={events.map((row) => (
-          <WallRow
-            key={row.id}
-            testId="wall-event"
-            tone={null}
-            name={<EventName row={row} />}
-            note={row.kind === 'link' ? t(`shell:link.${row.state}`) : <Name text={row.subject || (row.to ?? '')} />}
-            value={formatWhen(row.at, now)}
-          />
-        ))}
-      />
+      <NameScope rows={events} names={{ other: nameOf }}>
+        <PagedList
+          className="flex-1"
+          rows={events.map((row) => (
+            <WallRow
+              key={row.id}
+              testId="wall-event"
+              tone={null}
+              name={<EventName row={row} />}
+              note={row.kind === 'link' ? t(`shell:link.${row.state}`) : <Name text={nameOf(row)} among="other" />}
+              value={formatWhen(row.at, now)}
+            />
+          ))}
+        />
+      </NameScope>
     </PageLayout>
   );
 }

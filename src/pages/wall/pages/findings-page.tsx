@@ -1,10 +1,11 @@
-import { isProblem, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { useIncidents } from '../../../state/use-incidents';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
-import { incidentTone, summariseIncident } from '../../../widgets/findings/incident-text';
+import { incidentTone } from '../../../widgets/findings/incident-text';
 import { compareIncidents } from '../attention';
 import { PagedList } from '../paged-list';
+import { WallHeadline } from '../wall-headline';
 import { WallRow } from '../wall-row';
 import { PageLayout, type WallPageProps } from './page-layout';
 
@@ -32,7 +33,7 @@ export function FindingsPage({ cluster: { problems, summary } }: WallPageProps) 
             key={incident.id}
             testId="wall-finding"
             tone={incidentTone(incident, true)}
-            name={summariseIncident(t, incident).title}
+            name={<WallHeadline finding={leadFinding(incident)} incident={incident} />}
             value={standingOf(t, incident) ?? <Age at={incident.since} />}
           />
         ))}

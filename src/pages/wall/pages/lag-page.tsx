@@ -1,10 +1,11 @@
 import { approximate } from '../../../domain/base/count';
 import type { LagBoard, LagRow } from '../../../domain/cluster/lag/lag-model';
 import { useLagBoard } from '../../../state/use-rows';
-import { joinFacts } from '../../../ui/locale';
+import { NameScope } from '../../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { literal } from '../../../widgets/literal';
 import { Name } from '../../../widgets/name';
+import { AccountPrefix } from '../../../widgets/one-account';
+import { streamNames } from '../../../widgets/stream-names';
 import { PagedList } from '../paged-list';
 import { WallRow } from '../wall-row';
 import { PageLayout, type WallPageProps } from './page-layout';
@@ -22,21 +23,28 @@ export function LagPage({ cluster: { summary }, headline }: WallPageProps) {
       hasNoRows={board.rows.length === 0}
       detail={board.unknown > 0 ? t('lag:board.unknown', { count: board.unknown }) : ''}
     >
-      <PagedList
-        className="flex-1"
-        total={board.rows.length + board.more}
-        rows={board.rows.map((row) => (
-          <WallRow
-            key={`${row.stream} ${row.server}`}
-            testId="wall-replica"
-            tone={row.mark}
-            name={<Name text={row.name} />}
-            note={joinFacts([literal(row.accountName), literal(row.server)])}
-            value={lagText(t, row)}
-            share={missing(row) > 0 ? missing(row) / furthest : undefined}
-          />
-        ))}
-      />
+      <NameScope rows={board.rows} names={streamNames}>
+        <PagedList
+          className="flex-1"
+          total={board.rows.length + board.more}
+          rows={board.rows.map((row) => (
+            <WallRow
+              key={`${row.stream} ${row.server}`}
+              testId="wall-replica"
+              tone={row.mark}
+              name={
+                <>
+                  <AccountPrefix name={row.accountName} isShort />
+                  <Name text={row.name} among="stream" />
+                </>
+              }
+              note={<Name text={row.server} among="server" />}
+              value={lagText(t, row)}
+              share={missing(row) > 0 ? missing(row) / furthest : undefined}
+            />
+          ))}
+        />
+      </NameScope>
     </PageLayout>
   );
 }

@@ -32,7 +32,7 @@ export function ThroughputPage() {
               key={share.id}
               testId="wall-account"
               tone={null}
-              name={share.name === null ? t('trends:layer.others') : <Name text={share.name} />}
+              name={share.name === null ? t('trends:layer.others') : <Name text={share.name} among="account" />}
               value={formatRate(share.latest)}
               share={share.latest === null || !latest ? undefined : Math.min(1, share.latest / latest)}
             />
