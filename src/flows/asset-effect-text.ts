@@ -5,6 +5,8 @@ import { formatExact, formatMoment } from '../ui/locale';
 import type { Translate } from '../ui/translate';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
 import { literal, shorten } from '../widgets/literal';
+import { fullName } from '../widgets/name-label';
+import type { Consequences } from './consequences';
 import { nameList } from './name-list';
 
 /** Maximum names, fields or changes listed; the rest are counted. */
@@ -22,39 +24,43 @@ export function losesMessages(command: Command, effect: Effect): boolean {
   return effect.kind === 'streamChanges' && (effect.seals || effect.messages !== 0);
 }
 
-/** Describes the effect of a stream or consumer command, one sentence per entry. */
-export function describeAssetEffect(t: Translate, command: Command, effect: AssetEffect): readonly string[] {
+/** Describes the effect of a stream or consumer command. */
+export function describeAssetEffect(t: Translate, command: Command, effect: AssetEffect): Consequences {
   switch (effect.kind) {
     case 'streamComes':
-      return [
-        ...describeProblems(t, effect.problems),
-        ...(effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : []),
-        ...(effect.candidates.length > 0
-          ? [t('effects:streamPlaced', { candidates: nameList(t, effect.candidates, maxItemsShown) })]
-          : []),
-      ];
+      return {
+        change: [
+          ...describeProblems(t, effect.problems),
+          ...(effect.replicas > 0 ? [t('effects:streamCreate', { count: effect.replicas })] : []),
+          ...(effect.candidates.length > 0
+            ? [t('effects:streamPlaced', { candidates: nameList(t, effect.candidates, maxItemsShown) })]
+            : []),
+        ],
+      };
     case 'streamChanges':
       return describeStreamUpdate(t, effect);
     case 'messagesGo':
-      return describePurge(t, effect);
+      return { lost: describePurge(t, effect) };
     case 'messageGoes':
-      return describeMessageDelete(t, command, effect);
+      return { lost: describeMessageDelete(t, command, effect) };
     case 'consumerComes':
-      return [...describeProblems(t, effect.problems), t('effects:consumerCreate')];
+      return { change: [...describeProblems(t, effect.problems), t('effects:consumerCreate')] };
     case 'consumerChanges':
-      return [
-        ...describeProblems(t, effect.problems),
-        ...describeChanges(t, effect.changes),
-        t('effects:consumerUpdate'),
-      ];
+      return {
+        change: [
+          ...describeProblems(t, effect.problems),
+          ...describeChanges(t, effect.changes),
+          t('effects:consumerUpdate'),
+        ],
+      };
     case 'consumerGoes':
-      return describeConsumerDelete(t, effect);
+      return { lost: describeConsumerDelete(t, effect) };
     case 'consumerPauses':
-      return describePause(t, command, effect);
+      return { change: describePause(t, command, effect) };
     case 'consumerResets':
-      return describeReset(t, effect);
+      return { change: describeReset(t, effect) };
     case 'consumerUnpins':
-      return describeUnpin(t, command, effect);
+      return { change: describeUnpin(t, command, effect) };
   }
 }
 
@@ -83,7 +89,7 @@ function changeText(t: Translate, { field, before, after }: ConfigChange): strin
   return t(after === null ? 'effects:changeToDefault' : 'effects:change', values);
 }
 
-function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): readonly string[] {
+function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): Consequences {
   const { messages } = effect;
   const lost =
     messages === 0
@@ -91,13 +97,15 @@ function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): 
       : messages === null
         ? [t('effects:deletesSome')]
         : [t('effects:deletesCounted', { count: messages })];
-  return [
-    ...describeProblems(t, effect.problems),
-    ...(effect.seals ? [t('effects:sealed')] : []),
-    ...lost,
-    ...describeChanges(t, effect.changes),
-    ...(effect.moves ? [t('effects:moves')] : []),
-  ];
+  return {
+    lost,
+    risk: effect.seals ? [t('effects:sealed')] : [],
+    change: [
+      ...describeProblems(t, effect.problems),
+      ...describeChanges(t, effect.changes),
+      ...(effect.moves ? [t('effects:moves')] : []),
+    ],
+  };
 }
 
 function describePurge(t: Translate, effect: EffectOf<'messagesGo'>): readonly string[] {
@@ -122,7 +130,7 @@ function describeMessageDelete(
   const time = formatExact(Date.parse(message.time));
   return [
     t('effects:message', {
-      subject: literal(shorten(message.subject, maxValueLength)),
+      subject: fullName(message.subject),
       time,
       bytes: formatBytes(message.bytes),
     }),

@@ -7,7 +7,7 @@ import type { ConnectionFacts } from '../domain/replies/servers';
 import { aClient } from '../testing/clients';
 import { englishTranslator, loadEnglishMessages } from '../testing/messages';
 import { ClientActions } from './client-actions';
-import { describeEffect } from './command-text';
+import { describeEffect } from './effect-text';
 
 const [client, leafNode] = [aClient({ name: 'shop' }), aClient({ kind: 'Leafnode', name: 'leaf1' })];
 const server = serverName('n1');
@@ -33,7 +33,7 @@ it('closing a leaf node connection warns about what will be disconnected', async
         effect: { kind: 'clientGoes', server, client: one },
       } as Plan,
       (account) => account,
-    ).join(' ');
+    ).change?.join(' ');
   expect(texts(client)).toContain('Clients usually reconnect');
   expect(texts(leafNode)).toMatch(/leaf1 is a leaf node\. .* APP.* cannot reach each other/);
 });

@@ -6,6 +6,7 @@ import { useTranslation, type Translate } from '../ui/translate';
 import { formatRateParts, joinValueAndUnit } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
+import { AccountPrefix } from '../widgets/one-account';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { Status } from '../widgets/status';
 
@@ -31,12 +32,13 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
       data-state={state.kind}
     >
       <div className="flex items-baseline gap-2">
-        <span className="min-w-0 flex-1 truncate">
+        <span className="min-w-0 flex-1">
           {move === null ? (
             t('leaders:metaGroup')
           ) : (
             <>
-              <Name text={move.stream.accountName} className="text-text-2" /> · <Name text={move.stream.name} />
+              <AccountPrefix name={move.stream.accountName} />
+              <Name text={move.stream.name} />
               {move.consumer !== null && (
                 <span className="text-text-3">
                   {' '}
@@ -53,8 +55,8 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
           <span className="type-small shrink-0 text-text-3">{joinValueAndUnit(formatRateParts(move.rate))}</span>
         )}
       </div>
-      <div className="flex items-baseline justify-between gap-2">
-        <span className="type-mono min-w-0 truncate text-text-2">
+      <div className="flex flex-wrap items-baseline justify-between gap-x-2 [&_.truncate]:whitespace-normal">
+        <span className="type-mono min-w-0 text-text-2">
           {move !== null && steers ? (
             <>
               {from} → <Name text={move.to} />

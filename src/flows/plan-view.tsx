@@ -1,5 +1,5 @@
 import { accountOf } from '../domain/actions/commands/account-of';
-import type { Command, LostStream, Plan } from '../domain/actions/commands/command';
+import type { Command, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { StreamKey } from '../domain/base/ids';
 import { isNotResponding } from '../domain/cluster/model/presence';
@@ -11,13 +11,13 @@ import { formatList } from '../ui/locale';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
 import { literal } from '../widgets/literal';
-import { Name } from '../widgets/name';
 import { Status } from '../widgets/status';
 import { AccessLink } from './access-link';
 import { isBlocked, lacksAccess } from './blocked';
-import { describeEffect } from './command-text';
+import { ConsequenceTable } from './consequence-table';
+import { describeEffect } from './effect-text';
 
-/** Shows a command's effect, the checks made and the exact request. */
+/** Shows a command's consequences and the checks made. The exact request is folded. */
 export function PlanView({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
   const { permit, effect, request, olderCli = '' } = plan;
@@ -27,21 +27,28 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
     request === null ? '' : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
   if (permit.kind === 'refused' && isBlocked(plan)) return <Refused command={plan.command} reason={permit.reason} />;
   return (
-    <div className="flex flex-col gap-4">
+    <div className="flex flex-col gap-3">
       {permit.kind === 'refused' && <Refused command={plan.command} reason={permit.reason} />}
-      {describeEffect(t, plan, nameOf).map((sentence) => (
-        <p key={sentence}>{sentence}</p>
-      ))}
-      {effect.kind === 'serverGoes' && <Lost streams={effect.lost} />}
+      <ConsequenceTable
+        consequences={describeEffect(t, plan, nameOf)}
+        lost={effect.kind === 'serverGoes' ? effect.lost : []}
+      />
       {permit.kind === 'allowed' && <Checked plan={plan} />}
-      {sent !== '' && (
-        <Request
-          label={request?.over === undefined ? t('actions:request') : t('actions:requestOver', { account: over })}
-          text={sent}
-        />
+      {(sent !== '' || plan.cli !== '') && (
+        <details>
+          <summary className="py-0.5 text-text-2">{t('actions:requestAndCli')}</summary>
+          <div className="flex flex-col gap-3 pt-2">
+            {sent !== '' && (
+              <Request
+                label={request?.over === undefined ? t('actions:request') : t('actions:requestOver', { account: over })}
+                text={sent}
+              />
+            )}
+            {plan.cli !== '' && <Request label={cliLabel(t, effect)} text={plan.cli} />}
+            {olderCli !== '' && <Request label={t('actions:cliOlder')} text={olderCli} />}
+          </div>
+        </details>
       )}
-      {plan.cli !== '' && <Request label={cliLabel(t, effect)} text={plan.cli} />}
-      {olderCli !== '' && <Request label={t('actions:cliOlder')} text={olderCli} />}
     </div>
   );
 }
@@ -87,29 +94,13 @@ function MissingPeers({ stream }: { readonly stream: StreamKey }) {
   return missing.length > 0 && t('streams:unblock', { servers: formatList(missing) });
 }
 
-/** Lists each stream by name, so that the user does not accept data loss based on a count alone. */
-function Lost({ streams }: { readonly streams: readonly LostStream[] }) {
-  const { t } = useTranslation();
-  if (streams.length === 0) return null;
-  return (
-    <ul className="max-h-60 overflow-y-auto border-l-2 border-crit pl-3">
-      {streams.map(({ account, name, unplaced }) => (
-        <li key={`${account}\n${name}`}>
-          <Name text={account} className="text-text-2" /> · <Name text={name} />
-          {unplaced && <span className="text-text-2"> · {t('effects:unplaced')}</span>}
-        </li>
-      ))}
-    </ul>
-  );
-}
-
 /** Lists the conditions behind the permit. They are checked again just before sending. */
 function Checked({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
   const texts = describeChecks(t, plan);
   if (texts.length === 0) return null;
   return (
-    <div className="flex flex-col gap-1">
+    <div className="flex flex-col gap-1 [&_.truncate]:whitespace-normal">
       <h3 className="type-label text-text-3">{t('actions:preflight.title')}</h3>
       {texts.map((word) => (
         <Status key={word} mark="ok" word={word} />

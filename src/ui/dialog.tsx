@@ -25,7 +25,7 @@ const places = {
   middle: 'm-auto w-[32rem] rounded-panel border',
   wide: 'm-auto w-[64rem] rounded-panel border',
   top: 'mx-auto mt-[calc(var(--band,100vh)*0.12)] mb-auto w-[36rem] rounded-panel border',
-  drawer: 'mr-0 ml-auto h-[var(--band,100dvh)] max-h-dvh w-[27rem] border-l',
+  drawer: 'mr-0 ml-auto h-[var(--band,100dvh)] max-h-dvh w-[35rem] border-l',
 };
 
 /**

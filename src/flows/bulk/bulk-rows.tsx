@@ -4,6 +4,7 @@ import type { Plan } from '../../domain/actions/commands/command';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Name } from '../../widgets/name';
+import { AccountPrefix } from '../../widgets/one-account';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
 import { Status } from '../../widgets/status';
 import { stepStatus } from '../leader-step-row';
@@ -85,7 +86,8 @@ export function StreamSteps({ action, steps, states }: StreamStepsProps) {
 function StreamPath({ stream: { accountName, name, domain } }: { readonly stream: StreamModel }) {
   return (
     <span className="min-w-0 wrap-anywhere">
-      <Name text={accountName} className="text-text-2" /> · <Name text={name} className="type-strong" />{' '}
+      <AccountPrefix name={accountName} />
+      <Name text={name} className="type-strong" />{' '}
       {domain !== '' && <Name text={domain} className="type-mono text-text-3" />}
     </span>
   );

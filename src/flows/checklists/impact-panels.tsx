@@ -13,6 +13,7 @@ import { useTranslation } from '../../ui/translate';
 import { formatBytes, formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { AccountPrefix } from '../../widgets/one-account';
 import { Status } from '../../widgets/status';
 import { CommandButton } from '../command-button';
 import type { MaintenanceState } from './use-maintenance';
@@ -69,8 +70,8 @@ export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, im
             data-state={moved.includes(stream) ? 'moved' : 'stops'}
             className={row}
           >
-            <a href={paths.stream(key, stream)} className="min-w-32 flex-1 truncate py-0.5 hover:underline">
-              <Name text={stream.accountName} className="text-text-2" /> /{' '}
+            <a href={paths.stream(key, stream)} className="min-w-32 flex-auto py-0.5 hover:underline">
+              <AccountPrefix name={stream.accountName} />
               <Name text={stream.name} className="type-strong" />
             </a>
             <span className="text-text-2">
@@ -94,7 +95,7 @@ export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, im
           >
             <a
               href={paths.consumer(key, streamPlace(consumer.stream), consumer.name)}
-              className="min-w-32 flex-1 truncate py-0.5 hover:underline"
+              className="min-w-32 flex-auto py-0.5 hover:underline"
             >
               <Name text={streamPlace(consumer.stream).name} className="text-text-2" /> /{' '}
               <Name text={consumer.name} className="type-strong" />
@@ -130,7 +131,7 @@ export function SecondFailures({
         {failures.slice(0, maxFailuresShown).map(({ server: other, streams, stopsMeta }) => (
           <li key={other}>
             <a href={paths.whatIf(key, [server.name, other])} className="block px-3 py-2.5 hover:bg-raised">
-              <Name text={other} className="block truncate text-text-2" />
+              <Name text={other} among="server" className="text-text-2" />
               <span className="type-strong block">{t('checks:second.streams', { count: streams })}</span>
               {stopsMeta && <span className="text-warn-ink">{t('checks:second.meta')}</span>}
             </a>

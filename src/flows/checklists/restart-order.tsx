@@ -59,10 +59,13 @@ export function RestartOrder({ state: { order, choices, skip } }: { readonly sta
                   />
                 </label>
               )}
-              <a href={paths.server(key, server)} className="min-w-6 truncate py-0.5 hover:underline">
-                <Name text={server} className="type-strong" />
+              <a href={paths.server(key, server)} className="flex min-w-6 py-0.5 hover:underline">
+                <Name text={server} among="server" className="type-strong" />
               </a>
-              <Name text={version ?? unknownText} className="type-mono ml-auto truncate text-text-3" />
+              <Name
+                text={version ?? unknownText}
+                className="type-mono ml-auto max-w-1/3 shrink-0 truncate text-text-3"
+              />
             </div>
             <Status mark={tones[state]} word={t(`checks:restart.state.${state}`)} />
           </li>

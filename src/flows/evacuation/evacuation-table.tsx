@@ -6,11 +6,13 @@ import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { joinFacts } from '../../ui/locale';
+import { Message } from '../../ui/message';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime } from '../../widgets/exported';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
+import { AccountPrefix } from '../../widgets/one-account';
 import { Status } from '../../widgets/status';
 import { describeEvacuationPhase } from './evacuation-text';
 
@@ -72,10 +74,12 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       header: t('evacuate:column.stream'),
       width: 'minmax(9rem, 3fr)',
       value: { stream: ({ stream }) => stream.name, account: ({ stream }) => stream.accountName },
+      names: { stream: ({ stream }) => stream.name },
       cell: ({ stream }) => (
-        <>
-          <Name text={stream.name} /> <Name text={stream.accountName} className="text-text-3" />
-        </>
+        <span className="flex">
+          <AccountPrefix name={stream.accountName} isShort />
+          <Name text={stream.name} among="stream" />
+        </span>
       ),
     },
     {
@@ -115,7 +119,7 @@ function columnsOf(t: Translate): readonly Column<EvacuationRow>[] {
       width: 'minmax(7rem, 2fr)',
       priority: 3,
       value: { candidates: ({ candidates }) => candidates.join(' ') },
-      cell: ({ candidates }) => candidateText(t, candidates),
+      cell: ({ candidates }) => <Candidates servers={candidates} />,
     },
   ];
 }
@@ -130,7 +134,13 @@ function ReplicasCell({ row: { stream, leads } }: { readonly row: EvacuationRow 
   return <>{joinFacts([`R${String(replicaCount)}`, ...notes])}</>;
 }
 
-function candidateText(t: Translate, [first, ...rest]: readonly ServerName[]): string {
+function Candidates({ servers: [first, ...rest] }: { readonly servers: readonly ServerName[] }) {
   if (first === undefined) return '–';
-  return rest.length === 0 ? literal(first) : t('evacuate:more', { server: literal(first), count: rest.length });
+  const server = <Name text={first} among="server" />;
+  if (rest.length === 0) return server;
+  return (
+    <span className="flex whitespace-pre">
+      <Message id="evacuate:more" values={{ count: rest.length }} elements={{ server }} />
+    </span>
+  );
 }

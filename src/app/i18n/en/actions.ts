@@ -119,6 +119,7 @@ export default {
   giveAccess: 'Set up access to {{account}}…',
   cli: 'nats CLI',
   cliQuorum: 'nats CLI (enter {{need}} when it asks for the quorum)',
+  requestAndCli: 'Request and CLI command',
   cliOlder: 'nats CLI before 0.5.0',
   cancel: 'Cancel',
   close: 'Close',

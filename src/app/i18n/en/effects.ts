@@ -1,11 +1,25 @@
 /** What an action will do, one paragraph per message, and the options that it offers. */
 export default {
-  metaStepDown:
-    '{{leader}} steps down as meta leader, and the peers elect {{candidates}}. Until then (usually well under a second), nothing can be created or changed. Existing streams and consumers keep working.',
-  streamStepDown:
-    '{{leader}} steps down as leader, and the peers elect {{candidates}}. Until then (usually 0.1 s), publishers receive no acknowledgements.',
-  consumerStepDown:
-    '{{leader}} steps down as leader, and the peers elect {{candidates}}. Until then (up to about a second), no messages are delivered. Some messages may be delivered twice.',
+  consequences: 'Consequences',
+  consequence: {
+    lost: 'Lost',
+    unavailable: 'Unavailable',
+    underReplicated: 'Under-replicated',
+    quorum: 'Quorum',
+    risk: 'Risk',
+    change: 'Change',
+  },
+  untilInSync: 'Until the new replica is in sync.',
+  election: {
+    metaStepDown:
+      'During the election (usually well under a second), nothing can be created or changed. Existing streams and consumers keep working.',
+    streamStepDown: 'During the election (usually 0.1 s), publishers receive no acknowledgements.',
+    consumerStepDown:
+      'During the election (up to about a second), no messages are delivered. Some messages may be delivered twice.',
+  },
+  metaStepDown: '{{leader}} steps down as meta leader, and the peers elect {{candidates}}.',
+  streamStepDown: '{{leader}} steps down as leader, and the peers elect {{candidates}}.',
+  consumerStepDown: '{{leader}} steps down as leader, and the peers elect {{candidates}}.',
   streamPeerRemove:
     'Removes the replica on {{server}} from the stream. The meta leader creates a new one on {{candidates}}, using the data on {{left}}.',
   streamMove:
@@ -23,21 +37,21 @@ export default {
     'Re-creates the replica of {{count}} stream on another server, then removes it from {{server}}. The meta leader chooses the target.',
   serverEvacuate_other:
     'Re-creates the replicas of {{count}} streams on other servers, all at once, then removes them from {{server}}. The meta leader chooses the targets.',
-  serverRemove:
-    'Removes {{server}} from the meta group. Quorum will be {{need}} of {{of}} (currently {{need0}} of {{of0}}).',
+  serverRemove: 'Removes {{server}} from the meta group.',
+  metaQuorum: '{{need}} of {{of}} in the meta group (currently {{need0}} of {{of0}}).',
   serverRemoveWarning:
     'Do this only if the server will never return. A server that is down temporarily catches up automatically; one that returns after removal loses its JetStream data.',
   rebuilt_zero: 'No known stream has a replica on this server.',
-  rebuilt_one: '{{count}} replicated stream gets a new replica on another server, if one is eligible.',
-  rebuilt_other: '{{count}} replicated streams each get a new replica on another server, if one is eligible.',
+  rebuilt_one: '{{count}} replicated stream gets a new replica on another server.',
+  rebuilt_other: '{{count}} replicated streams each get a new replica on another server.',
   consumersReset:
     'Consumers whose only replica is on this server lose their state, so messages they had acknowledged are delivered again. Conclave cannot determine which consumers are affected.',
-  underReplicated_one: '{{count}} of these streams stays under-replicated: no other server is eligible.',
-  underReplicated_other: '{{count}} of these streams stay under-replicated: no other server is eligible.',
+  underReplicated_one: '{{count}} stream stays under-replicated: no other server is eligible.',
+  underReplicated_other: '{{count}} streams stay under-replicated: no other server is eligible.',
   lost_one:
-    '{{count}} stream may have a replica on this server and has no complete replica on a responding server. Data that exists only on failed servers is lost: the stream restarts with what remains, or empty. If it has replicas on several failed servers, this may not happen until the last of them is removed. Affected stream:',
+    '{{count}} stream has no complete replica on a responding server. It restarts empty or with what remains, at the latest when its last failed server is removed.',
   lost_other:
-    '{{count}} streams may have a replica on this server and have no complete replica on a responding server. Data that exists only on failed servers is lost: the streams restart with what remains, or empty. If they have replicas on several failed servers, this may not happen until the last of them is removed. Affected streams:',
+    '{{count}} streams have no complete replica on a responding server. They restart empty or with what remains, at the latest when their last failed server is removed.',
   unplaced: 'placement not reported',
   unknownAccounts:
     'The streams of these accounts are unknown, and some may have their only replica on this server: {{accounts}}. Give the system account access to these accounts, or type their names below to accept the loss.',

@@ -115,6 +115,7 @@ export default {
   giveAccess: '设置对 {{account}} 的访问…',
   cli: 'nats CLI',
   cliQuorum: 'nats CLI（询问法定人数时输入 {{need}}）',
+  requestAndCli: '请求和 CLI 命令',
   cliOlder: '0.5.0 之前的 nats CLI',
   cancel: '取消',
   close: '关闭',

@@ -1,10 +1,22 @@
 export default {
-  metaStepDown:
-    '元组领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。选出之前（通常远少于 1 秒）无法创建或更改任何资源。现有的流和消费者照常工作。',
-  streamStepDown:
-    '领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。选出之前（通常 0.1 秒）发布者收不到确认。',
-  consumerStepDown:
-    '领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。选出之前（最多约 1 秒）不会投递消息。部分消息可能被投递两次。',
+  consequences: '后果',
+  consequence: {
+    lost: '丢失',
+    unavailable: '不可用',
+    underReplicated: '副本不足',
+    quorum: '法定人数',
+    risk: '风险',
+    change: '变更',
+  },
+  untilInSync: '直到新副本完成同步。',
+  election: {
+    metaStepDown: '选举期间（通常远少于 1 秒）无法创建或更改任何资源。现有的流和消费者照常工作。',
+    streamStepDown: '选举期间（通常 0.1 秒）发布者收不到确认。',
+    consumerStepDown: '选举期间（最多约 1 秒）不会投递消息。部分消息可能被投递两次。',
+  },
+  metaStepDown: '元组领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
+  streamStepDown: '领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
+  consumerStepDown: '领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
   streamPeerRemove:
     '从流中移除 {{server}} 上的副本。元组领导者将用 {{left}} 上的数据，在 {{candidates}} 上创建新副本。',
   streamMove: '在 {{candidates}} 上创建新副本，待其同步后移除 {{server}} 上的副本。期间流保持可用。',
@@ -18,16 +30,17 @@ export default {
   unseen: '有响应的服务器上都没有此流的副本。流仍会被删除，无响应的服务器恢复后也会删除该流的数据。',
   serverEvacuate_other:
     '在其他服务器上同时重建 {{count}} 个流的副本，然后移除 {{server}} 上的原副本。目标服务器由元组领导者选择。',
-  serverRemove: '从元组中移除 {{server}}。法定人数将为 {{need}}/{{of}}（当前为 {{need0}}/{{of0}}）。',
+  serverRemove: '从元组中移除 {{server}}。',
+  metaQuorum: '元组中为 {{need}}/{{of}}（当前为 {{need0}}/{{of0}}）。',
   serverRemoveWarning:
     '仅在该服务器永久下线时执行。暂时停机的服务器上线后会自动追平；服务器被移除后若再次上线，其 JetStream 数据会被清空。',
   rebuilt_zero: '已知的流在此服务器上都没有副本。',
-  rebuilt_other: '{{count}} 个多副本流将在其他服务器上获得新副本（如有可放置的服务器）。',
+  rebuilt_other: '{{count}} 个多副本流将在其他服务器上获得新副本。',
   consumersReset:
     '唯一副本位于此服务器的消费者将丢失状态，已确认的消息会被重新投递。Conclave 无法确定哪些消费者受影响。',
-  underReplicated_other: '其中 {{count}} 个流将持续副本不足：没有其他符合条件的服务器。',
+  underReplicated_other: '{{count}} 个流将持续副本不足：没有其他符合条件的服务器。',
   lost_other:
-    '{{count}} 个流可能在此服务器上有副本，且在有响应的服务器上没有完整副本。仅存在于故障服务器上的数据将丢失：这些流将以剩余数据或空数据重新开始。若副本分布在多台故障服务器上，可能要到移除最后一台时才会发生。受影响的流：',
+    '{{count}} 个流在有响应的服务器上没有完整副本。最迟在移除其最后一台故障服务器时，这些流将以剩余数据或空数据重新开始。',
   unplaced: '未报告放置位置',
   unknownAccounts:
     '以下账户的流未知，其中一些流的唯一副本可能在此服务器上：{{accounts}}。请授予系统账户对这些账户的访问权限，或在下方输入账户名称以接受丢失。',

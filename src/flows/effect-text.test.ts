@@ -11,14 +11,16 @@ import {
 } from '../domain/base/ids';
 import { localMs, serverMs } from '../domain/base/time';
 import { englishTranslator } from '../testing/messages';
-import { describeEffect } from './command-text';
+import { describeEffect } from './effect-text';
 
 const domain = domainName('');
 const consumer = consumerKey(streamKey(domain, accountId('APP'), streamName('S')), consumerName('C'));
 const rescue: Command = { kind: 'metaRescue', domain, checks: [] };
 const unpin: Command = { kind: 'consumerUnpin', consumer, group: 'jobs' };
 
-async function paragraphs(command: Command, effect: Effect): Promise<readonly string[]> {
+const paragraphs = async (command: Command, effect: Effect) => Object.values(await rows(command, effect)).flat();
+
+async function rows(command: Command, effect: Effect) {
   const basis = { leader: null, members: [] };
   return describeEffect(
     await englishTranslator(),
@@ -58,4 +60,26 @@ it('unpinning shows since when the client is pinned, if that is known', async ()
   const [dated] = await paragraphs(unpin, { kind: 'consumerUnpins', client: 'a', since: serverMs(1e12) });
   expect(undated).toContain('Group jobs is pinned to a.');
   expect(dated).toContain('Group jobs has been pinned to a since 2001-09-');
+});
+
+it.each([
+  [37, ['37 streams stay under-replicated: no other server is eligible.']],
+  [0, ['37 replicated streams each get a new replica on another server.']],
+  [36, [expect.stringMatching(/^36 streams stay/), expect.stringMatching(/^1 replicated stream gets/)]],
+])('removing a server counts each stream once, if %i of 37 have nowhere to go', async (short, underReplicated) => {
+  const effect = {
+    kind: 'serverGoes',
+    target: { kind: 'server', name: serverName('n3') },
+    lost: [{ account: 'APP', name: streamName('ALONE') }],
+    rebuilt: 37,
+    short,
+    unknownAccounts: [],
+    before: { of: 3, need: 2 },
+    after: { of: 2, need: 2 },
+  } as const;
+  expect(await rows(rescue, effect)).toMatchObject({
+    lost: [expect.stringMatching(/^1 stream has no complete replica/)],
+    underReplicated,
+    quorum: ['2 of 2 in the meta group (currently 2 of 3).'],
+  });
 });
