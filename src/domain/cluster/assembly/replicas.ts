@@ -1,4 +1,5 @@
 import type { AccountId, PeerId, ServerName } from '../../base/ids';
+import type { DurationMs, ServerMs } from '../../base/time';
 import type { PeerFacts } from '../../replies/raft';
 import { currentListing } from '../facts/listing';
 import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
@@ -118,16 +119,22 @@ function markOf(
   return store.kind === 'behind' ? 'busy' : 'ok';
 }
 
+/** How long a server may take to set up a replica that it was assigned. */
+const setUpTime: DurationMs = 2000;
+
 /**
  * A peer counts if its server responds and reports the replica. Without a report it counts only if it has not been
- * polled yet, or if the leader has just seen it.
+ * polled since the stream was created, or if the leader has just seen it.
  */
 export function countsTowardQuorum(
   snapshot: ServerSnapshot | undefined,
   account: AccountId,
   record: StreamRecord | null,
   row: PeerFacts | null,
+  created: ServerMs | null,
 ): boolean {
   if (!snapshot?.responding || !snapshot.facts) return false;
-  return record !== null || currentListing(snapshot.facts, account) === null || contactStatus(row).kind === 'fresh';
+  if (record !== null || contactStatus(row).kind === 'fresh') return true;
+  const listing = currentListing(snapshot.facts, account);
+  return listing === null || (created !== null && listing.stamp.time < created + setUpTime);
 }

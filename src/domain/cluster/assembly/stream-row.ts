@@ -176,6 +176,7 @@ function quorumIn(
   const need = quorumOf(peers.of);
   if (!context.live || replicas.some(({ presence }) => presence.kind === 'unknown'))
     return { have: null, need, of: peers.of };
+  const created = createdBy(context, records);
   const isLed = replicas.some(({ contact }) => contact.kind === 'self');
   const hasRows = isLed && peers.rows.length + peers.nameless.length > 0;
   const have = replicas.filter(({ server, role, contact }) => {
@@ -184,7 +185,7 @@ function quorumIn(
     const row = rowOf(peers, server);
     if (hasRows && !row && contact.kind !== 'self') return false;
     const record = records.find(({ snapshot }) => snapshot.name === server) ?? null;
-    return countsTowardQuorum(context.snapshots.get(server), account, record, row);
+    return countsTowardQuorum(context.snapshots.get(server), account, record, row, created);
   }).length;
   return allowForPartition({ have: Math.min(have, peers.of), need, of: peers.of }, context, peers.names);
 }
