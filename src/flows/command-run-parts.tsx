@@ -8,7 +8,7 @@ import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
-import { literal } from '../widgets/literal';
+import { isTypedName, literal } from '../widgets/literal';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { nameInWidth } from '../widgets/text-width';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
@@ -68,7 +68,7 @@ function describeRefusal(t: Translate, plan: Plan, command: Command, typed: Type
   // The other outages are uncertain, and only an attempt can tell.
   if (plan.auditOutage === 'down' && typed.isEmergency !== true) return t('actions:auditOutage.down');
   const wanted = confirmationText(plan);
-  return wanted === null || typed.target.trim() === wanted ? null : t('actions:type', { text: literal(wanted) });
+  return wanted === null || isTypedName(typed.target, wanted) ? null : t('actions:type', { text: literal(wanted) });
 }
 
 /** Shows whether the command has been sent yet. */

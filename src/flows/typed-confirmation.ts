@@ -1,4 +1,5 @@
 import type { Command, Plan } from '../domain/actions/commands/command';
+import { isTypedName, literal } from '../widgets/literal';
 import { confirmationText } from './command-text';
 
 /** The text that the user typed to confirm. */
@@ -14,7 +15,7 @@ export const nothingTyped: TypedConfirmation = { target: '', accounts: '' };
 /** Adds the loss that the user accepted by typing. The engine compares it with what would actually be lost. */
 export function withAcceptedLoss(command: Command, plan: Plan, typed: TypedConfirmation): Command {
   if (command.kind !== 'serverRemove' || plan.effect.kind !== 'serverGoes') return command;
-  const agreed = typed.target.trim() === confirmationText(plan);
+  const agreed = isTypedName(typed.target, confirmationText(plan) ?? '');
   const accounts = namesIn(typed.accounts, plan.effect.unknownAccounts);
   return { ...command, givenUp: { streams: agreed ? plan.effect.lost.length : 0, accounts } };
 }
@@ -28,11 +29,11 @@ function namesIn(typed: string, names: readonly string[]): readonly string[] {
   return names
     .toSorted((a, b) => b.length - a.length)
     .filter((name) => {
-      const left = rest.replace(spaced(name), () => ' ');
+      const left = rest.replace(spaced(rest.includes(spaced(name)) ? name : literal(name)), () => ' ');
       const isThere = left !== rest;
       rest = left;
       return isThere;
     });
 }
 
-const spaced = (text: string) => ` ${text.trim().replaceAll(/\s+/g, ' ')} `;
+const spaced = (text: string) => ` ${text.trim().normalize().replaceAll(/\s+/g, ' ')} `;

@@ -5,12 +5,15 @@ import * as v from 'valibot';
 /** A schema in which every entry has a fallback, so that a URL with bad values still opens its screen. */
 export type SearchSchema = v.GenericSchema<unknown, Readonly<Record<string, string>>>;
 
+/** Holds any key, object name or subject: a server's default `max_control_line`. */
+const maxTextLength = 4096;
+
 /**
  * A string query parameter, with a fallback for a missing or invalid value. Pages build their schema from it, for
  * example `v.object({ filter: searchText(''), sort: searchText('-messages') })`.
  */
 export function searchText(fallback: string) {
-  return v.fallback(v.pipe(v.string(), v.maxLength(200)), fallback);
+  return v.fallback(v.pipe(v.string(), v.maxLength(maxTextLength)), fallback);
 }
 
 /** A query parameter with fixed choices. Any other value falls back to the first. */

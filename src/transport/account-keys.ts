@@ -21,9 +21,12 @@ export async function withKeys<T>(
   const { api, bucket } = found.value;
   const options = { bindOnly: true, streamName: streamOf(place) };
   return runStoreOperation(transport, intent, async (native) =>
-    run(await jetstream(native, api).views.kv(bucket, options)),
+    run(Object.assign(await jetstream(native, api).views.kv(bucket, options), serversRules)),
   );
 }
+
+/** The library refuses keys that servers store and other clients write, such as `conf:key`. Callers check them. */
+const serversRules = { validateKey: () => undefined, validateSearchKey: () => undefined };
 
 const streamOf = ({ bucket }: BucketAddress) => `KV_${bucket}`;
 

@@ -38,3 +38,8 @@ it('sanitises the file name, so that a cluster name cannot change the folder or 
   saveFile(new Blob([]), 'placement-../../etc/\u202egnp.exe"<.csv');
   expect(saved[0]).toBe('blob:1 placement-..-..-etc-gnp.exe-.csv');
 });
+
+it.each(['отчёт.txt', 'счёт.txt', '订单.csv', 'Q1 report (final).pdf', 'c++.txt'])('%s keeps its name', (name) => {
+  saveFile(new Blob([]), name);
+  expect(saved).toEqual([`blob:1 ${name}`]);
+});

@@ -8,7 +8,7 @@ import { Select, TextField } from '../../ui/field';
 import { joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
+import { isTypedName, literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 import { useSequence } from '../use-sequence';
 import { LeftOut, StreamSteps } from './bulk-rows';
@@ -73,7 +73,7 @@ export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
           {isReady && (
             <GuardedButton
               look={wanted === null ? 'primary' : 'danger'}
-              refused={wanted === null || typed.trim() === wanted ? undefined : toType}
+              refused={wanted === null || isTypedName(typed, wanted) ? undefined : toType}
               isDestructive={wanted !== null}
               question={() => ({
                 action: action.kind,

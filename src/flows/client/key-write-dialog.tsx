@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import * as v from 'valibot';
 import { textOf } from '../../domain/account/bodies/utf8';
 import { bodyOf, lacksContent } from '../../domain/account/queries/body-file';
-import { isKey } from '../../domain/account/queries/buckets';
+import { isKey, isStoredKey } from '../../domain/account/queries/buckets';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
@@ -60,7 +60,8 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
-  const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
+  const isValid = name === '' ? isKey(key) : isStoredKey(key);
+  const fault = !isValid ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
   const refused = lacksContent(file) ? t('client:file.lacking') : fault;
 
   const write = async () => {
@@ -106,7 +107,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           mono
           value={key}
           readOnly={name !== ''}
-          error={key === '' || isKey(key) ? undefined : t('buckets:keys.keyInvalid')}
+          error={key === '' || isValid ? undefined : t('buckets:keys.keyInvalid')}
           onChange={(event) => change({ key: event.target.value })}
         />
         <TextArea

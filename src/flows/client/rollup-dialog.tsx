@@ -16,7 +16,7 @@ import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
+import { isTypedName, literal } from '../../widgets/literal';
 import { fullName } from '../../widgets/name-label';
 import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
@@ -53,7 +53,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
             <GuardedButton
               look="danger"
               isDestructive
-              refused={typed.trim() === name ? undefined : hint}
+              refused={isTypedName(typed, name) ? undefined : hint}
               question={() => question('streamPurge', 'guard:purge', { count: plan.messages })}
               onConfirm={() => onConfirm(plan)}
             >

@@ -1,11 +1,13 @@
 import { List, RefreshCw, Search } from 'lucide-react';
 import { useRef, useState, type SubmitEvent, type SyntheticEvent } from 'react';
+import { unescaped } from '../../lib/names/typed-name';
 import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
 import { useFilterKey } from '../../ui/use-filter-key';
 import { currentTime } from '../../ui/use-now';
+import { literal } from '../../widgets/literal';
 import type { MessagesSearch } from './messages-search-params';
 import { positionOf } from './position';
 
@@ -71,12 +73,13 @@ function useTypedFrom(address: string) {
 
 function SubjectForm({ search, set }: MessagesToolbarProps) {
   const { t } = useTranslation();
-  const [text, setText] = useTypedFrom(search.subject);
+  const [text, setText] = useTypedFrom(literal(search.subject));
+  const subject = unescaped(text.trim());
   const input = useRef<HTMLInputElement>(null);
   useFilterKey(input);
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
-    set({ subject: text.trim() });
+    set({ subject });
   };
   return (
     <form onSubmit={submit} className="flex w-80 max-w-full items-end gap-2">
@@ -90,7 +93,7 @@ function SubjectForm({ search, set }: MessagesToolbarProps) {
           value={text}
           onChange={(event) => setText(event.target.value)}
           // A search must not start on all subjects while this field shows one.
-          onBlur={search.find === 'on' && text.trim() !== search.subject ? submit : undefined}
+          onBlur={search.find === 'on' && subject !== search.subject ? submit : undefined}
         />
       </div>
       <Button type="submit" className="h-8">

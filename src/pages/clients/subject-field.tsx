@@ -1,7 +1,9 @@
 import { useState } from 'react';
 import { isSubjectFilter } from '../../domain/cluster/model/client-list';
+import { unescaped } from '../../lib/names/typed-name';
 import { TextField } from '../../ui/field';
 import { useTranslation } from '../../ui/translate';
+import { literal } from '../../widgets/literal';
 
 /** Applies a subject on Enter or when the field is left, because each one is a request to all servers. */
 export function SubjectField({
@@ -12,9 +14,9 @@ export function SubjectField({
   readonly onValue: (value: string) => void;
 }) {
   const { t } = useTranslation();
-  const [draft, setDraft] = useState({ of: value, text: value });
-  if (draft.of !== value) setDraft({ of: value, text: value });
-  const apply = () => onValue(draft.text.trim());
+  const [draft, setDraft] = useState({ of: value, text: literal(value) });
+  if (draft.of !== value) setDraft({ of: value, text: literal(value) });
+  const apply = () => onValue(unescaped(draft.text.trim()));
   return (
     <div className="w-48">
       <TextField

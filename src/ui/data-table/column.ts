@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { filterTest, searchable } from '../../lib/names/typed-name';
 import type { NameReaders } from '../names/name-scope';
 
 /** A table column. Define the column list outside the component or memoise it: a new list re-renders all rows. */
@@ -72,12 +73,8 @@ export function comparatorOf<Row>(columns: readonly Column<Row>[], sort: Sort | 
 
 /** Returns the rows whose text contains every word of the filter, in any order and case. */
 export function filterRows<Row>(rows: readonly Row[], text: (row: Row) => string, filter: string): readonly Row[] {
-  const words = filter.toLowerCase().split(/\s+/u).filter(Boolean);
-  if (words.length === 0) return rows;
-  return rows.filter((row) => {
-    const hay = text(row).toLowerCase();
-    return words.every((word) => hay.includes(word));
-  });
+  const passes = filterTest(filter);
+  return passes === null ? rows : rows.filter((row) => passes(searchable(text(row))));
 }
 
 /** Returns the sort after a click on a column header: its first direction, then the opposite. */

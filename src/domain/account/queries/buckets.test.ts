@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
 import { isSubject } from '../../config/schema/subjects';
 import { bucketOf, bucketStream } from '../../base/bucket-names';
-import { isKey, isKeyFilter } from './buckets';
+import { isKey, isKeyFilter, isStoredKey } from './buckets';
 
 describe('a bucket', () => {
   it('is recognized by its stream name', () => {
@@ -25,7 +25,7 @@ describe('a key', () => {
 
   it('can be watched with a pattern', () => {
     for (const filter of ['>', 'a', '*', 'a.*', 'a.*.c', 'a.>']) expect(isKeyFilter(filter)).toBe(true);
-    for (const filter of ['', '.', '>.a', 'a.', 'a..b', 'a b', 'a*', 'a.>.b']) expect(isKeyFilter(filter)).toBe(false);
+    for (const filter of ['', '.', '>.a', 'a.', 'a..b', 'a b', 'a.>.b']) expect(isKeyFilter(filter)).toBe(false);
   });
 });
 
@@ -48,7 +48,7 @@ describe('arbitrary names and keys', () => {
     }
     if (isKeyFilter(key)) {
       expect(isSubject(`$KV.b.${key}`)).toBe(true);
-      expect(isKey(key)).toBe(!/[*>]/.test(key));
+      expect(isStoredKey(key)).toBe(!/(^|\.)[*>](\.|$)/.test(key));
     }
   });
 

@@ -1,6 +1,7 @@
 import type { Count } from '../../base/count';
 import type { FinishedFile, SinkFault } from '../../base/files';
 import type { ServerMs } from '../../base/time';
+import { isToken } from '../../base/token';
 
 /** The last operation on a key. */
 export type KeyOperation = 'put' | 'delete' | 'purge';
@@ -19,17 +20,20 @@ export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
 }
 
-/** Whether clients accept the text as a key. */
+/** Whether every client library accepts the text as a key. New keys must be such. */
 export function isKey(text: string): boolean {
   return /^[-/=.\w]+$/.test(text) && !text.startsWith('.') && !text.endsWith('.') && !text.includes('..');
 }
 
-/** Like {@link isKey}, but allows wildcards, for watching a subset. */
+/** Whether a server stores the text as exactly one key. Some clients write keys that others refuse. */
+export function isStoredKey(text: string): boolean {
+  return text.split('.').every(isToken);
+}
+
+/** Like {@link isStoredKey}, but allows wildcards, for watching a subset. */
 export function isKeyFilter(text: string): boolean {
   const parts = text.split('.');
-  return parts.every(
-    (part, index) => part === '*' || (part === '>' && index === parts.length - 1) || /^[-/=\w]+$/.test(part),
-  );
+  return parts.every((part, index) => part === '*' || (part === '>' && index === parts.length - 1) || isToken(part));
 }
 
 /** Per list. */

@@ -1,4 +1,5 @@
 import { count, type Count } from '../../base/count';
+import { isToken } from '../../base/token';
 import { bodyOf, lacksContent, type BodyFile } from './body-file';
 import {
   fillTemplate,
@@ -44,12 +45,7 @@ export interface DraftFaults {
 /** Dot-separated tokens without wildcards. */
 export function isPublishable(subject: string): boolean {
   // The same check as the transport's: no whitespace, control characters or lone surrogates.
-  return (
-    new TextEncoder().encode(subject).byteLength <= 2048 &&
-    subject
-      .split('.')
-      .every((token) => token !== '' && token !== '*' && token !== '>' && !/[\s\p{Cc}\p{Cs}]/u.test(token))
-  );
+  return new TextEncoder().encode(subject).byteLength <= 2048 && subject.split('.').every(isToken);
 }
 
 /** The subject of the draft's first message. The time in a template is only an example, of the right form. */

@@ -1,3 +1,4 @@
+import { filterTest } from '../../../lib/names/typed-name';
 import { approximate, max, type Count } from '../../base/count';
 import type { HealthMark } from '../model/cluster-model';
 import { conditionOf } from '../model/health';
@@ -43,12 +44,12 @@ export class Arranger {
   #places: readonly number[] = [];
 
   arrange(rows: readonly PlacementRow[], { group, sort, descending, search }: Arrangement): readonly RowGroup[] {
-    const words = search.toLowerCase().split(/\s+/u).filter(Boolean);
+    const passes = filterTest(search);
     this.#places = sorted(rows, sort, descending, this.#places);
     const groups = new Map<string, PlacementRow[]>();
     for (const place of this.#places) {
       const row = rows[place];
-      if (row === undefined || !words.every((word) => row.text.includes(word))) continue;
+      if (row === undefined || passes?.(row.text) === false) continue;
       const id = groupOf(row, group);
       const known = groups.get(id);
       if (known === undefined) groups.set(id, [row]);

@@ -1,3 +1,4 @@
+import { searchable } from '../../../lib/names/typed-name';
 import { mapInSteps, type Steps } from '../../../lib/steps';
 import { add, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
@@ -50,7 +51,7 @@ export function placementRow(
 }
 
 function textOf({ accountName, name }: StreamModel, cells: readonly PlacementCell[]): string {
-  return `${accountName} ${name} ${cells.map(({ server }) => server).join(' ')}`.toLowerCase();
+  return searchable(`${accountName} ${name} ${cells.map(({ server }) => server).join(' ')}`);
 }
 
 function sameServers(a: readonly PlacementCell[], b: readonly PlacementCell[]): boolean {

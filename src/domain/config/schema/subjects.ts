@@ -33,11 +33,11 @@ export function isAssetName(name: string): boolean {
 }
 
 /**
- * False for names that a server accepts but that cannot be sent as a subject token: control characters, lone
- * surrogates, other whitespace.
+ * False for names that a server accepts but that cannot be sent as a subject token: control characters and lone
+ * surrogates.
  */
 export function isSendable(name: string): boolean {
-  return !/[\s\p{Cc}\p{Cs}]/u.test(name);
+  return !/[ \p{Cc}\p{Cs}]/u.test(name);
 }
 
 /**

@@ -96,15 +96,21 @@ describe('a resource name is valid for its tool, whatever the stream is called',
     ['ORDERS', 'orders', 'ORDERS'],
     ['orders_EU.1', 'orders-eu-1', 'orders_EU_1'],
     ['-x-', 'x', '_-x-'],
-    ['漢字', 'unnamed', '_'],
     ['', 'unnamed', '_'],
     ['1e3', '1e3', '_1e3'],
     ['no', 'no', 'no'],
-    [`${'a'.repeat(62)}_b`, 'a'.repeat(62), `${'a'.repeat(62)}_b`],
-    ['a'.repeat(255), 'a'.repeat(63), 'a'.repeat(255)],
+    ['a'.repeat(63), 'a'.repeat(63), 'a'.repeat(63)],
   ])('%s becomes %s and %s', (name, kubernetes, terraform) => {
     expect(resourceName(name)).toBe(kubernetes);
     expect(resourceLabel(name)).toBe(terraform);
+  });
+
+  it.each([
+    ['订单', '支付'],
+    [`${'a'.repeat(63)}_1`, `${'a'.repeat(63)}_2`],
+  ])('%s and %s are different resources', (a, b) => {
+    expect(resourceName(a)).not.toBe(resourceName(b));
+    expect(resourceLabel(a)).not.toBe(resourceLabel(b));
   });
 });
 

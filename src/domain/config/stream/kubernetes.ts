@@ -1,3 +1,4 @@
+import { shortHash } from '../../../lib/names/short-hash';
 import type { ExportedConfig } from '../schema/export';
 import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
 import type { Json, JsonObject } from '../schema/write';
@@ -107,12 +108,15 @@ function sourceSpec({
   };
 }
 
-/** Resource names follow host name rules: lower-case letters, digits and dashes, at most 63 characters. */
+/**
+ * Resource names follow host name rules: lower-case letters, digits and dashes, at most 63 characters. A name that loses
+ * letters to them gets a hash, or applying it would overwrite the resource of another.
+ */
 export function resourceName(name: string): string {
   const plain = name
     .toLowerCase()
     .replace(/[^a-z0-9-]+/g, '-')
-    .slice(0, 63)
     .replace(/^-+|-+$/g, '');
-  return plain === '' ? 'unnamed' : plain;
+  if (plain.length <= 63 && /^[ -~]*$/.test(name)) return plain || 'unnamed';
+  return `${plain.slice(0, 54) || 'unnamed'}-${shortHash(name)}`;
 }

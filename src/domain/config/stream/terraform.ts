@@ -1,3 +1,4 @@
+import { shortHash } from '../../../lib/names/short-hash';
 import { wholeSeconds } from '../schema/duration';
 import type { ExportedConfig } from '../schema/export';
 import { exportFields, type ExportFieldNames } from '../schema/export-values';
@@ -123,8 +124,8 @@ const plainBlock = (kind: string, values: Readonly<Record<string, string>>): Hcl
   blocks: [],
 });
 
-/** Resource labels start with a letter or an underscore, and contain no dot. */
+/** Resource labels start with a letter or an underscore, and contain no dot. A name that loses letters gets a hash. */
 export function resourceLabel(name: string): string {
-  const plain = name.replace(/[^A-Za-z0-9_-]+/g, '_');
+  const plain = name.replace(/[^A-Za-z0-9_-]+/g, '_') + (/^[ -~]*$/.test(name) ? '' : `_${shortHash(name)}`);
   return /^[A-Za-z_]/.test(plain) ? plain : `_${plain}`;
 }
