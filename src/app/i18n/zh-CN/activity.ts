@@ -5,7 +5,7 @@ export default {
   times: '×{{times}}',
   since: '首次发现于 {{time}}',
   kind: {
-    metaElection: '元组选出领导者',
+    metaElection: '元数据组选出领导者',
     streamElection: '流选出领导者',
     consumerElection: '消费者选出领导者',
     quorumLost: '失去法定人数',
@@ -63,7 +63,7 @@ export default {
     messages: '消息',
     logins: '被拒绝的登录',
     elections: '选举与法定人数',
-    servers: '服务器与元组',
+    servers: '服务器与元数据组',
     own: 'Conclave',
   },
   of: { stream: '流 {{name}}', consumer: '消费者 {{name}}', server: '服务器 {{name}}' },

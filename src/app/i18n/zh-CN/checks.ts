@@ -12,13 +12,13 @@ export default {
     unknown: '未知',
   },
   removed:
-    '请勿使用相同的名称和数据目录重启它：若启用了 JetStream，它会在移除约五分钟后重新加入元组，其副本将被清空。如需重新使用这台机器，请使用新的服务器名称和空的数据目录。',
+    '请勿使用相同的名称和数据目录重启它：若启用了 JetStream，它会在移除约五分钟后重新加入元数据组，其副本将被清空。如需重新使用这台机器，请使用新的服务器名称和空的数据目录。',
   notListed:
-    '此名称的服务器既无响应，也不在元组中：它已被移除，或从未存在。请勿使用相同的名称和数据目录重启它。如需重新使用这台机器，请使用新的服务器名称和空的数据目录。',
+    '此名称的服务器既无响应，也不在元数据组中：它已被移除，或从未存在。请勿使用相同的名称和数据目录重启它。如需重新使用这台机器，请使用新的服务器名称和空的数据目录。',
   link: '维护…',
   title: '维护 {{server}}',
   again: '重新开始',
-  absent: '名为 {{server}} 的服务器既无响应，也不在元组中。',
+  absent: '名为 {{server}} 的服务器既无响应，也不在元数据组中。',
   staysEmpty: '副本不会自动迁回。{{server}} 从现在起可以接收新的副本。',
   mode: {
     label: '维护类型',
@@ -36,10 +36,10 @@ export default {
     impact: '将停止的流',
     leaders: '迁出领导者',
     copies: '迁出副本',
-    meta: '迁出元组领导者',
+    meta: '迁出元数据组领导者',
     stop: '停止 {{server}}',
     start: '重新启动 {{server}}',
-    remove: '从元组中移除',
+    remove: '从元数据组中移除',
     whole: '副本已同步',
     balance: '均衡领导者',
   },
@@ -71,7 +71,7 @@ export default {
     title: '随 {{server}} 停止的流和消费者',
     none: '所有流和持久消费者都将保持可用。',
     only: '在 {{server}} 恢复之前，只有 {{names}} 不可用。',
-    meta: '没有 {{server}}，元组将失去法定人数，无法创建或更改流和消费者。',
+    meta: '没有 {{server}}，元数据组将失去法定人数，无法创建或更改流和消费者。',
     prepare: 'Conclave 会逐个迁出 {{server}} 上的领导者，并静默其停止所引起的问题，最长 {{period}}。',
     prepareRest: 'Conclave 会迁出 {{server}} 上的其他领导者，并静默其停止所引起的问题，最长 {{period}}。',
     start_zero: '继续',
@@ -90,7 +90,7 @@ export default {
     title: '如果此期间另一台服务器故障',
     worst: '影响最大的 {{shown}} 台',
     streams_other: '{{count}} 个流不可用',
-    meta: '元组失去法定人数',
+    meta: '元数据组失去法定人数',
   },
   mute: {
     reason: '维护',
@@ -116,8 +116,8 @@ export default {
     now: '现在',
   },
   figure: {
-    peers: '元组的对等节点',
-    tolerance: '元组的容错能力',
+    peers: '元数据组的对等节点',
+    tolerance: '元数据组的容错能力',
     allReplicas: '流副本',
     servers: '在役服务器',
     streams: '流',
@@ -127,7 +127,7 @@ export default {
     leaders: '{{server}} 上的流领导者',
   },
   whole: {
-    done: '元组的所有对等节点均有响应，每个流的副本齐全且已同步。',
+    done: '元数据组的所有对等节点均有响应，每个流的副本齐全且已同步。',
   },
   health: {
     healthy_other: '截至 {{age}}前，{{count}} 台服务器报告健康。',
@@ -140,7 +140,7 @@ export default {
     passOver: '仍然继续',
     retry: '重试：剩余 {{count}} 个',
     progress: '已迁移领导者：{{done}}/{{of}}',
-    meta: '此服务器是元组领导者。',
+    meta: '此服务器是元数据组领导者。',
     staying_other:
       '{{count}} 个领导者会保留到服务器停止，因为其流不健康或账户无法访问。在跛脚鸭模式下，服务器会自动移交它们。',
   },
@@ -149,12 +149,12 @@ export default {
     moving_other: '{{count}} 个流正在迁移。',
     blocked_other: '{{count}} 个流无法迁移。请添加服务器、更改其放置设置或将其删除。',
     unknown:
-      '{{server}} 上的副本未知：可能有些流或账户的放置位置没有任何服务器报告。请重新启动该服务器，或在“元组”页面将其移除，届时会列出可能丢失的内容。',
+      '{{server}} 上的副本未知：可能有些流或账户的放置位置没有任何服务器报告。请重新启动该服务器，或在“元数据组”页面将其移除，届时会列出可能丢失的内容。',
     stoppedEarly:
-      '{{server}} 在迁空完成之前已无响应。要继续，请使用原数据目录重启它。如果它已永久下线，请在“元组”页面将其移除。',
+      '{{server}} 在迁空完成之前已无响应。要继续，请使用原数据目录重启它。如果它已永久下线，请在“元数据组”页面将其移除。',
   },
   meta: {
-    open: '{{server}} 是元组领导者。它让位后，对等节点会选出新的领导者。',
+    open: '{{server}} 是元数据组领导者。它让位后，对等节点会选出新的领导者。',
   },
   host: {
     run: '在 {{server}} 上运行：',
@@ -188,17 +188,17 @@ export default {
     others: '还有其他服务器无响应或处于跛脚鸭模式：{{servers}}。请先恢复它们。',
   },
   remove: {
-    open: '{{server}} 仍是元组的对等节点。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
+    open: '{{server}} 仍是元数据组的对等节点。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
   },
   hindrance: {
-    noMetaLeader: '元组没有领导者。',
-    noSpareVote: '元组已无容错能力。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
+    noMetaLeader: '元数据组没有领导者。',
+    noSpareVote: '元数据组已无容错能力。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
     late: '正在等待 {{servers}} 迟到的响应。',
-    silent_other: '{{servers}} 无响应，或与元组领导者失去联系。',
+    silent_other: '{{servers}} 无响应，或与元数据组领导者失去联系。',
     leaving_other: '{{servers}} 处于跛脚鸭模式，退出前会继续响应。请等待其恢复。',
     unhealthy_other: '{{servers}} 报告状态不健康。第一条错误：{{reason}}',
     ghosts_other:
-      '元组有 {{count}} 个对等节点自 Conclave 连接以来从未响应，且可能持有数据。请重新启动它们；仅在确定永久下线时才移除。',
+      '元数据组有 {{count}} 个对等节点自 Conclave 连接以来从未响应，且可能持有数据。请重新启动它们；仅在确定永久下线时才移除。',
     stopped_other: '{{count}} 个流已失去法定人数或全部副本：{{streams}}。',
     notWhole_other: '{{count}} 个流没有领导者，或有副本缺失、未同步：{{streams}}。',
     changing_other: '{{count}} 个流正在进行副本变更：{{streams}}。',

@@ -14,24 +14,24 @@ export default {
     streamStepDown: '选举期间（通常 0.1 秒）发布者收不到确认。',
     consumerStepDown: '选举期间（最多约 1 秒）不会投递消息。部分消息可能被投递两次。',
   },
-  metaStepDown: '元组领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
+  metaStepDown: '元数据组领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
   streamStepDown: '领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
   consumerStepDown: '领导者 {{leader}} 让位，对等节点将选举 {{candidates}} 接任。',
   streamPeerRemove:
-    '从流中移除 {{server}} 上的副本。元组领导者将用 {{left}} 上的数据，在 {{candidates}} 上创建新副本。',
+    '从流中移除 {{server}} 上的副本。元数据组领导者将用 {{left}} 上的数据，在 {{candidates}} 上创建新副本。',
   streamMove: '在 {{candidates}} 上创建新副本，待其同步后移除 {{server}} 上的副本。期间流保持可用。',
   moveLeader: '此副本是领导者。另一台服务器将接任，发布者会短暂等待。',
   amount: '待复制的消息数：{{messages}}（{{bytes}}）。',
-  choice: '目标服务器由元组领导者选择，最可能是列出的第一台。',
+  choice: '目标服务器由元数据组领导者选择，最可能是列出的第一台。',
   streamCancelMove: '取消进行中的副本变更，流将回到原来的对等节点上。',
   status: '当前状态：{{status}}',
   streamDelete:
     '永久删除此流及其全部消息和消费者。消息数：{{messages}}（{{bytes}}）。消费者数：{{consumers}}。只有备份才能恢复它们（nats backup stream）。',
   unseen: '有响应的服务器上都没有此流的副本。流仍会被删除，无响应的服务器恢复后也会删除该流的数据。',
   serverEvacuate_other:
-    '在其他服务器上同时重建 {{count}} 个流的副本，然后移除 {{server}} 上的原副本。目标服务器由元组领导者选择。',
-  serverRemove: '从元组中移除 {{server}}。',
-  metaQuorum: '元组中为 {{need}}/{{of}}（当前为 {{need0}}/{{of0}}）。',
+    '在其他服务器上同时重建 {{count}} 个流的副本，然后移除 {{server}} 上的原副本。目标服务器由元数据组领导者选择。',
+  serverRemove: '从元数据组中移除 {{server}}。',
+  metaQuorum: '元数据组中为 {{need}}/{{of}}（当前为 {{need0}}/{{of0}}）。',
   serverRemoveWarning:
     '仅在该服务器永久下线时执行。暂时停机的服务器上线后会自动追平；服务器被移除后若再次上线，其 JetStream 数据会被清空。',
   rebuilt_zero: '已知的流在此服务器上都没有副本。',
@@ -61,15 +61,15 @@ export default {
   emptyVotes:
     '有响应的对等节点（{{survivors}}）足以进行选举，但没有领导者：以空磁盘重启的服务器，其投票不被计入。救援会使这类投票在五分钟内有效，法定人数为 {{need}}。',
   emptyVotesThen:
-    '仅存储在已丢失磁盘上的元组变更将丢失。救援之后，请在此逐台移除故障服务器。只有这样，多数副本位于故障服务器上的流才能选出领导者。服务器被移除后若再次上线，其 JetStream 数据会被清空。',
-  splitBrain: '如果 {{missing}} 实际仍在运行而只是无法访问，将出现两个各自决策的元组（脑裂），可能丢失数据。',
+    '仅存储在已丢失磁盘上的元数据组变更将丢失。救援之后，请在此逐台移除故障服务器。只有这样，多数副本位于故障服务器上的流才能选出领导者。服务器被移除后若再次上线，其 JetStream 数据会被清空。',
+  splitBrain: '如果 {{missing}} 实际仍在运行而只是无法访问，将出现两个各自决策的元数据组（脑裂），可能丢失数据。',
   splitBrainUnidentified_other:
-    '如果 {{count}} 个身份不明的对等节点中有任何一个实际仍在运行而只是无法访问，将出现两个各自决策的元组（脑裂），可能丢失数据。',
+    '如果 {{count}} 个身份不明的对等节点中有任何一个实际仍在运行而只是无法访问，将出现两个各自决策的元数据组（脑裂），可能丢失数据。',
   splitBrainMixed_other:
-    '如果 {{missing}} 或 {{count}} 个身份不明的对等节点中有任何一个实际仍在运行而只是无法访问，将出现两个各自决策的元组（脑裂），可能丢失数据。',
+    '如果 {{missing}} 或 {{count}} 个身份不明的对等节点中有任何一个实际仍在运行而只是无法访问，将出现两个各自决策的元数据组（脑裂），可能丢失数据。',
   rescueThen:
     '必须在这五分钟内在此逐台移除故障服务器。只有这样，多数副本位于故障服务器上的流才能选出领导者。服务器被移除后若再次上线，其 JetStream 数据会被清空。',
-  leaderless: '元组已有 {{duration}}没有领导者。',
+  leaderless: '元数据组已有 {{duration}}没有领导者。',
   clientNudge:
     '向客户端发送跛脚鸭模式通知，如同其服务器即将关闭。有的客户端会重连到其他服务器，有的则保持连接。服务器不会关闭连接。',
   clientClose: '立即关闭连接。客户端通常会自动重连到此服务器或其他服务器。',
@@ -78,7 +78,7 @@ export default {
   reloadCheck: '请先在主机上校验文件：运行 nats-server -t -c 并加上文件路径。其他服务器不会重新加载。',
   peerRemoveWarning: '仅在该服务器永久下线时执行。暂时停机的服务器上线后会自动追平。',
   streamCreate_other: '创建一个有 {{count}} 个副本的流。',
-  streamPlaced: '符合条件的服务器：{{candidates}}。放置位置由元组领导者决定。',
+  streamPlaced: '符合条件的服务器：{{candidates}}。放置位置由元数据组领导者决定。',
   problems: '服务器会拒绝以下设置：{{fields}}。',
   notJson: '配置不是有效的 JSON。',
   change: '{{field}}：{{before}} → {{after}}',
@@ -127,7 +127,7 @@ export default {
   rescue: {
     refused: '{{server}} 拒绝了请求：{{description}}。',
     remove:
-      '请立即逐台移除故障服务器。请求发出五分钟后，法定人数将恢复为全部对等节点的多数。届时如果响应的对等节点不足，元组将失去领导者。',
+      '请立即逐台移除故障服务器。请求发出五分钟后，法定人数将恢复为全部对等节点的多数。届时如果响应的对等节点不足，元数据组将失去领导者。',
     checks: '继续之前请确认',
     check: {
       off: '缺失的服务器已关闭：其进程已退出，而不只是网络中断。',

@@ -54,9 +54,9 @@ export default {
   ephemeralLeak: {
     title_other: '{{subject}} 正在累积无人使用的临时消费者',
     evidence: '{{name}} 的 {{consumers}} 个消费者中，有 {{idle}} 个是没有客户端的临时消费者。',
-    risk: '每个消费者都占用内存并增加元组的负担，直到达到消费者上限。',
+    risk: '每个消费者都占用内存并增加元数据组的负担，直到达到消费者上限。',
     steps: '在“活动”中或根据名称找出创建它们的应用。\n让它复用或删除自己的消费者，或设置更短的 inactive_threshold。',
-    avoid: '不要一次全部删除：每次删除都是发给元组领导者的一个请求。',
+    avoid: '不要一次全部删除：每次删除都是发给元数据组领导者的一个请求。',
   },
   streamStalled: {
     title_other: '{{subject}} 收不到某个上游的消息',

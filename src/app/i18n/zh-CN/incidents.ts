@@ -4,7 +4,7 @@ export default {
   setAside: '已静默或已接受（{{count}}）',
   more: '另有 {{count}} 项',
   unlisted_other: '另有 {{count}} 个同类问题未列出。请查看“流”和“消费者”。',
-  metaGroup: '元组',
+  metaGroup: '元数据组',
   severity: { P1: '严重', P2: '警告', P3: '预警', advice: '建议' },
   phase: { recovering: '恢复中', resolved: '已解决' },
   titled: { recovering: '恢复中：{{title}}', resolved: '已解决：{{title}}', cleared: '已解除：{{title}}' },
@@ -142,7 +142,7 @@ export default {
   any: { server: '服务器', stream: '流', consumer: '消费者', account: '账户' },
   several: {
     server_other: '{{count}} 台服务器',
-    meta_other: '{{count}} 个元组',
+    meta_other: '{{count}} 个元数据组',
     stream_other: '{{count}} 个流',
     consumer_other: '{{count}} 个消费者',
     account_other: '{{count}} 个账户',

@@ -238,6 +238,6 @@ export default {
     aborted: '请求已取消。',
     disconnected: 'Conclave 未连接到集群。',
     gone: '此流不存在。',
-    noLeader: '此流或元组当前没有领导者。',
+    noLeader: '此流或元数据组当前没有领导者。',
   },
 } as const;

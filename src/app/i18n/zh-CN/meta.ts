@@ -1,8 +1,8 @@
 export default {
-  title: '元组',
+  title: '元数据组',
   group: 'Raft 组',
   lead: '由所有 JetStream 服务器组成的 Raft 组，负责放置流和消费者，并提交对它们的每项变更。',
-  drawing: '元组的对等节点',
+  drawing: '元数据组的对等节点',
   peers: '对等节点',
   server: '服务器',
   role: '角色',
@@ -24,7 +24,7 @@ export default {
   pickHint: '选择对等节点、可用区或集群，查看其故障的影响。',
   pickZone_other: '选择可用区 {{name}} 中的 {{count}} 个对等节点',
   pickCluster_other: '选择集群 {{name}} 中的 {{count}} 个对等节点',
-  outsiders: '此元组之外的 JetStream 服务器',
+  outsiders: '此元数据组之外的 JetStream 服务器',
   outsider: {
     alone: '独立运行，域 {{domain}}',
     notMember: '领导者未将其列为对等节点',
@@ -58,6 +58,6 @@ export default {
   domain: '域',
   single_other: '独立服务器',
   singleBody_other: '{{servers}} 不在集群中。每个流只有一个副本，服务器停止后即不可用。',
-  none: '没有元组',
-  noneBody: '有响应的服务器均不在元组中。JetStream 可能未启用。',
+  none: '没有元数据组',
+  noneBody: '有响应的服务器均不在元数据组中。JetStream 可能未启用。',
 } as const;

@@ -1,6 +1,6 @@
 export default {
   target: '迁移到',
-  anyServer: '由元组领导者选择',
+  anyServer: '由元数据组领导者选择',
   serverWithTag: '带标签 {{tag}} 的服务器（{{servers}}）',
   anyWithTag: '带标签 {{tag}} 的服务器',
   tagged: '副本只会迁移到带标签 {{tag}} 的服务器。流的放置设置不变。',

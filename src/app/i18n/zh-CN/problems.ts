@@ -65,7 +65,7 @@ export default {
     },
     jetstreamDisabled: {
       title: '没有服务器启用 JetStream',
-      why: '服务器有响应，但都不在 JetStream 元组中。',
+      why: '服务器有响应，但都不在 JetStream 元数据组中。',
       next: '请在服务器配置中启用 JetStream：',
       next_service: '请在服务器配置中启用 JetStream。',
     },

@@ -36,7 +36,7 @@ export default {
   cluster: '集群',
   id: '服务器 ID',
   started: '启动时间',
-  metaRole: '元组',
+  metaRole: '元数据组',
   metaAlone: '无：独立运行，域 {{domain}}',
   metaRoles: { leader: '领导者', member: '对等节点', notMember: '非对等节点', unknown: '未知' },
   slow: '慢消费者',
@@ -71,7 +71,7 @@ export default {
   differs: '与其他服务器不同',
   lastSeen: '最近响应于 {{time}}',
   unknown: '未找到服务器',
-  unknownBody: '此名称的服务器从未响应，也不在任何元组中。',
+  unknownBody: '此名称的服务器从未响应，也不在任何元数据组中。',
   all: '所有服务器',
   none: '尚未发现服务器。',
 } as const;

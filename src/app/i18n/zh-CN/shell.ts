@@ -27,9 +27,9 @@ export default {
   languageFailed: '无法加载该语言。请重新加载页面后重试。',
   nav: {
     overview: '概览',
-    meta: '元组',
+    meta: '元数据组',
     servers: '服务器',
-    placement: '放置',
+    placement: '副本分布',
     streams: '流',
     consumers: '消费者',
     kv: '键值存储桶',

@@ -106,8 +106,8 @@ export default {
   accountNeedsMaxBytes: '此账户要求每个流都设置字节数上限。',
   accountStreamBytes: '超过了账户对单个流的上限 {{most}}。',
   accountHasNoTier: '此账户不允许创建 R{{replicas}} 流。',
-  metaLeaderStorage: '此更改还需要 {{needed}} 文件存储，但元组领导者 {{server}} 只有 {{free}} 未预留。',
-  metaLeaderMemory: '此更改还需要 {{needed}} 内存，但元组领导者 {{server}} 只有 {{free}} 未预留。',
+  metaLeaderStorage: '此更改还需要 {{needed}} 文件存储，但元数据组领导者 {{server}} 只有 {{free}} 未预留。',
+  metaLeaderMemory: '此更改还需要 {{needed}} 内存，但元数据组领导者 {{server}} 只有 {{free}} 未预留。',
 
   storageChanged: '存储类型无法更改，当前为 {{before}}。',
   workQueueChanged: '保留策略不能改为“工作队列”，也不能从“工作队列”改为其他策略。',

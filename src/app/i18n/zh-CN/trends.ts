@@ -38,7 +38,7 @@ export default {
     silence: '{{name}} 无响应',
     shutdown: '{{name}} 已关闭',
     started: 'Conclave 已启动',
-    metaElection: '元组：领导者 {{leader}}',
+    metaElection: '元数据组：领导者 {{leader}}',
     election: '{{name}}：领导者 {{leader}}',
   },
   forecast: {

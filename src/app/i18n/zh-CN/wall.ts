@@ -13,8 +13,8 @@ export default {
   accepted: '已接受',
   page: {
     verdict: '总体状态',
-    servers: '服务器与元组',
-    placement: '放置',
+    servers: '服务器与元数据组',
+    placement: '副本分布',
     lag: '副本滞后',
     consumers: '落后的消费者',
     throughput: '吞吐量',
@@ -25,12 +25,12 @@ export default {
   servers: {
     responding: '{{responding}}/{{servers}} 台服务器有响应。',
     meta: {
-      led: '元组领导者 {{leader}}；{{have}}/{{of}} 个对等节点在线，需要 {{need}} 个。',
-      electing: '元组正在选举领导者。',
-      noQuorum: '元组未达到法定人数：{{have}}/{{of}} 个对等节点在线，需要 {{need}} 个。',
-      unknown: '元组领导者未知。',
+      led: '元数据组领导者 {{leader}}；{{have}}/{{of}} 个对等节点在线，需要 {{need}} 个。',
+      electing: '元数据组正在选举领导者。',
+      noQuorum: '元数据组未达到法定人数：{{have}}/{{of}} 个对等节点在线，需要 {{need}} 个。',
+      unknown: '元数据组领导者未知。',
     },
-    leader: '元组领导者',
+    leader: '元数据组领导者',
     connections_other: '{{count}} 个连接',
   },
   placement: {

@@ -224,7 +224,7 @@ export default {
     free: '可用 {{free}}',
     freeUnlimited: '存储不限',
     notResponding_other: '另有 {{count}} 台服务器符合条件，但无响应。',
-    computed: '根据服务器当前的报告计算。最终由元组领导者决定。',
+    computed: '根据服务器当前的报告计算。最终由元数据组领导者决定。',
     keeps: '不会迁移任何副本。',
   },
   estimate: {
