@@ -50,10 +50,12 @@ export function pageFailures(stage: Stage): void {
     const failures: Error[] = [];
     page.on('pageerror', (error) => failures.push(error));
     const embedded = await open(page, { scopes: ['read', 'stream-create'], route: '/create/stream' });
-    await expectProblem(embedded, 'storage-blocked', 'Preferences are not saved');
     await embedded.frame.getByLabel('Name', { exact: true }).fill('DRAFT');
-    await problem(embedded.frame, 'storage-blocked').getByRole('button').click();
-    await expect(embedded.frame.getByLabel('Name', { exact: true })).toHaveValue('DRAFT');
+    await expect(problem(embedded.frame, 'storage-blocked')).toHaveCount(0);
+    await embedded.call('navigate', '/streams');
+    await expect(embedded.frame.getByTestId('stream-row').first()).toBeVisible();
+    await embedded.frame.getByRole('button', { name: 'Columns' }).click();
+    await expect(embedded.frame.getByText('your choice lasts until a reload')).toBeVisible();
     await embedded.call('revoke');
     await expect.poll(embedded.codes).toEqual(['storage-blocked', 'signed-out']);
     expect([embedded.errors[0]?.fatal, failures]).toEqual([false, []]);

@@ -17,7 +17,7 @@ export interface FrameRootProps {
 /** The pages, or why there are none. */
 export function FrameRoot({ problems, pages, onRetry, onDismiss }: FrameRootProps) {
   const { t } = useTranslation();
-  const { start, build, lost, failed, cluster, width } = problems;
+  const { start, build, lost, failed, cluster, width, route } = problems;
   const action = (label: string, act: () => void) => <Button onClick={act}>{label}</Button>;
   let screen: ReactNode = null;
   if (start !== undefined) {
@@ -31,25 +31,16 @@ export function FrameRoot({ problems, pages, onRetry, onDismiss }: FrameRootProp
     else if (cluster !== undefined) screen = <Obstacles problems={[cluster]} />;
     else screen = <Skeleton label={t('ui:loading')} lines={5} className="p-5" />;
   }
-  const notes = (['route', 'storage'] as const).flatMap((source) => {
-    const problem = problems[source];
-    return problem === undefined ? [] : [{ source, problem }];
-  });
   return (
     <>
       {screen}
       {/* Hidden and not removed, so that a frame that is widened again has lost nothing. */}
       <div hidden={screen !== null} className="flex h-dvh flex-col in-data-auto-height:h-auto">
-        {screen === null &&
-          notes.map(({ source, problem }) => (
-            <div key={source} data-problem={problem.code}>
-              <Banner
-                tone="warn"
-                {...problemText(problem, t)}
-                action={action(t('ui:close'), () => onDismiss(source))}
-              />
-            </div>
-          ))}
+        {screen === null && route !== undefined && (
+          <div data-problem={route.code}>
+            <Banner tone="warn" {...problemText(route, t)} action={action(t('ui:close'), () => onDismiss('route'))} />
+          </div>
+        )}
         <div className="min-h-0 flex-1 *:max-h-full">{pages}</div>
       </div>
     </>

@@ -1,3 +1,4 @@
+import { isStorageBlocked } from '../../lib/storage';
 import { Button } from '../button';
 import { useTranslation } from '../translate';
 import type { NamedColumn } from './column';
@@ -50,6 +51,7 @@ export function ColumnMenu<Row>({ table, columns, defaults }: ColumnMenuProps<Ro
         >
           {t('ui:table.reset')}
         </Button>
+        {isStorageBlocked() && <p className="type-small max-w-56 px-2 py-1 text-text-2">{t('ui:table.notSaved')}</p>}
       </div>
     </>
   );

@@ -11,6 +11,7 @@ export default {
     total: 'Total',
     columns: 'Columns',
     resize: 'Drag to resize, double-click to reset',
+    notSaved: 'The browser blocks storage, so your choice lasts until a reload.',
     reset: 'Reset to default',
     isDefault: 'These are the default columns',
     export: 'Export',

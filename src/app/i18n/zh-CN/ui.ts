@@ -10,6 +10,7 @@ export default {
     total: '合计',
     columns: '列',
     resize: '拖动以调整列宽，双击以恢复',
+    notSaved: '浏览器禁止使用存储，所选内容在重新加载后失效。',
     reset: '恢复默认',
     isDefault: '当前已是默认列',
     export: '导出',
