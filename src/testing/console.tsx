@@ -73,6 +73,7 @@ function stubBrowser(): void {
   vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
   Object.assign(document, { fonts: Object.assign(new EventTarget(), { ready: Promise.resolve() }) });
+  Element.prototype.scrollIntoView = vi.fn();
   Element.prototype.scrollTo = vi.fn();
   HTMLDialogElement.prototype.showModal = function () {
     this.open = true;

@@ -13,7 +13,7 @@ export interface PaletteEntry {
   readonly text: string;
   /** What kind of thing it is, and where. */
   readonly detail: string;
-  /** Names around it that a query may also contain, such as its account. */
+  /** Words that a query may also contain, such as its account or a synonym. */
   readonly within?: string;
   readonly href: string;
   /** The shortcut that opens it. */
@@ -25,6 +25,8 @@ export interface PaletteEntry {
 /** An action on entries of one kind. Choosing it opens its plan or its form, and sends nothing. */
 export interface PaletteAction {
   readonly label: string;
+  /** Synonyms. */
+  readonly words?: string;
   readonly targets: readonly PaletteEntry[];
   /** Its address for the target at that index. */
   readonly href: (index: number) => string;
@@ -38,6 +40,26 @@ export function screenEntries(t: Translate, cluster: string, screens: OfferedScr
     href: href(cluster),
     keys: ['g', key],
   }));
+}
+
+/** Tasks that are done on a page of another name. */
+export function taskEntries(t: Translate, cluster: string, screens: OfferedScreens): readonly PaletteEntry[] {
+  const tasks = [
+    ['balance', 'placement', paths.placement(cluster, { view: 'balance' })],
+    ['zones', 'placement', paths.placement(cluster, { view: 'zones' })],
+    ['removeServer', 'meta', paths.meta(cluster)],
+    ['advice', 'overview', `${paths.overview(cluster)}?open=advice`],
+    ['incidents', 'activity', paths.activity(cluster)],
+  ] as const;
+  return tasks
+    .filter(([, page]) => screens.destinations.some(({ screen }) => screen === page))
+    .map(([task, page, href]) => ({
+      id: `task ${task}`,
+      text: t(`palette:task.${task}.name`),
+      detail: screens.nameOf(page),
+      within: t(`palette:task.${task}.words`),
+      href,
+    }));
 }
 
 export function serverEntry(t: Translate, cluster: string, { name }: ServerModel): PaletteEntry {
@@ -58,12 +80,12 @@ export function accountEntry(t: Translate, cluster: string, { id, name }: Accoun
   };
 }
 
-export function streamEntry(t: Translate, cluster: string, stream: StreamModel): PaletteEntry {
+export function streamEntry(t: Translate, cluster: string, stream: StreamModel, hasOneAccount: boolean): PaletteEntry {
   const within = literal(stream.accountName);
   return {
     id: `stream ${stream.key}`,
     text: literal(stream.name),
-    detail: joinFacts([t('palette:kind.stream'), within]),
+    detail: joinFacts([t('palette:kind.stream'), hasOneAccount ? '' : within]),
     within,
     href: paths.stream(cluster, stream),
   };
@@ -75,6 +97,7 @@ export function bucketEntries(
   cluster: string,
   stream: StreamModel,
   mayOpen: Readonly<Record<BucketKind, boolean>>,
+  hasOneAccount: boolean,
 ): readonly PaletteEntry[] {
   const bucket = bucketOf(stream.name);
   if (bucket === null) return [];
@@ -83,19 +106,24 @@ export function bucketEntries(
     {
       id: `bucket ${stream.key}`,
       text: bucket.name,
-      detail: joinFacts([t(`palette:kind.${bucket.kind}`), within]),
+      detail: joinFacts([t(`palette:kind.${bucket.kind}`), hasOneAccount ? '' : within]),
       within,
       href: mayOpen[bucket.kind] ? paths.bucket(cluster, bucket.kind, stream) : paths.stream(cluster, stream),
     },
   ];
 }
 
-export function consumerEntry(t: Translate, cluster: string, consumer: ConsumerRow): PaletteEntry {
+export function consumerEntry(
+  t: Translate,
+  cluster: string,
+  consumer: ConsumerRow,
+  hasOneAccount: boolean,
+): PaletteEntry {
   const within = `${literal(consumer.accountName)} / ${literal(consumer.streamName)}`;
   return {
     id: `consumer ${consumer.key}`,
     text: literal(consumer.name),
-    detail: joinFacts([t('palette:kind.consumer'), within]),
+    detail: joinFacts([t('palette:kind.consumer'), hasOneAccount ? literal(consumer.streamName) : within]),
     within,
     href: paths.consumer(cluster, streamPlace(consumer.stream), consumer.name),
   };

@@ -1,3 +1,4 @@
+import { searchable } from '../../lib/names/typed-name';
 import type { PaletteAction, PaletteEntry } from './palette-entries';
 
 export interface PaletteIndex {
@@ -22,7 +23,7 @@ export function searchPalette(
   const named = ranked(entries, words);
   const offered = actions
     .flatMap((action) => {
-      const rest = wordsBeside(action.label, words);
+      const rest = wordsBeside(`${action.label} ${action.words ?? ''}`, words);
       return rest === null ? [] : ranked(action.targets, rest).map((match) => ({ ...match, action }));
     })
     .map((match) => ({ ...match, distance: isAt(here, match.entry.href) ? -match.entry.href.length : 0 }))
@@ -40,7 +41,7 @@ export function searchPalette(
 }
 
 function wordsOf(text: string): readonly string[] {
-  return text.toLowerCase().split(/\s+/u).filter(Boolean);
+  return searchable(text).split(/\s+/u).filter(Boolean);
 }
 
 /** The entries that contain all the words: the very name first, then names that start with them. */
@@ -48,8 +49,8 @@ function ranked(entries: readonly PaletteEntry[], words: readonly string[]) {
   const wanted = words.join(' ');
   return entries
     .flatMap((entry, index) => {
-      const text = entry.text.toLowerCase();
-      const all = `${text} ${entry.within?.toLowerCase() ?? ''}`;
+      const text = searchable(entry.text);
+      const all = `${text} ${searchable(entry.within ?? '')}`;
       if (!words.every((word) => all.includes(word))) return [];
       return [{ entry, index, rank: text === wanted ? 0 : text.startsWith(wanted) ? 1 : 2 }];
     })

@@ -89,12 +89,12 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
               go(entry);
             }}
             className={clsx(
-              'flex h-8 scroll-mt-12 cursor-pointer items-center gap-3 px-4',
+              'flex min-h-8 scroll-mt-12 cursor-pointer flex-wrap items-center gap-x-3 px-4 py-1',
               row === active && 'bg-accent-tint',
             )}
           >
-            <span className="truncate">{entry.text}</span>
-            <span className="type-small ml-auto max-w-1/2 shrink-0 truncate text-text-3">{entry.detail}</span>
+            <span className="min-w-0">{entry.text}</span>
+            <span className="type-small ml-auto min-w-0 text-text-3">{entry.detail}</span>
             {entry.keys && <Kbd className="shrink-0 pointer-coarse:hidden">{entry.keys.join(' ')}</Kbd>}
           </li>
         ))}

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { naturalKey } from '../../domain/cluster/placement/natural-key';
 import { invariant } from '../../lib/invariant';
 import { consumerActionHref, consumerActions, streamActionHref, streamActions } from '../../state/asset-actions';
 import { useFlows, type Flows } from '../../state/flows';
@@ -12,6 +13,7 @@ import { useConsumerList } from '../../state/use-trends';
 import { useTranslation } from '../../ui/translate';
 import type { Translate } from '../../ui/translator';
 import { literal } from '../../widgets/literal';
+import { useHasOneAccount } from '../../widgets/one-account';
 import { useClusterEntries } from '../clusters/use-cluster-entries';
 import {
   accountEntry,
@@ -20,6 +22,7 @@ import {
   screenEntries,
   serverEntry,
   streamEntry,
+  taskEntries,
   type PaletteAction,
   type PaletteEntry,
 } from './palette-entries';
@@ -37,9 +40,12 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
   const rights = useRights();
   const row = useCluster();
   const accounts = row?.accounts;
-  const servers = useServers().rows;
+  const hasOneAccount = useHasOneAccount();
+  const servers = useInOrder(useServers().rows);
   const streams = useStreams();
   const consumers = useConsumerList(wantsConsumers ? undefined : null);
+  const streamRows = useInOrder(streams.rows);
+  const consumerRows = useInOrder(consumers.rows);
   const clusters = useClusterEntries();
   const { views } = useSavedViews();
 
@@ -47,27 +53,34 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
     const entryOf = (server: ServerModel) => serverEntry(t, cluster, server);
     const rows = flows.MaintenanceScreen ? servers.filter(({ jetstream }) => jetstream !== false) : [];
     const href = ({ name }: ServerModel) => paths.maintenance(cluster, name);
-    return { entries: servers.map(entryOf), actions: [action(t('checks:link'), rows, rows.map(entryOf), href)] };
+    return {
+      entries: servers.map(entryOf),
+      actions: [{ ...action(t('checks:link'), rows, rows.map(entryOf), href), words: t('palette:words.maintenance') }],
+    };
   }, [t, cluster, servers, flows]);
 
   const ofStreams = useMemo(() => {
-    const { rows } = streams;
-    const targets = rows.map((stream) => streamEntry(t, cluster, stream));
+    const rows = streamRows;
+    const targets = rows.map((stream) => streamEntry(t, cluster, stream, hasOneAccount));
     const mayOpen = { keyValue: flows.KeyValueBucket !== undefined, objects: flows.ObjectStore !== undefined };
     const offered = streamActions.filter(
       ({ id, need }) => flows.StreamActions && rights !== null && need(rights) && !ofSomeStates.includes(id),
     );
-    const actions = offered.map(({ id, label }) =>
-      action(t(label), rows, targets, (stream) => streamActionHref(cluster, stream, id)),
-    );
+    const actions: PaletteAction[] = offered.map(({ id, label }) => ({
+      ...action(t(label), rows, targets, (stream) => streamActionHref(cluster, stream, id)),
+      words: id === 'remove-peer' ? t('palette:words.removePeer') : '',
+    }));
     if (flows.CreateConsumer)
       actions.push(action(t('streams:createConsumer'), rows, targets, (one) => paths.createConsumer(cluster, one)));
-    return { entries: [...targets, ...rows.flatMap((stream) => bucketEntries(t, cluster, stream, mayOpen))], actions };
-  }, [t, cluster, streams, flows, rights]);
+    return {
+      entries: [...targets, ...rows.flatMap((stream) => bucketEntries(t, cluster, stream, mayOpen, hasOneAccount))],
+      actions,
+    };
+  }, [t, cluster, streamRows, flows, rights, hasOneAccount]);
 
   const ofConsumers = useMemo(() => {
-    const { rows } = consumers;
-    const entries = rows.map((consumer) => consumerEntry(t, cluster, consumer));
+    const rows = consumerRows;
+    const entries = rows.map((consumer) => consumerEntry(t, cluster, consumer, hasOneAccount));
     const actions = consumerActions
       .filter(({ need }) => flows.ConsumerControls && rights !== null && need(rights))
       .map(({ id, label }) =>
@@ -76,7 +89,7 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
         ),
       );
     return { entries, actions };
-  }, [t, cluster, consumers, flows, rights]);
+  }, [t, cluster, consumerRows, flows, rights, hasOneAccount]);
 
   const index = useMemo(
     () => ({
@@ -94,6 +107,7 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
         ...ofStreams.entries,
         ...ofConsumers.entries,
         ...(accounts ?? []).map((account) => accountEntry(t, cluster, account)),
+        ...taskEntries(t, cluster, screens),
         ...creations(t, cluster, flows),
       ],
       actions: [...ofServers.actions, ...ofStreams.actions, ...ofConsumers.actions],
@@ -103,6 +117,18 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
   const areConsumersMissing = wantsConsumers && (!consumers.loaded || row?.summary.readingConsumers !== null);
   const isReading = !streams.loaded || row?.summary.reading !== null || areConsumersMissing;
   return useMemo(() => ({ ...index, isReading }), [index, isReading]);
+}
+
+/** Matches that rank alike keep this order. Keys are made once, because a collator is too slow for 10,000 names. */
+function useInOrder<Row extends { readonly name: string }>(rows: readonly Row[]): readonly Row[] {
+  return useMemo(
+    () =>
+      rows
+        .map((row) => ({ row, key: naturalKey(row.name) }))
+        .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
+        .map(({ row }) => row),
+    [rows],
+  );
 }
 
 /** `targets` has an entry for each row. */

@@ -17,6 +17,15 @@ export default {
     keyValue: 'KV bucket',
     objects: 'object store',
   },
+  /** `words`: what else people call it. */
+  task: {
+    balance: { name: 'Balance leaders', words: 'rebalance spread skew' },
+    zones: { name: 'Zones', words: 'racks tags' },
+    removeServer: { name: 'Remove a server', words: 'evict eviction decommission' },
+    advice: { name: 'Advice', words: 'recommendations' },
+    incidents: { name: 'Incidents and audit log', words: 'outages history changes' },
+  },
+  words: { removePeer: 'evict eviction', maintenance: 'drain restart upgrade' },
   views: {
     title: 'Saved views',
     name: 'Name for this page',

@@ -15,6 +15,14 @@ export default {
     keyValue: '键值存储桶',
     objects: '对象存储',
   },
+  task: {
+    balance: { name: '均衡领导者', words: '平衡 倾斜' },
+    zones: { name: '可用区', words: '机架 标签' },
+    removeServer: { name: '移除服务器', words: '驱逐 剔除 下线' },
+    advice: { name: '建议', words: '推荐 优化' },
+    incidents: { name: '故障和审计日志', words: '中断 历史 变更' },
+  },
+  words: { removePeer: '驱逐 剔除', maintenance: '排空 重启 升级' },
   views: {
     title: '已保存的视图',
     name: '此页面的名称',

@@ -1,4 +1,6 @@
+import * as v from 'valibot';
 import { isSetAside, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
+import { searchChoice, usePageSearch } from '../../../state/use-page-search';
 import { useTranslation } from '../../../ui/translate';
 import { IncidentRows, type IncidentRowsProps } from './incident-rows';
 
@@ -28,20 +30,36 @@ export function ProblemList({ problems, ...props }: IncidentRowsProps & { readon
 export function QuietLists(props: IncidentRowsProps) {
   const { t } = useTranslation();
   const open = props.incidents.filter(({ phase }) => phase === 'open');
+  const [{ open: wanted }] = usePageSearch(search);
   const setAside = open.filter(isSetAside);
   const advice = open.filter((one) => one.severity === 'advice' && !isSetAside(one));
   return (
     <>
       <Folded {...props} incidents={setAside} title={t('incidents:setAside', { count: setAside.length })} />
-      <Folded {...props} incidents={advice} title={t('incidents:advice', { count: advice.length })} />
+      <Folded
+        {...props}
+        incidents={advice}
+        isWanted={wanted === 'advice'}
+        title={t('incidents:advice', { count: advice.length })}
+      />
     </>
   );
 }
 
-function Folded({ title, ...props }: IncidentRowsProps & { readonly title: string }) {
+const search = v.object({ open: searchChoice(['', 'advice']) });
+
+const reveal = (list: HTMLElement | null) => void list?.scrollIntoView();
+
+interface FoldedProps extends IncidentRowsProps {
+  readonly title: string;
+  /** The address leads to this list. */
+  readonly isWanted?: boolean;
+}
+
+function Folded({ title, isWanted = false, ...props }: FoldedProps) {
   if (props.incidents.length === 0) return null;
   return (
-    <details className={frame}>
+    <details className={frame} open={isWanted} ref={isWanted ? reveal : undefined}>
       <summary className="type-section cursor-pointer px-3 py-2">{title}</summary>
       <IncidentRows {...props} className="border-t border-line" />
     </details>
