@@ -80,8 +80,23 @@ export function useServer(name: ServerName): ServerModel | null | undefined {
   return useStaleIfEngineLost<ServerModel | null | undefined>(row, toStaleServer);
 }
 
-export function useStreams(): TopicListing<StreamModel> {
-  return useStaleIfEngineLost(useSelected('streams', {}, whole), toStaleStreams);
+export interface StreamListing extends TopicListing<StreamModel> {
+  /** More are on their way, so a stream that is not listed may still exist. */
+  readonly isReading: boolean;
+}
+
+/** Not `loaded` until there is a stream, or it is known that there is none. */
+export function useStreams(isWanted = true): StreamListing {
+  const { rows, loaded } = useStaleIfEngineLost(useSelected('streams', isWanted ? {} : null, whole), toStaleStreams);
+  // The cluster's row can say that all are read before the last of them have reached the page.
+  const isReading = useSelected(
+    'cluster',
+    {},
+    (cluster) => !loaded || cluster.rows[0]?.summary.reading !== null || rows.length < streamCountOf(cluster),
+  );
+  const [isKnown, setKnown] = useState(rows.length > 0 || !isReading);
+  if (!isKnown && (rows.length > 0 || !isReading)) setKnown(true);
+  return useMemo(() => ({ rows, loaded: loaded && isKnown, isReading }), [rows, loaded, isKnown, isReading]);
 }
 
 /** A table draws its first screenful over a few frames (ms). */
@@ -93,9 +108,9 @@ const streamCountOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.summary.s
  * The streams for the list, and until they are loaded its first screenful, or `null` if that is not there yet either.
  * The rest is requested once that is drawn, so that it does not delay it.
  */
-export function useStreamList(): TopicListing<StreamModel> & { readonly first: readonly StreamModel[] | null } {
+export function useStreamList(): StreamListing & { readonly first: readonly StreamModel[] | null } {
   const [wantsAll, setWantsAll] = useState(useEngine().rows('streams').listing.getState().loaded);
-  const all = useStaleIfEngineLost(useSelected('streams', wantsAll ? {} : null, whole), toStaleStreams);
+  const all = useStreams(wantsAll);
   const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : {}, whole), toStaleStreams);
   const hasMore = useSelected('cluster', {}, streamCountOf) > first.rows.length;
   useEffect(() => {
@@ -103,7 +118,7 @@ export function useStreamList(): TopicListing<StreamModel> & { readonly first: r
     const timer = setTimeout(() => setWantsAll(true), hasMore ? screenfulDrawTime : 0);
     return () => clearTimeout(timer);
   }, [first.loaded, hasMore]);
-  return { ...useLateMarks(all), first: first.loaded ? first.rows : null };
+  return { ...all, ...useLateMarks(all), first: first.rows.length > 0 ? first.rows : null };
 }
 
 const noMetas: readonly MetaGroup[] = [];
@@ -119,12 +134,19 @@ export function useFailureImpactRows() {
 
 /** One stream by key. `null`: not in the model. `undefined`: its account has not been read yet. */
 export function useStream(key: StreamKey): StreamModel | null | undefined {
-  const row = useSelected('streams', {}, (listing) =>
-    listing.loaded ? (listing.rows.find((stream) => stream.key === key) ?? null) : undefined,
+  const count = useSelected('cluster', {}, streamCountOf);
+  const row = useSelected(
+    'streams',
+    {},
+    ({ rows, loaded }) =>
+      rows.find((stream) => stream.key === key) ?? (loaded && rows.length >= count ? null : undefined),
   );
   const { account } = streamPlace(key);
   const isBeingRead = useSelected('cluster', {}, ({ rows }) =>
-    rows.some(({ accounts }) => accounts.some(({ id, streams }) => id === account && streams === 'reading')),
+    rows.some(({ accounts, summary }) => {
+      const known = accounts.find(({ id }) => id === account);
+      return known === undefined ? summary.reading !== null : known.streams === 'reading';
+    }),
   );
   return useStaleIfEngineLost<StreamModel | null | undefined>(
     useLateMark(row === null && isBeingRead ? undefined : row),

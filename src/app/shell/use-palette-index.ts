@@ -115,7 +115,7 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
     [t, cluster, screens, views, clusters, ofServers, ofStreams, ofConsumers, accounts, flows],
   );
   const areConsumersMissing = wantsConsumers && (!consumers.loaded || row?.summary.readingConsumers !== null);
-  const isReading = !streams.loaded || row?.summary.reading !== null || areConsumersMissing;
+  const isReading = streams.isReading || areConsumersMissing;
   return useMemo(() => ({ ...index, isReading }), [index, isReading]);
 }
 

@@ -10,6 +10,7 @@ import { Button } from '../../ui/button';
 import { filterRows } from '../../ui/data-table/column';
 import { Page } from '../../ui/page';
 import { saveFile } from '../../ui/save-file';
+import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { ChangesPanel } from './changes-panel';
 import { entryName, entryPath } from './entry-text';
@@ -55,7 +56,7 @@ function MatchingOperations() {
 function AuditLog() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { rows } = useAudit();
+  const { rows, loaded } = useAudit();
   const certain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain !== true), [rows]);
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   // The audit log is read once the cluster is recognised, or later if the browser's database does not respond.
@@ -63,6 +64,7 @@ function AuditLog() {
   const isRead = useIsRecognised() && !isUnread;
   const save = () =>
     saveFile(new Blob([auditLines(rows, cluster)], { type: 'application/jsonl' }), `changes-${cluster}.jsonl`);
+  if (!loaded) return <Skeleton label={t('model:loading')} />;
   return (
     <>
       {(certain.length > 0 || uncertain.length === 0) && (

@@ -51,14 +51,18 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
     [buckets, account],
   );
   const unseen = cluster?.summary.unseenAccounts ?? [];
-  const isReading = cluster !== null && cluster.summary.reading !== null;
+  const { isReading } = useStreams();
   return (
     <Page
       fill
       title={t(`bucket-list:${kind}.title`)}
       lead={
         <>
-          <span>{streams.loaded ? t(`bucket-list:${kind}.count`, { count: buckets.length }) : t('model:loading')}</span>{' '}
+          <span>
+            {buckets.length > 0 || !isReading
+              ? t(`bucket-list:${kind}.count`, { count: buckets.length })
+              : t('model:loading')}
+          </span>{' '}
           <PartialChip cluster={cluster} of={['placement']} />
         </>
       }

@@ -50,14 +50,23 @@ export function ConsumersPage() {
     [consumers.rows, account, state],
   );
   const reading = cluster?.link === 'live' ? cluster.summary.readingConsumers : null;
-  const isReading = reading !== null || cluster?.summary.reading !== null;
+  // The count arrives before the rows. Those on a server that is down may never follow.
+  const areRowsDue =
+    cluster?.link === 'live' &&
+    cluster.summary.unresponsive.length === 0 &&
+    consumers.rows.length < cluster.summary.consumers;
+  const isReading = reading !== null || cluster?.summary.reading !== null || areRowsDue;
   return (
     <Page
       fill
       title={t('trends:consumers.title')}
       lead={
         <span className="inline-flex flex-wrap items-center gap-x-2">
-          {consumers.loaded ? <Counts rows={consumers.rows} /> : t('model:loading')}
+          {consumers.rows.length > 0 || (consumers.loaded && !isReading) ? (
+            <Counts rows={consumers.rows} />
+          ) : (
+            t('model:loading')
+          )}
           {reading !== null && (
             <Chip tone="unknown" className="normal-case">
               {t('model:reading.consumers', { read: reading.read, of: reading.of })}
@@ -102,15 +111,15 @@ export function ConsumersPage() {
             filterText={filterText}
             isPartial={isReading}
             empty={
-              consumers.rows.length > 0 ? (
+              isReading ? (
+                <EmptyState title={t('model:loading')} />
+              ) : consumers.rows.length > 0 ? (
                 <EmptyState
                   title={t('trends:consumers.noneFiltered')}
                   action={
                     <Button onClick={() => set({ filter: '', account: '', state: '' })}>{t('streams:clear')}</Button>
                   }
                 />
-              ) : isReading ? (
-                <EmptyState title={t('model:loading')} />
               ) : (
                 <EmptyState title={t('trends:consumers.none')}>{t('trends:consumers.noneBody')}</EmptyState>
               )

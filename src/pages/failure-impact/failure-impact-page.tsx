@@ -82,7 +82,7 @@ export function FailureImpactPage() {
           <Panel title={t('what-if:sets.title')} padding="none">
             {isStale ? (
               <EmptyState title={t('what-if:stale')} />
-            ) : !streams.loaded || found === null ? (
+            ) : !streams.loaded || found === null || (found.sets.length === 0 && streams.isReading) ? (
               <Skeleton label={t('what-if:sets.counting')} lines={5} />
             ) : (
               <StreamNames of={streams.rows}>

@@ -15,7 +15,7 @@ export function useStoppingSets(
   streams: readonly StreamModel[],
   maxSets: number,
 ): CriticalSets | null {
-  const [found, setFound] = useState<CriticalSets | null>(null);
+  const [found, setFound] = useState<(CriticalSets & { readonly streams: number }) | null>(null);
   const cluster = useMemo(() => ({ servers, metas, streams }), [servers, metas, streams]);
   useEffect(() => {
     const steps = criticalSetSteps(cluster, maxSets);
@@ -25,7 +25,7 @@ export function useStoppingSets(
       do {
         const step = steps.next();
         if (step.done === true) {
-          setFound(step.value);
+          setFound({ ...step.value, streams: cluster.streams.length });
           return;
         }
       } while (performance.now() < end);
@@ -33,5 +33,6 @@ export function useStoppingSets(
     }
     return () => clearTimeout(timer);
   }, [cluster, maxSets]);
-  return found;
+  // That nothing would stop is not known of streams that have come since.
+  return found?.sets.length === 0 && found.streams < streams.length ? null : found;
 }

@@ -43,8 +43,11 @@ const throttleMs = 1_000;
 export function LagPage() {
   const { t } = useTranslation();
   const latestBoard = useLagBoard();
-  const board = useThrottled(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
-  const streams = useStreams().rows;
+  const throttled = useThrottled(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
+  const { rows: streams, isReading } = useStreams();
+  const summary = useCluster()?.summary;
+  const isPending = throttled?.replicaCount === 0 && (isReading || summary?.replicated !== 0);
+  const board = isPending ? null : throttled;
   const headline = board && describeLagBoard(t, board);
   const [{ filter }, set] = usePageSearch(search);
   return (

@@ -105,7 +105,7 @@ function Group({ meta, chosen, onChoose }: GroupProps) {
           <div className="flex flex-col gap-2">
             <MetaTimeline spans={spans} />
             <div className="max-h-[16rem] overflow-y-auto" tabIndex={0} role="group" aria-label={t('meta:elections')}>
-              <MetaLeaderHistory spans={spans} maxRows={maxTermsShown} />
+              {lines.loaded && <MetaLeaderHistory spans={spans} maxRows={maxTermsShown} />}
             </div>
           </div>
         </Panel>

@@ -19,7 +19,8 @@ import type { ViewProps } from './view-props';
 const maxNamesShown = 6;
 
 /** Compares each server's replicas and leaders with a fair share. */
-export function BalanceView({ placement: { rows, columns }, values, set }: ViewProps) {
+export function BalanceView({ placement, values, set }: ViewProps) {
+  const { rows, columns } = placement;
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const measures = useMeasures();
@@ -62,7 +63,7 @@ export function BalanceView({ placement: { rows, columns }, values, set }: ViewP
           totals={totals}
           shown={measures}
           hrefOf={({ name }) => paths.server(cluster, name)}
-          empty={<NoRows filtered={rows.length > 0} set={set} />}
+          empty={<NoRows placement={placement} set={set} />}
         />
         <p className="type-small border-t border-line px-3 py-2 text-text-3">
           {joinSentences([

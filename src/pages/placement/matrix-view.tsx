@@ -100,7 +100,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
           <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
             <ZonePicks servers={placement.servers} chosen={chosen} onChoose={choose} />
             {shown.length === 0 ? (
-              <NoRows filtered={rows.length > 0} set={set} />
+              <NoRows placement={placement} set={set} />
             ) : (
               <NameScope rows={consumers.rows} names={consumerNames}>
                 <Matrix

@@ -11,7 +11,8 @@ import { NoRows } from './no-rows';
 import type { ViewProps } from './view-props';
 
 /** The matrix as a table: one row per stream, with its replicas as text. */
-export function TableView({ placement: { rows }, values, set }: ViewProps) {
+export function TableView({ placement, values, set }: ViewProps) {
+  const { rows } = placement;
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const shown = useMemo(
@@ -26,7 +27,7 @@ export function TableView({ placement: { rows }, values, set }: ViewProps) {
         hrefOf={({ stream }) => paths.stream(cluster, stream)}
         sort={sortOf(values.sort)}
         onSort={(sort) => set({ sort: sortText(sort) })}
-        empty={<NoRows filtered={rows.length > 0} set={set} />}
+        empty={<NoRows placement={placement} set={set} />}
       />
     </Panel>
   );

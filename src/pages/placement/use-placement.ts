@@ -18,6 +18,7 @@ import { useThrottled } from '../../ui/use-throttled';
 /** The matrix's rows (all streams), its columns, and lookups shared by many cells. */
 export interface Placement {
   readonly loaded: boolean;
+  readonly isReading: boolean;
   readonly servers: readonly ServerModel[];
   readonly rows: readonly PlacementRow[];
   readonly columns: readonly PlacementColumn[];
@@ -33,7 +34,7 @@ const largeClusterStreams = 2_000;
 /** In ms. */
 const throttleMs = 1_000;
 
-const unloaded = { loaded: false, servers: [], rows: [] } as const;
+const unloaded = { loaded: false, isReading: true, servers: [], rows: [] } as const;
 
 /** The rows of a large cluster follow its streams after a moment: building 10,000 takes about 50 ms. */
 export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement {
@@ -45,18 +46,18 @@ export function usePlacement(order: ColumnOrder, needsRates: boolean): Placement
   const build = useCallback(
     function* () {
       const rows = yield* cache.rows(taken.streams.rows, unreadServers(taken.servers));
-      return { loaded: taken.streams.loaded, servers: taken.servers, rows };
+      return { ...taken.streams, servers: taken.servers, rows };
     },
     [cache, taken],
   );
-  const { loaded, servers, rows } = useSteps(build, isLarge(taken.streams.rows)) ?? unloaded;
+  const { loaded, isReading, servers, rows } = useSteps(build, isLarge(taken.streams.rows)) ?? unloaded;
   const holders = useMemo(() => holdersOf(rows), [rows]);
   const columns = useMemo(() => placementColumns(servers, holders, order), [servers, holders, order]);
   const context = useMemo(() => placementContext(servers), [servers]);
   const rateOf = useStreamRates(needsRates);
   return useMemo(
-    () => ({ loaded, servers, rows, columns, context, rateOf }),
-    [loaded, servers, rows, columns, context, rateOf],
+    () => ({ loaded, isReading, servers, rows, columns, context, rateOf }),
+    [loaded, isReading, servers, rows, columns, context, rateOf],
   );
 }
 

@@ -18,7 +18,8 @@ import { isLarge } from './use-placement';
 import type { ViewProps } from './view-props';
 
 /** Shows which streams would be lost with one zone. */
-export function ZonesView({ placement: { rows, servers }, values, set }: ViewProps) {
+export function ZonesView({ placement, values, set }: ViewProps) {
+  const { rows, servers } = placement;
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { filter, show } = values;
@@ -28,7 +29,11 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
   const judge = useCallback(
     function* () {
       const [all] = arrange(rows, { group: '', sort: 'name', descending: false, search: filter });
-      return { zones, spreads: yield* mapInSteps(all?.rows ?? [], (row) => ({ row, spread: spreadOf(row, zones) })) };
+      return {
+        zones,
+        filter,
+        spreads: yield* mapInSteps(all?.rows ?? [], (row) => ({ row, spread: spreadOf(row, zones) })),
+      };
     },
     [rows, zones, filter],
   );
@@ -43,7 +48,8 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
         <EmptyState title={t('placement:zones.noTags')}>{t('placement:zones.noTagsBody')}</EmptyState>
       </div>
     );
-  if (judged === null) return <Skeleton label={t('model:loading')} lines={12} />;
+  if (judged === null || (judged.spreads.length === 0 && judged.filter !== filter))
+    return <Skeleton label={t('model:loading')} lines={12} />;
   const { spreads } = judged;
   const counted = (kind: (typeof spreadKinds)[number]) => spreads.filter(({ spread }) => spread.kind === kind).length;
   return (
@@ -73,7 +79,7 @@ export function ZonesView({ placement: { rows, servers }, values, set }: ViewPro
           spreads={shown}
           zones={judged.zones}
           hrefOf={({ stream }) => paths.stream(cluster, stream)}
-          empty={<NoRows filtered={rows.length > 0} set={set} />}
+          empty={<NoRows placement={placement} set={set} />}
         />
       </Panel>
     </>

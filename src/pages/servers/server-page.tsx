@@ -240,10 +240,12 @@ interface HoldingProps {
 function Holding({ title, count, rows, none }: HoldingProps) {
   const cluster = useClusterKey();
   const trends = useRowTrends('stream');
+  const { t } = useTranslation();
+  const { isReading } = useStreams();
   return (
     <Panel title={title} meta={count} padding="none">
       {rows.length === 0 ? (
-        <EmptyState title={none} />
+        <EmptyState title={isReading ? t('model:reading.none') : none} />
       ) : (
         <StreamTable streams={rows} trends={trends} hrefOf={(stream) => paths.stream(cluster, stream)} empty={null} />
       )}

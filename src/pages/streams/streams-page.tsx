@@ -63,7 +63,7 @@ export function StreamsPage() {
   // A deleted stream must not come back selected when another takes its name.
   if (streams.loaded && selected.length < keys.size) setKeys(new Set(selected.map((stream) => stream.key)));
   const unseen = cluster?.summary.unseenAccounts ?? [];
-  const isReading = cluster !== null && cluster.summary.reading !== null;
+  const { isReading } = streams;
   const filtered = filter !== '' || account !== '' || health !== '';
   // The first screenful is only the start of the unfiltered list in its default order.
   const shown = streams.loaded ? rows : filtered || sort !== '' ? null : first;

@@ -130,3 +130,15 @@ describe('the table', () => {
     expect(screen.getByText('none')).toBeDefined();
   });
 });
+
+it('a long table does not say that nothing matches while it filters rows that have just arrived', async () => {
+  const name = (row: Row) => row.name;
+  const filtered = (rows: readonly Row[]) => (
+    <DataTable {...table(rows).props} filter="s05999" filterText={name} empty="Nothing matches" />
+  );
+  const { rerender } = render(filtered(numerous.slice(0, 100)));
+  await screen.findByText('Nothing matches');
+  rerender(filtered(numerous.slice(0, 6000)));
+  expect(screen.queryByText('Nothing matches')).toBeNull();
+  await screen.findByText('s05999');
+});

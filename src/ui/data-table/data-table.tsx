@@ -86,6 +86,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }, [rows, props.columns, sortedBy, direction, order, filter, filterText]);
   const current = useShownRows(selection);
   const { shown = noRows, columns = props.columns } = current ?? {};
+  // A long table shows its previous result for a moment. That nothing matched then says nothing about now.
+  const isSettled = current?.filter === filter && current.rows.length === rows.length;
   const layout = useLayout(name, columns, rows, width);
   const names = useMemo(() => [...layout.line1, ...layout.line2].flatMap((column) => column.names ?? []), [layout]);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
@@ -153,7 +155,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         role="grid"
         data-list=""
         aria-label={label}
-        aria-busy={current === null}
+        aria-busy={shown.length === 0 && !isSettled}
         aria-rowcount={shown.length + (hasTotals ? 2 : 1)}
         aria-colcount={layout.line1.length + layout.line2.length}
         aria-multiselectable={props.choice && true}
@@ -197,7 +199,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           })}
         </div>
         {hasTotals && <TotalsRow rows={shown} layout={layout} />}
-        {current?.shown.length === 0 && props.empty}
+        {current?.shown.length === 0 && isSettled && props.empty}
       </div>
     </NameScope>
   );

@@ -92,7 +92,7 @@ export default {
     chip: 'Loading streams: {{share}}',
     uncounted: 'Loading streams',
     rest: 'Some accounts are still loading. Counts and lists are incomplete until they finish.',
-    none: 'No streams so far. Still loading.',
+    none: 'Streams are still loading.',
     consumers: 'Loading consumers: {{read}} of {{of}}',
   },
   loading: 'Loading',

@@ -81,7 +81,7 @@ export default {
     chip: '正在加载流：{{share}}',
     uncounted: '正在加载流',
     rest: '部分账户仍在加载，完成前计数和列表不完整。',
-    none: '暂未发现流，仍在加载。',
+    none: '仍在加载流。',
     consumers: '正在加载消费者：{{read}}/{{of}}',
   },
   loading: '加载中',

@@ -1,0 +1,59 @@
+// @vitest-environment jsdom
+import { expect, it, onTestFinished } from 'vitest';
+import { shardName } from '../../../scripts/demo/realistic.mjs';
+import { createCommands } from '../../commands/create-commands';
+import { openConsole, pass } from '../../testing/console';
+import { realisticCluster } from '../../testing/scripted-server/realistic-cluster';
+import { writing } from './flows';
+
+const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
+const stream = `streams/%24G/${shardName('ORDER_FULFILLMENT', 0)}`;
+
+/** The texts on the page that say that there is nothing. */
+function denials(): readonly string[] {
+  const texts = [...document.querySelectorAll('main :is(p, span, h1, h2, h3, td, div):not(:has(*))')];
+  return texts
+    .map((one) => one.textContent)
+    .filter((text) => /^(No(?! response)|Nothing|None|There (is|are) no)\b|^0 [a-z]{4}|not found/.test(text));
+}
+
+it.each([
+  'overview',
+  'servers',
+  'servers/nats-production-eu-central-1-0',
+  'streams?filter=DLQ',
+  stream,
+  `${stream}/consumers`,
+  `${stream}/replicas?lag=shown`,
+  `${stream}/consumers/commerce-analytics-warehouse-exporter`,
+  'consumers?filter=exporter',
+  'kv',
+  'clients',
+  'accounts',
+  'accounts/%24G',
+  'access',
+  'placement?view=table&filter=DLQ',
+  'placement?view=zones',
+  'lag',
+  'meta',
+  'topology',
+  'what-if?servers=nats-production-eu-central-1-0',
+  'activity',
+])('%s never says that there is nothing while it is loading', async (path) => {
+  const said = new Set<string>();
+  const observer = new MutationObserver(() => denials().forEach((text) => said.add(text)));
+  observer.observe(document.body, { childList: true, subtree: true, characterData: true });
+  onTestFinished(() => observer.disconnect());
+  const cluster = realisticCluster();
+  for (const id of cluster.streams.keys()) if (!/ORDER.*(_00|DLQ)$|sessions/.test(id)) cluster.streams.delete(id);
+  let isSlow = true;
+  const { delayLink } = await openConsole(code, cluster, path, (subject, json) =>
+    isSlow && subject.endsWith('JSZ') && JSON.stringify(json).includes('stream_detail') ? null : json,
+  );
+  delayLink(100);
+  for (let step = 0; step < 10; step += 1) await pass(100);
+  isSlow = false;
+  for (let step = 0; step < 110; step += 1) await pass(100);
+  const lasting = denials();
+  expect([...said].filter((text) => !lasting.includes(text))).toEqual([]);
+});
