@@ -6,6 +6,7 @@ import { waitFor } from '../scripts/cluster/wait.mjs';
 import { runConclave } from '../scripts/service/process.mjs';
 import { hashToken, newToken } from '../src/service/access/credentials';
 import type { IssuedToken } from '../src/service/frames/frame-tokens';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { bearer, issueToken, openFrameSocket, startFrameService, type FrameService } from './support/frame-tokens';
 import { scriptedLogin, type ScriptedWorld } from './support/scripted';
@@ -19,7 +20,7 @@ let service: FrameService;
 let build: string;
 
 test.beforeEach(async ({ start }) => {
-  world = await start();
+  world = await start(demoCluster());
 });
 
 async function serve(...args: readonly string[]) {
@@ -169,7 +170,7 @@ test("a person's 200 pages leave room for a namesake in an account", async () =>
 
 test('each cluster has its own tokens and origins', async ({ start }) => {
   const [context, config] = [test.info().outputPath('us.json'), test.info().outputPath('config.json')];
-  writeFileSync(context, JSON.stringify({ url: (await start()).server.urls.join(), ...scriptedLogin }));
+  writeFileSync(context, JSON.stringify({ url: (await start(demoCluster())).server.urls.join(), ...scriptedLogin }));
   writeFileSync(config, JSON.stringify({ embed: { origins: ['https://us.example.com'] } }));
   await serve('--context', context, '--config', `us=${config}`);
   const [own, us] = [`/clusters/${scriptedLogin.user}`, '/clusters/us'];

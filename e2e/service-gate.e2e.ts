@@ -1,6 +1,7 @@
 import { readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { runConclave } from '../scripts/service/process.mjs';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { addressFor, signInAs } from './support/people';
 import { startService, type TestService } from './support/service';
@@ -8,7 +9,7 @@ import { ask, knock, openSocket, redeem, signIn, type RequestHeaders } from './s
 
 let service: TestService;
 test.beforeEach(async ({ start }) => {
-  service = await startService((await start()).serviceOptions('admin'));
+  service = await startService((await start(demoCluster())).serviceOptions('admin'));
 });
 
 /** The statuses of the page's socket and of a request that needs a signed-in browser. */
@@ -127,7 +128,7 @@ test('a one-time address opens once and for a day, also after a restart; "concla
 });
 
 test('two services on one machine accept only their own cookies and addresses', async ({ start }) => {
-  const other = await startService((await start()).serviceOptions('admin'));
+  const other = await startService((await start(demoCluster())).serviceOptions('admin'));
   const [ours, theirs] = [await signIn(service, service.address), await signIn(other, other.address)];
   const [[ourName], [theirName, theirToken]] = [ours.cookie.split('='), theirs.cookie.split('=')];
   // Browsers ignore the port, so cookies of the same name would replace each other.

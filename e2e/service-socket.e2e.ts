@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { Codec } from '../src/engine/codec';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { scriptedLogin, type ScriptedWorld } from './support/scripted';
 import { startService, type TestService } from './support/service';
@@ -15,7 +16,7 @@ let browser: RequestHeaders;
 let build: string;
 
 test.beforeEach(async ({ start }) => {
-  world = await start();
+  world = await start(demoCluster());
   service = await startService(world.serviceOptions('admin'));
   browser = await signIn(service, service.oneTimeAddress);
   build = await buildOf(service, browser);

@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from '@playwright/test';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, waitForOverview } from './support/console';
@@ -10,7 +11,7 @@ import { createWall } from './support/walls';
 let service: TestService;
 const kiosks: Page[] = [];
 test.beforeEach(async ({ start }) => {
-  service = await startService((await start()).serviceOptions('admin'));
+  service = await startService((await start(demoCluster())).serviceOptions('admin'));
 });
 test.afterEach(() => Promise.all(kiosks.splice(0).map((kiosk) => kiosk.close())));
 

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runConclave } from '../scripts/service/process.mjs';
 import { buildName } from '../scripts/setup/build.mjs';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { signInAs } from './support/people';
 import { startService, type TestService } from './support/service';
@@ -11,7 +12,7 @@ import { createWall } from './support/walls';
 const wallCode = 'code-of-the-provisioned-wall';
 let service: TestService;
 test.beforeEach(async ({ start }) => {
-  service = await startService({ ...(await start()).serviceOptions('admin'), wallCode });
+  service = await startService({ ...(await start(demoCluster())).serviceOptions('admin'), wallCode });
 });
 
 const exchange = (id: string, code: string, headers: RequestHeaders = {}) =>
@@ -94,7 +95,10 @@ test('the list has each wall’s contact, and revoking closes its pages and says
 });
 
 test('a wall opens only its own cluster, and is listed under every cluster', async ({ start }, info) => {
-  const [first, second] = [(await start()).serviceOptions('admin'), (await start()).serviceOptions('admin')];
+  const [first, second] = [
+    (await start(demoCluster())).serviceOptions('admin'),
+    (await start(demoCluster())).serviceOptions('admin'),
+  ];
   const context = info.outputPath('other.json');
   writeFileSync(context, JSON.stringify({ url: second.urls.join(), ...second.login }));
   service = await startService({ ...first, args: ['--context', context] });

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { startReceiver } from '../src/testing/webhook-receiver';
 import { expect, test } from './pages/test';
 import { expectCleanInBothThemes } from './support/axe';
@@ -16,7 +17,7 @@ test(
     try {
       writeFileSync(info.outputPath('url'), receiver.url);
       const args = ['--webhook-file', info.outputPath('url')];
-      const service = await startService({ ...(await start()).serviceOptions('admin'), args });
+      const service = await startService({ ...(await start(demoCluster())).serviceOptions('admin'), args });
       await page.goto(service.address);
       await waitForHealthy(page);
       const line = page.getByTestId('webhook');
@@ -49,7 +50,7 @@ test(
 );
 
 test('without a webhook the overview says so, and only a signed-in browser gets metrics', async ({ page, start }) => {
-  const service = await startService((await start()).serviceOptions('admin'));
+  const service = await startService((await start(demoCluster())).serviceOptions('admin'));
   await page.goto(service.address);
   await expect(page.getByTestId('webhook')).toContainText('start the service with --webhook-file');
   expect(await (await page.goto(`${service.url}/metrics`))?.text()).toContain('conclave_connected ');

@@ -1,4 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
+import { families, podName, realisticName, shardName } from '../../scripts/demo/realistic.mjs';
 import { maxEntries } from '../../src/domain/actions/audit/activity';
 import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
 import { serverInfo } from '../../src/testing/scripted-server/replies';
@@ -10,12 +11,17 @@ import { fullPicture } from './screen';
 const [servers, streams, consumers, connections] = [9, 10_000, 20_000, 18_000];
 const limit = 50;
 
+const serverName = (index: number) => `${realisticName}-${index}`;
+const streamName = (index: number) => shardName(families[index % families.length]!, 10_000 + index);
+const exporter = 'commerce-analytics-warehouse-exporter';
+const consumerName = (index: number, stream: string) => (index === 0 ? exporter : podName('commerce-worker', stream));
+
 const otherPages = [
-  ['streams/ACC1/stream-00000', '[data-testid="consumer-row"]'],
-  ['streams/ACC1/stream-00000/consumers/consumer-0', '[data-lane="outstanding"] [data-value]'],
+  [`streams/ACC1/${streamName(0)}`, '[data-testid="consumer-row"]'],
+  [`streams/ACC1/${streamName(0)}/consumers/${exporter}`, '[data-lane="outstanding"] [data-value]'],
   ['accounts', '[data-testid="account-row"]'],
   ['servers', '[data-testid="server-row"]'],
-  ['servers/n1', '[data-testid="stream-row"]'],
+  [`servers/${serverName(0)}`, '[data-testid="stream-row"]'],
   ['kv', '[aria-current="page"][href$="/kv"]'],
   ['accounts/ACC1', '[data-testid="account-title"]'],
   ['meta', '[data-testid="meta-drawing"]'],
@@ -66,7 +72,15 @@ let writing: NodeJS.Timeout;
 let measure: (what: string, run: () => Promise<unknown>) => Promise<void>;
 
 test.beforeEach(async ({ browser, page }) => {
-  const cluster = generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 2 });
+  const cluster = generateCluster({
+    servers: Array.from({ length: servers }, (_, index) => serverName(index)),
+    streams,
+    streamName,
+    consumerName,
+    accounts: 20,
+    r3Share: 1,
+    consumersPerStream: 2,
+  });
   world = await startScriptedWorld(cluster);
   // Every fourth stream is written to, so that its row and those of its consumers change with each poll.
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
@@ -95,7 +109,7 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ page
   await measure('scrolling their list', () => scroll(page));
   await measure('sorting their list', () => sortBy(page, 'Consumer', 'Stream', 'Last 10 min', 'Drained in'));
   await measure('filtering their list', async () => {
-    await page.keyboard.type('/stream-0004', { delay: 100 });
+    await page.keyboard.type('/shard_1004', { delay: 100 });
     await rows(20);
   });
 
@@ -123,7 +137,9 @@ test('main thread, placement and failure impact', async ({ page }) => {
     await measure(`opening ${path}`, () => goTo(page, path).then(() => shows(page, shown)));
   await measure('the placement matrix', watch);
   await measure('opening failure impact', () =>
-    goTo(page, 'what-if?servers=n1,n2').then(() => shows(page, '[data-testid="stopping-set"]')),
+    goTo(page, `what-if?servers=${serverName(0)},${serverName(1)}`).then(() =>
+      shows(page, '[data-testid="stopping-set"]'),
+    ),
   );
   await measure('failure impact', () => watch(30_000));
 });
@@ -178,7 +194,7 @@ function publishEvents(from: number, to: number) {
       subject: '$SYS.SERVER.N1.CLIENT.AUTH.ERR',
       json: {
         id: `refused-${n}`,
-        server: serverInfo(server.cluster, nodeOf(server.cluster, 'n1')),
+        server: serverInfo(server.cluster, nodeOf(server.cluster, serverName(0))),
         client: { name: `guess-${n}`, host: `10.0.${n >> 8}.${n & 255}` },
       },
     });
@@ -189,6 +205,6 @@ function publishEvents(from: number, to: number) {
     );
     advise(`STREAM.CREATED.new-${n}`, 'stream_action', { stream: `new-${n}`, action: 'create' });
     advise(`CONSUMER.DELETED.${stream}.old`, 'consumer_action', { consumer: 'old', action: 'delete' });
-    advise(`CONSUMER.MAX_DELIVERIES.${stream}.consumer-0`, 'max_deliver', { consumer: 'consumer-0', stream_seq: 1 });
+    advise(`CONSUMER.MAX_DELIVERIES.${stream}.${exporter}`, 'max_deliver', { consumer: exporter, stream_seq: 1 });
   }
 }

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { nodeOf, streamId } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { cutRoute } from '../../src/testing/scripted-server/links';
 import { expectCleanIn, expectCleanInBothThemes } from '../support/axe';
 import { goTo, openHealthy, serverRow } from '../support/console';
@@ -75,7 +76,7 @@ async function visit(page: Page, paths: Screens[string], check: (path: string) =
 
 /** Opens a healthy cluster, then makes one replica lag and cuts one route. */
 async function open(page: Page, start: Start): Promise<ScriptedWorld> {
-  const world = await start();
+  const world = await start(demoCluster());
   await openHealthy(page, world);
   const { cluster } = world.server;
   cluster.streams.get(streamId('ORDERS', 'ORDERS'))!.behind.set('n2', 40);
@@ -129,7 +130,7 @@ test(
   'axe finds no violations on the connect page, in both themes',
   pageOnly('the connect page'),
   async ({ page, start }) => {
-    await page.goto((await start()).demoUrl);
+    await page.goto((await start(demoCluster())).demoUrl);
     await expect(page.getByRole('button', { name: /administrator/i })).toBeVisible();
     await expectCleanInBothThemes(page);
   },

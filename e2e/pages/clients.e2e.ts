@@ -89,7 +89,7 @@ test(
   'without the background worker, account access says that it is unknown instead of loading',
   pageOnly('the background worker', '@verify'),
   async ({ page, start }) => {
-    await openHealthy(page, await start(), 'access');
+    await openHealthy(page, await start(demoCluster()), 'access');
     await expect(page.getByTestId('access-row')).toHaveCount(2);
     // A replacement would end the state before it can be seen.
     await page.evaluate(() => {

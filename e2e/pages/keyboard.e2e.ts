@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { nodeOf } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectClean } from '../support/axe';
 import { openHealthy, pressChord, serverRow } from '../support/console';
 import { expect, test } from './test';
@@ -16,7 +17,7 @@ async function jump(page: Page, query: string, first: RegExp) {
 }
 
 test('a list is entered, filtered, sorted and saved as a view with the keyboard alone', async ({ page, start }) => {
-  await openHealthy(page, await start());
+  await openHealthy(page, await start(demoCluster()));
   const rows = page.getByTestId('stream-row');
   await pressChord(page, 't');
   await expect(rows.first()).toBeVisible();
@@ -55,7 +56,7 @@ test('a list is entered, filtered, sorted and saved as a view with the keyboard 
 });
 
 test('the palette finds servers, consumers, accounts and actions', { tag: '@verify' }, async ({ page, start }) => {
-  await openHealthy(page, await start());
+  await openHealthy(page, await start(demoCluster()));
   await jump(page, 'n4', /^n4server/);
   await expect(page).toHaveURL(/servers\/n4/);
   await jump(page, 'billing', /^billingconsumer/);
@@ -68,7 +69,7 @@ test('the palette finds servers, consumers, accounts and actions', { tag: '@veri
 
 test('a text-only page can be focused and scrolled with the keyboard', { tag: '@verify' }, async ({ page, start }) => {
   await page.setViewportSize({ width: 1440, height: 320 });
-  const world = await start();
+  const world = await start(demoCluster());
   await openHealthy(page, world);
   nodeOf(world.server.cluster, 'n3').up = false;
   await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { readCatalogues } from '../../scripts/messages/catalogues.mjs';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectClean } from '../support/axe';
 import { demoAddress, goTo, openHealthy } from '../support/console';
 import { mainPages } from '../support/main-pages';
@@ -34,7 +35,7 @@ test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-CN' });
 
   test('every main page is Chinese and fits a phone', async ({ page, start }) => {
-    await page.goto(await demoAddress(await start()));
+    await page.goto(await demoAddress(await start(demoCluster())));
     await expect(page.getByRole('combobox', { name: '语言' })).toHaveValue('zh-CN');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     expect(await untranslated(page)).toEqual([]);
@@ -55,7 +56,7 @@ test.describe('in a Chinese browser', () => {
     { tag: '@verify' },
     async ({ page, start }) => {
       await page.route('**/assets/chinese-*.js', (route) => route.fulfill({ status: 404 }));
-      await page.goto(await demoAddress(await start()));
+      await page.goto(await demoAddress(await start(demoCluster())));
       const language = page.getByRole('combobox', { name: 'Language' });
       await expect(language).toHaveValue('en');
       await language.selectOption('zh-CN');
@@ -71,7 +72,7 @@ test(
   async ({ page, start }) => {
     const loaded: string[] = [];
     page.on('request', (request) => loaded.push(request.url()));
-    await openHealthy(page, await start());
+    await openHealthy(page, await start(demoCluster()));
     const headline = page.getByTestId('overview-sentence');
     await expect(headline).toHaveText('Healthy');
     expect(await untranslated(page)).toContain('Overview');

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openDemo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
@@ -11,7 +12,7 @@ test(
   'peers, zones and clusters can be selected by mouse and keyboard, and the URL keeps the selection',
   { tag: '@verify' },
   async ({ page, start }) => {
-    await openHealthy(page, await start(), 'meta');
+    await openHealthy(page, await start(demoCluster()), 'meta');
     await member(page, 'n2').click();
     await expect(page).toHaveURL(/meta\?servers=n2$/);
     await expect(member(page, 'n2')).toHaveAttribute('aria-checked', 'true');

@@ -1,4 +1,5 @@
 import { nodeOf } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { openHealthy } from '../support/console';
 import { expect, test } from './test';
 
@@ -6,7 +7,7 @@ test(
   'every screen can be reached in a low window and on a phone, and says when there is a problem',
   { tag: '@verify' },
   async ({ page, start }) => {
-    const world = await start();
+    const world = await start(demoCluster());
     await page.setViewportSize({ width: 1_280, height: 320 });
     await openHealthy(page, world);
     const navigation = page.getByRole('navigation', { name: 'Main navigation' });

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openDemo, openHealthy, pressChord } from '../support/console';
 import { expect, test } from './test';
 
@@ -11,7 +12,7 @@ test(
   'cells can be reached, explained and linked with the keyboard alone, including empty ones',
   { tag: '@verify' },
   async ({ page, start }) => {
-    const world = await start();
+    const world = await start(demoCluster());
     await openHealthy(page, world);
     await pressChord(page, 'p');
     await expect(page).toHaveURL(/#\/c\/C1\/placement/);
@@ -99,7 +100,7 @@ test('PNG and CSV exports contain all rows, and names cannot become formulas', a
 });
 
 test('a stream can be expanded to show its consumers’ replicas', { tag: '@verify' }, async ({ page, start }) => {
-  await openHealthy(page, await start(), 'placement');
+  await openHealthy(page, await start(demoCluster()), 'placement');
   await page.getByTestId('placement-matrix').focus();
   await page.keyboard.press('/');
   await page.keyboard.type('ORDERS_0');

@@ -1,5 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { demoAddress, goTo, openDemo, openHealthy } from '../support/console';
 import { pageOnly } from '../support/mode';
 import { expect, test } from './test';
@@ -10,7 +11,7 @@ test('the built app runs without Content Security Policy violations', async ({ p
     if (/content security policy|trusted type/i.test(message.text())) violations.push(message.text());
   });
   page.on('pageerror', (error) => violations.push(error.message));
-  await openHealthy(page, await start());
+  await openHealthy(page, await start(demoCluster()));
   for (const path of ['meta', 'servers', 'servers/n1', 'streams', 'streams/ORDERS/ORDERS', 'overview']) {
     await goTo(page, path);
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

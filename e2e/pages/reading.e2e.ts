@@ -1,3 +1,4 @@
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { openHealthy } from '../support/console';
 import { expect, test } from './test';
 
@@ -11,7 +12,7 @@ test('no empty state is shown before the data has loaded', async ({ page, start 
     const look = () => said.push(...texts.filter((text) => document.documentElement.textContent.includes(text)));
     new MutationObserver(look).observe(document, { childList: true, characterData: true, subtree: true });
   }, empty);
-  await openHealthy(page, await start(), 'overview');
+  await openHealthy(page, await start(demoCluster()), 'overview');
   await expect(page.locator('[data-tile="servers"]')).toContainText('5/5 responding');
   expect(await page.evaluate(() => (window as unknown as { readonly said: readonly string[] }).said)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { recordedBackup } from '../../src/testing/backups';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openHealthy } from '../support/console';
 import { expect, test } from './test';
 
@@ -17,7 +18,7 @@ test('a nats CLI account backup folder can be dropped, and one of its backups se
   writeFileSync(`${folder}/MEM/backup.json`, '');
   writeFileSync(`${folder}/MEM/stream.tar.s2`, '');
 
-  await openHealthy(page, await start(), 'overview');
+  await openHealthy(page, await start(demoCluster()), 'overview');
   await goTo(page, 'restore?account=APP');
   const box = (await page.getByTestId('restore-file').boundingBox())!;
   const session = await page.context().newCDPSession(page);

@@ -1,4 +1,5 @@
 import { nodeOf } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { actionsButton, openStreamTab } from '../support/action-menu';
 import { expectCleanIn } from '../support/axe';
 import { copyRow, goTo, openHealthy } from '../support/console';
@@ -7,7 +8,7 @@ import { expect, test } from './test';
 const orders = 'streams/ORDERS/ORDERS';
 
 test('the menu works by keyboard, and an address opens the same plan', async ({ page, start }) => {
-  await openHealthy(page, await start(), orders);
+  await openHealthy(page, await start(demoCluster()), orders);
   const item = (name: string) => page.getByRole('menuitem', { name });
   await actionsButton(page).press('ArrowDown');
   await expect(item('Step down leader…')).toBeFocused();
@@ -44,7 +45,7 @@ test(
   'the header stays in place on every tab and in every state, and a blocked plan promises nothing',
   { tag: '@verify' },
   async ({ page, start }) => {
-    const world = await start();
+    const world = await start(demoCluster());
     await openHealthy(page, world, orders);
     const tabs = page.getByRole('navigation', { name: 'Stream', exact: true });
     const places = async () => [await actionsButton(page).boundingBox(), (await tabs.boundingBox())?.y];

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectCleanInBothThemes } from '../support/axe';
 import { openHealthy, serverRow } from '../support/console';
 import { exportFile, exportJson } from '../support/export';
@@ -46,7 +47,7 @@ test(
   'on a phone with full storage, chosen columns scroll inside the table',
   { tag: '@verify' },
   async ({ page, start }) => {
-    await openHealthy(page, await start(), 'servers');
+    await openHealthy(page, await start(demoCluster()), 'servers');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
     await page.setViewportSize({ width: 390, height: 844 });
     await page.evaluate(() => {
@@ -82,7 +83,7 @@ test('an export has all filtered rows in their order, not only those on screen',
 });
 
 test('totals and exports say when a server is missing, and when the connection is', async ({ page, start }) => {
-  const { server, ...world } = await start();
+  const { server, ...world } = await start(demoCluster());
   await openHealthy(page, world, 'servers');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Servers');
   server.shutDown('n3');

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { cutRoute } from '../../src/testing/scripted-server/links';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openDemo, openHealthy } from '../support/console';
@@ -22,7 +23,7 @@ test(
   'servers selected in the graph, individually or by zone, carry over to the URL and to Failure impact',
   { tag: '@verify' },
   async ({ page, start }) => {
-    await openHealthy(page, await start(), 'topology');
+    await openHealthy(page, await start(demoCluster()), 'topology');
     await allUp(page, 10);
     await node(page, 'n1').click();
     await expect(node(page, 'n1')).toHaveAttribute('aria-checked', 'true');
@@ -48,7 +49,7 @@ test(
   'keyboard: the servers are one tab stop, arrow keys move between them, and each link has a table row',
   { tag: '@verify' },
   async ({ page, start }) => {
-    await openHealthy(page, await start(), 'topology');
+    await openHealthy(page, await start(demoCluster()), 'topology');
     await allUp(page, 10);
     await node(page, 'n1').focus();
     await page.keyboard.press('ArrowRight');

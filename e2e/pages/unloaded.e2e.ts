@@ -1,4 +1,5 @@
 import { nodeOf, streamId } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openDemo, openHealthy, serverRow } from '../support/console';
 import { expect, test } from './test';
 
@@ -8,7 +9,7 @@ test(
   async ({ page, start }) => {
     // Simulates an upgrade: the files of the running version are gone.
     await page.route('**/assets/server-page-*.js', (route) => route.fulfill({ status: 404 }));
-    await openDemo(page, await start());
+    await openDemo(page, await start(demoCluster()));
     await goTo(page, 'servers/n1');
     await expect(page.getByText('This page could not be loaded')).toBeVisible();
     await expect(page.getByRole('button', { name: 'Reload' })).toBeVisible();
@@ -26,7 +27,7 @@ test(
   'an open page shows a new problem and its guide although no more files can be loaded',
   { tag: '@verify' },
   async ({ page, start }) => {
-    const world = await start();
+    const world = await start(demoCluster());
     const guide = page.waitForRequest('**/assets/guide-parts-*.js');
     await openHealthy(page, world, 'lag');
     await expect(page.getByTestId('lag-sentence')).toBeVisible();

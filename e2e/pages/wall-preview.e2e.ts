@@ -1,3 +1,4 @@
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { goTo, openDemo } from '../support/console';
 import { pageOnly } from '../support/mode';
 import { expect, test } from './test';
@@ -11,7 +12,7 @@ test('the preview is the live wall with its own settings, under the strict polic
   const complaints: string[] = [];
   page.on('pageerror', ({ message }) => complaints.push(message));
   page.on('console', (line) => /Content Security|Trusted/.test(line.text()) && complaints.push(line.text()));
-  await openDemo(page, await start());
+  await openDemo(page, await start(demoCluster()));
   await page.getByRole('link', { name: 'Walls' }).click();
   const frame = page.getByTestId('wall-preview').frameLocator('iframe');
   const wall = frame.getByTestId('wall');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { addStream, generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { wallPages } from '../../src/widgets/wall/wall-settings';
 import type { ScriptedWorld } from '../support/scripted';
 import { startService } from '../support/service';
@@ -33,7 +34,7 @@ async function expectReadable(page: Page, what: string) {
 
 test('every page is readable on every screen, and the pages take turns', async ({ page, start }) => {
   const wall = page.getByTestId('wall');
-  await openWall(page, await start(), 'pages=verdict');
+  await openWall(page, await start(demoCluster()), 'pages=verdict');
   await expect(page.getByTestId('wall-sentence')).toHaveText('Healthy', settled);
   const show = (query: string) => page.goto(new URL(`wall.html?${query}`, page.url()).href);
   for (const name of wallPages) {

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { openHealthy } from '../support/console';
 import { expect, test } from './test';
 
@@ -6,7 +7,7 @@ const check = (page: Page) => page.getByTestId('wizard-check');
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
 
 test('a draft survives a reload, and a name in use is rejected before anything is sent', async ({ page, start }) => {
-  await openHealthy(page, await start(), 'create/stream?account=APP&step=essentials');
+  await openHealthy(page, await start(demoCluster()), 'create/stream?account=APP&step=essentials');
   await expect(check(page)).toHaveText(/^Checked as you type/);
   await field(page, 'Name').press('Enter');
   await expect(field(page, 'Name')).toHaveAccessibleDescription(/Enter a stream name/);
@@ -35,7 +36,7 @@ test(
   'the input follows a change of account or template, and the way on is in view at 400 % zoom',
   { tag: '@verify' },
   async ({ page, start }) => {
-    await openHealthy(page, await start(), 'create/stream');
+    await openHealthy(page, await start(demoCluster()), 'create/stream');
     await page.setViewportSize({ width: 320, height: 256 });
     await field(page, 'Name').fill('WEEK');
     await field(page, 'Subjects').fill('week.*');

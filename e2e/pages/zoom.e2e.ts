@@ -1,3 +1,4 @@
+import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openHealthy } from '../support/console';
 import { mainPages } from '../support/main-pages';
@@ -6,7 +7,7 @@ import { expect, test } from './test';
 // Zooming in leaves a page fewer pixels.
 for (const zoom of [100, 200, 400])
   test(`the main pages fit and pass axe at ${zoom}% zoom`, { tag: '@matrix' }, async ({ page, start }) => {
-    await openHealthy(page, await start());
+    await openHealthy(page, await start(demoCluster()));
     await page.setViewportSize({ width: 128_000 / zoom, height: 96_000 / zoom });
     for (const [path, shown] of Object.values(mainPages)) {
       await goTo(page, path);
@@ -18,7 +19,7 @@ for (const zoom of [100, 200, 400])
   });
 
 test('at 400% zoom, the row with the focus is in view', { tag: '@matrix' }, async ({ page, start }) => {
-  await openHealthy(page, await start(), 'streams');
+  await openHealthy(page, await start(demoCluster()), 'streams');
   await page.setViewportSize({ width: 320, height: 240 });
   await expect(page.getByTestId('stream-row').first()).toBeVisible();
   for (let index = 0; index < 8; index += 1) {
@@ -28,14 +29,14 @@ test('at 400% zoom, the row with the focus is in view', { tag: '@matrix' }, asyn
 });
 
 test('at 400% zoom, the palette opens with the focus in its field', { tag: '@matrix' }, async ({ page, start }) => {
-  await openHealthy(page, await start());
+  await openHealthy(page, await start(demoCluster()));
   await page.setViewportSize({ width: 320, height: 240 });
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
 });
 
 test('forced colours show the chosen view and the bars', { tag: '@matrix' }, async ({ page, start }) => {
-  await openHealthy(page, await start(), 'placement?view=balance');
+  await openHealthy(page, await start(demoCluster()), 'placement?view=balance');
   await page.emulateMedia({ forcedColors: 'active' });
   await expect(page.getByRole('button', { name: 'Balance', exact: true })).toHaveCSS(
     'text-decoration-line',

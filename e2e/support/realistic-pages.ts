@@ -9,6 +9,7 @@ export function realisticPages([server]: readonly string[] = realisticServers) {
   const at = (path: string, page: keyof typeof mainPages) => [path, mainPages[page][1]] as const;
   return {
     ...mainPages,
+    placement: at('placement?group=none', 'placement'),
     server: at(`servers/${server}`, 'server'),
     maintenance: at(`servers/${server}/maintenance`, 'maintenance'),
     stream: at(stream, 'stream'),

@@ -27,7 +27,7 @@ const account = /** @type {const} */ ('app');
 const bounds = { max_msgs: 50_000, max_bytes: 16 * 1024 * 1024, discard: 'old' };
 
 /** @param {string} deployment @param {string} seed @returns {string} as Kubernetes names a pod */
-function podName(deployment, seed) {
+export function podName(deployment, seed) {
   const hash = (/** @type {string} */ text) => createHash('sha256').update(text).digest('hex');
   return `${deployment}-${hash(deployment).slice(0, 10)}-${hash(seed).slice(0, 5)}`;
 }
@@ -50,7 +50,9 @@ const stream = (name, config = {}, consumers = []) => ({
 /** @param {string} family @param {number} shard */
 export const shardName = (family, shard) => `PROD_COMMERCE_${family}_EVENTS_V2_SHARD_${String(shard).padStart(2, '0')}`;
 
-const shards = ['ORDER_FULFILLMENT', 'PAYMENT_SETTLEMENT', 'INVENTORY_RESERVATION'].flatMap((family) =>
+export const families = ['ORDER_FULFILLMENT', 'PAYMENT_SETTLEMENT', 'INVENTORY_RESERVATION'];
+
+const shards = families.flatMap((family) =>
   Array.from({ length: 12 }, (_, shard) => {
     const name = shardName(family, shard);
     const worker = `commerce-${family.toLowerCase().replace('_', '-')}-worker`;

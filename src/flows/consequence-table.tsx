@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import type { LostStream } from '../domain/actions/commands/command';
 import { useTranslation } from '../ui/translate';
+import { AccountPrefix } from '../widgets/account-prefix';
 import { Name } from '../widgets/name';
-import { AccountPrefix } from '../widgets/one-account';
 import { consequenceKinds, type ConsequenceKind, type Consequences } from './consequences';
 
 const inks: Readonly<Record<ConsequenceKind, string>> = {

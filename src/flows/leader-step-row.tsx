@@ -3,10 +3,10 @@ import type { SequenceStep, SequenceStepState, StopReason } from '../domain/acti
 import type { HealthMark } from '../domain/cluster/model/cluster-model';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
+import { AccountPrefix } from '../widgets/account-prefix';
 import { formatRateParts, joinValueAndUnit } from '../widgets/format';
 import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
-import { AccountPrefix } from '../widgets/one-account';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { Status } from '../widgets/status';
 

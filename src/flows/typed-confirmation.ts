@@ -1,5 +1,6 @@
 import type { Command, Plan } from '../domain/actions/commands/command';
-import { isTypedName, literal } from '../widgets/literal';
+import { literal } from '../widgets/literal';
+import { isTypedName } from '../widgets/typed-name';
 import { confirmationText } from './command-text';
 
 /** The text that the user typed to confirm. */

@@ -158,8 +158,3 @@ export function formatExact(ms: number): string {
   const zone = locale.zone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
   return `${formatDay(ms)} ${locale.exactClock.format(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
 }
-
-/** For a message whose placeholder took a common noun and not a name: a capital first, and no gaps within Chinese. */
-export function asSentence(text: string): string {
-  return text.replace(/^./u, (first) => first.toUpperCase()).replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, '');
-}

@@ -31,9 +31,3 @@ export function shorten(text: string, maxLength: number): string {
   const head = Math.ceil((maxLength - 1) / 2);
   return `${characters.slice(0, head).join('')}…${characters.slice(characters.length - (maxLength - 1 - head)).join('')}`;
 }
-
-/** Whether the user has typed a name, as it is or as it is shown. Nobody can see how its accents are encoded. */
-export function isTypedName(typed: string, name: string): boolean {
-  const plain = (text: string) => text.replaceAll(hardSpace, ' ').trim().normalize();
-  return typed !== '' && [name, literal(name)].some((way) => plain(way) === plain(typed));
-}

@@ -5,6 +5,11 @@ import { useTranslation } from '../ui/translate';
 import { Crown } from './crown';
 import { Name } from './name';
 
+/** In px: what a line of replicas needs to show the last few characters of each server. */
+export function replicasWidth(replicas: readonly { readonly server: string | null }[]): number {
+  return replicas.reduce((sum, { server }) => sum + 16 + Math.min(7.5 * (server?.length ?? 8), 42), 16);
+}
+
 /** Shows all replicas on one line, each with its status mark. The leader comes first, with a crown. */
 export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly ReplicaModel[] }) {
   const { t } = useTranslation();

@@ -15,7 +15,7 @@ import { Name } from './name';
 import { nameCell } from './name-cell';
 import { provenanceLabel } from './provenance';
 import { Quantity } from './quantity';
-import { ReplicaSummary } from './replica-summary';
+import { ReplicaSummary, replicasWidth } from './replica-summary';
 import { Status } from './status';
 
 /* The parts that all lists of streams share, whether they show them as streams or as buckets. */
@@ -113,7 +113,7 @@ export function commonColumns(t: Translate) {
       id: 'account',
       header: t('streams:account'),
       width: 'minmax(5.5rem, 1fr)',
-      priority: 3,
+      priority: 2,
       compare: compareStreams,
       value: ({ accountName }) => accountName,
       ...nameCell('account', ({ accountName }: StreamModel) => accountName, 'text-text-2'),
@@ -141,6 +141,7 @@ export function commonColumns(t: Translate) {
         leader: (stream) => leaderOf(stream) || null,
         servers: ({ replicas }) => replicas.flatMap(({ server }) => server ?? []).join(' ') || null,
       },
+      namesWidth: ({ replicas }) => replicasWidth(replicas),
       cell: ({ replicas, offline }) => {
         if (offline !== null) return <Name text={offline} className="truncate text-text-2" />;
         return replicas.length === 0 ? unknownText : <ReplicaSummary copies={replicas} />;

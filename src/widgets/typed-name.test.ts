@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { fc, test } from '../testing/property';
 import { filterRows } from '../ui/data-table/column';
-import { isTypedName, literal } from './literal';
+import { literal } from './literal';
+import { isTypedName } from './typed-name';
 
 it.each([
   ['OR\u200bDERS', String.raw`OR\u200bDERS`],

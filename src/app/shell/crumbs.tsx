@@ -35,12 +35,15 @@ export function Crumbs() {
             {last || href === null ? (
               <span
                 aria-current={last ? 'page' : undefined}
-                className={clsx('text-text', kind ? 'flex min-w-0' : 'truncate sm:shrink-0')}
+                className={clsx('text-text', kind ? 'flex max-w-max min-w-0 flex-1' : 'truncate sm:shrink-0')}
               >
                 {shown}
               </span>
             ) : (
-              <a href={href} className={clsx('hidden text-text-2 hover:text-text sm:flex', kind && 'min-w-0')}>
+              <a
+                href={href}
+                className={clsx('hidden text-text-2 hover:text-text sm:flex', kind && 'max-w-max min-w-0 flex-1')}
+              >
                 {shown}
               </a>
             )}

@@ -1,4 +1,4 @@
-import { searchable } from '../../lib/names/typed-name';
+import { searchable } from '../../lib/names/search';
 import type { PaletteAction, PaletteEntry } from './palette-entries';
 
 export interface PaletteIndex {

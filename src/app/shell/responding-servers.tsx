@@ -4,16 +4,17 @@ import { useStaleness } from '../../state/use-engine-state';
 import { useCluster } from '../../state/use-rows';
 import { Chip } from '../../ui/chip';
 import { formatList } from '../../ui/locale';
-import { useSiblings } from '../../ui/names/name-scope';
 import { Tooltip } from '../../ui/tooltip';
 import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal, shorten } from '../../widgets/literal';
-import { nameInWidth } from '../../widgets/text-width';
+import { Name } from '../../widgets/name';
 import { recentUndecodable } from './undecodable-replies';
 
 /** Maximum number of undecodable responses listed in detail. */
 const maxUndecodableShown = 3;
+/** The tooltip has the others. */
+const maxNamesShown = 3;
 
 /**
  * Shows how much of the cluster the model covers: how many servers responded, the names of those that did not, and how
@@ -23,7 +24,6 @@ export function RespondingServers() {
   const { t } = useTranslation();
   const cluster = useCluster();
   const staleness = useStaleness();
-  const servers = useSiblings('server');
   const round = latest(cluster?.rounds ?? []);
   if (round === null) return null;
   const unread = recentUndecodable(cluster?.rounds ?? [], round.endedAt);
@@ -34,7 +34,6 @@ export function RespondingServers() {
   const calm = late.length === 0 ? 'ok' : 'unknown';
   const tone = unknown ? 'unknown' : all && unread.length === 0 ? calm : 'warn';
   const names = unknown ? '' : formatList(round.unresponsive.map(literal), 'comma');
-  const room = round.unresponsive.length === 1 ? 16 : 8;
   const missing = [
     ...(all ? [] : [t('shell:notResponding', { names })]),
     ...(late.length === 0 ? [] : [t('shell:lateServers', { names: formatList(late.map(literal), 'comma') })]),
@@ -59,11 +58,10 @@ export function RespondingServers() {
             {t('shell:responding', { have: formatCount(unknown ? null : have), of: round.expected })}
           </span>
           {!all && names !== '' && (
-            <span className="hidden max-w-48 truncate lg:inline">
-              {formatList(
-                round.unresponsive.map((name) => nameInWidth(name, room, servers)),
-                'comma',
-              )}
+            <span className="hidden max-w-32 gap-1.5 lg:flex">
+              {round.unresponsive.slice(0, maxNamesShown).map((name) => (
+                <Name key={name} text={name} among="server" />
+              ))}
             </span>
           )}
           {late.length > 0 && <span className="hidden sm:inline">{t('shell:late', { servers: late.length })}</span>}

@@ -8,11 +8,11 @@ import { EmptyState } from '../../ui/empty-state';
 import { joinFacts } from '../../ui/locale';
 import { Message } from '../../ui/message';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { AccountPrefix } from '../../widgets/account-prefix';
 import { exportedTime } from '../../widgets/exported';
 import { formatBytes } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
-import { AccountPrefix } from '../../widgets/one-account';
 import { Status } from '../../widgets/status';
 import { describeEvacuationPhase } from './evacuation-text';
 

@@ -22,8 +22,8 @@ import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
+import { AccountPrefix } from '../../widgets/account-prefix';
 import { Name } from '../../widgets/name';
-import { AccountPrefix } from '../../widgets/one-account';
 
 /** Maximum streams whose consumers are requested. Thousands would load the cluster. */
 const maxStreamsQueried = 20;

@@ -15,7 +15,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
-import { ReplicaSummary } from '../../widgets/replica-summary';
+import { ReplicaSummary, replicasWidth } from '../../widgets/replica-summary';
 import { consumerColumns, consumerRowData, consumerTone } from '../../widgets/trends/consumer-columns';
 
 /** Lists a stream's consumers with the columns of `nats consumer report`. */
@@ -110,6 +110,7 @@ function columnsOf(
         .get(key)
         ?.replicas.map(({ server }) => server ?? '?')
         .join(' ') ?? null,
+    namesWidth: ({ key }) => replicasWidth(byKey.get(key)?.replicas ?? []),
     cell: ({ key }) => <ReplicaSummary copies={byKey.get(key)?.replicas ?? []} />,
   };
   const columns = [...consumerColumns(t).flatMap(onStreamPage), replicas];

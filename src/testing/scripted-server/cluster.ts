@@ -86,6 +86,9 @@ export interface ClusterShape {
   /** Fraction of streams that are R3, from 0 to 1. */
   readonly r3Share?: number;
   readonly consumersPerStream?: number;
+  /** By index. Default: `stream-00000` and `consumer-0`. */
+  readonly streamName?: (index: number) => string;
+  readonly consumerName?: (index: number, stream: string) => string;
   readonly version?: string;
   readonly name?: string;
   /** Accounts whose `$JS.API` the system account imports as `<account>.$JS.API`. Default: none. */
@@ -207,15 +210,19 @@ function generateStream(
   const every = shape.r3Share ? 1 / shape.r3Share : Number.POSITIVE_INFINITY;
   const replicated = names.length >= 3 && Math.floor((index + 1) / every) > Math.floor(index / every);
   const replicas = pick(names, index, replicated ? 3 : 1);
+  const name = shape.streamName?.(index) ?? `stream-${String(index).padStart(5, '0')}`;
   return {
     account: accounts[index % accounts.length] ?? '$G',
-    name: `stream-${String(index).padStart(5, '0')}`,
+    name,
     copies: replicas,
     leader: replicas[0] ?? null,
     leaderSince: now - 600_000,
     lastSeq: 100 + index,
     behind: new Map(),
-    consumers: Array.from({ length: shape.consumersPerStream ?? 0 }, (_, i) => `consumer-${i}`),
+    consumers: Array.from(
+      { length: shape.consumersPerStream ?? 0 },
+      (_, i) => shape.consumerName?.(i, name) ?? `consumer-${i}`,
+    ),
   };
 }
 

@@ -20,10 +20,11 @@ const besideName = { first: 64, other: 24 };
 /** What each column of names needs to show all of them in full. */
 export function nameWidths<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): ColumnWidths {
   const widths = new Map<string, number>();
-  for (const [at, { id, names, isHidden = false }] of columns.entries()) {
-    if (names === undefined || isHidden) continue;
+  for (const [at, { id, names, namesWidth, isHidden = false }] of columns.entries()) {
+    if ((names ?? namesWidth) === undefined || isHidden) continue;
     let width = at === 0 ? besideName.first : besideName.other;
-    for (const read of Object.values(names)) {
+    if (namesWidth) width += rows.reduce((most, row) => Math.max(most, namesWidth(row)), 0);
+    for (const read of Object.values(names ?? {})) {
       let longest = '';
       for (const row of rows) {
         const name = read(row);

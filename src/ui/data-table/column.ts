@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { filterTest, searchable } from '../../lib/names/typed-name';
+import { filterTest, searchable } from '../../lib/names/search';
 import type { NameReaders } from '../names/name-scope';
 
 /** A table column. Define the column list outside the component or memoise it: a new list re-renders all rows. */
@@ -17,14 +17,16 @@ export interface Column<Row> {
   readonly total?: (rows: readonly Row[]) => ReactNode;
   /** The names in a cell. They are siblings within the table. Those not in lists get their width before other columns. */
   readonly names?: NameReaders<Row>;
+  /** In px, for a cell with several names that need not be shown in full. */
+  readonly namesWidth?: (row: Row) => number;
   /** Not shown until the user chooses it. */
   readonly isHidden?: boolean;
   readonly align?: 'start' | 'end';
   /** Width as a grid track: `minmax(10rem, 2fr)`, `6rem`. */
   readonly width: string;
   /**
-   * 1: always shown. 2: moves to the row's second line on a phone, prefixed by its header. 3: shown from a table width
-   * of 900 px. 4: from 1340 px.
+   * 1: always shown. 2: moves to the row's second line on a phone, after its header unless it has names. 3: shown
+   * from a table width of 900 px. 4: from 1340 px.
    */
   readonly priority?: 1 | 2 | 3 | 4;
   /** Left out while the minimum widths of the columns exceed the table's: priority 4 first, from the right. */

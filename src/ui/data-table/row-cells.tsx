@@ -43,10 +43,11 @@ function LabelledCell<Row>({ column, children }: { readonly column: Column<Row>;
   return (
     <div
       role="gridcell"
-      // A truncated name is still recognisable, but a truncated number reads as a different number.
-      className={clsx('flex min-w-0 items-center gap-1', column.align === 'end' ? 'shrink-0' : 'shrink')}
+      // A truncated number reads as a different number. The others share what is left, as their columns would.
+      className={clsx('flex min-w-0 items-center gap-1', column.align === 'end' ? 'shrink-0' : 'max-w-max basis-0')}
+      style={column.align === 'end' ? undefined : { flexGrow: /([\d.]+)fr/u.exec(column.width)?.[1] ?? 1 }}
     >
-      <span className="text-text-3">{column.header}</span>
+      <span className={column.names || column.namesWidth ? 'sr-only' : 'text-text-3'}>{column.header}</span>
       <span className="min-w-0 truncate">{children}</span>
     </div>
   );

@@ -6,7 +6,7 @@ import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/findi
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
 import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
-import { asSentence, formatList, formatMoment, withLabel } from '../../ui/locale';
+import { formatList, formatMoment, withLabel } from '../../ui/locale';
 import type { MessageKey, Translate } from '../../ui/translator';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
@@ -110,4 +110,9 @@ function formatValue(value: FindingValue): string | number {
   if ('time' in value) return formatMoment(value.time);
   if ('text' in value) return shorten(literal(value.text), 200);
   return value.length === 0 ? unknownText : shorten(formatList(value.map(literal), 'comma'), 400);
+}
+
+/** For a message whose placeholder took a common noun and not a name: a capital first, and no gaps within Chinese. */
+function asSentence(text: string): string {
+  return text.replace(/^./u, (first) => first.toUpperCase()).replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, '');
 }

@@ -25,6 +25,7 @@ const sceneAt = (zoom: Zoom): Scene => ({
   palette,
 });
 const texts = {
+  accounts: null,
   siblings: { stream: noSiblings, consumer: noSiblings },
   cell: () => '',
   group: () => '',

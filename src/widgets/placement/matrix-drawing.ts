@@ -1,3 +1,4 @@
+import { noSiblings } from '../../lib/names/siblings';
 import { widthInCharacters } from '../text-width';
 import { leftFor, longestOf } from './matrix-geometry';
 import { layOutLines, zooms, type LineLayout } from './matrix-lines';
@@ -108,7 +109,13 @@ export async function renderMatrixPng(
   const { palette } = scene;
   // A file has no tooltips, so it has room for every name in full.
   const longest = Math.max(0, ...heads.map(widthInCharacters));
-  const geometry = { ...scene.geometry, left: Math.max(scene.geometry.left, leftFor(longestOf(texts.siblings))) };
+  const geometry = {
+    ...scene.geometry,
+    left: Math.max(
+      scene.geometry.left,
+      leftFor(longestOf(texts.siblings) + longestOf({ account: texts.accounts ?? noSiblings })),
+    ),
+  };
   const upright = 7 * longest > geometry.columnWidth;
   const head = upright ? 20 + 7 * longest : geometry.headHeight;
   const room = Math.floor(maxCanvasHeight / scale) - head;

@@ -11,6 +11,8 @@ import { fillOf, type MatrixViewport, type Scene } from './matrix-pixels';
 /** The localised texts drawn on the canvas. */
 export interface MatrixLabels {
   readonly siblings: Readonly<Record<'stream' | 'consumer', Siblings>>;
+  /** `null` if a row need not name its account: there is only one, or its group does. */
+  readonly accounts: Siblings | null;
   readonly cell: (cell: PlacementCell) => string;
   readonly group: (group: RowGroup) => string;
   readonly survival: (survival: FaultTolerance, short: boolean) => string;
@@ -77,7 +79,7 @@ function drawNames(
   line: Exclude<MatrixLine, { kind: 'group' }>,
   middle: number,
   { geometry, palette, layout }: Scene,
-  { siblings }: MatrixLabels,
+  { siblings, accounts }: MatrixLabels,
 ): void {
   const { context } = pen;
   const size = layout.rowHeight >= 20 ? 13 : 11;
@@ -89,11 +91,10 @@ function drawNames(
   context.textAlign = 'left';
   pen.use(`400 ${size}px ${sans}`);
   const replicasWidth = geometry.left < 190 ? 0 : 26;
-  const name = pen.name(
-    isStream ? stream.name : line.consumer.name,
-    siblings[line.kind],
-    geometry.left - indent - messages - replicasWidth - 8,
-  );
+  const room = geometry.left - indent - messages - replicasWidth - 8;
+  const account = isStream && accounts !== null ? `${pen.name(stream.accountName, accounts, room / 3)} / ` : '';
+  const name =
+    account + pen.name(isStream ? stream.name : line.consumer.name, siblings[line.kind], room - pen.width(account));
   context.fillStyle = palette[isStream ? 'text' : 'text-2'].css;
   context.fillText(name, indent, middle);
   context.fillStyle = palette['text-3'].css;

@@ -15,6 +15,7 @@ import { formatBytesParts, formatCount } from '../format';
 import { Name } from '../name';
 import { nameCell } from '../name-cell';
 import { Quantity } from '../quantity';
+import { replicasWidth } from '../replica-summary';
 import { Status } from '../status';
 import { faultToleranceLabel } from './use-matrix-labels';
 
@@ -77,7 +78,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       id: 'account',
       header: t('placement:groups.account'),
       width: 'minmax(5rem, 1fr)',
-      priority: 3,
+      priority: 2,
       value: ({ stream }) => stream.accountName,
       ...nameCell('account', ({ stream }) => stream.accountName, 'text-text-2'),
     },
@@ -99,6 +100,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
         leader: ({ leader }) => leader,
         replicas: ({ cells }) => cells.map(({ server, state }) => `${server}:${state}`).join(' ') || null,
       },
+      namesWidth: ({ cells }) => replicasWidth(cells) + 6 * cells.length,
       cell: ({ cells }) => <ReplicaStates cells={cells} />,
     },
     {
@@ -142,9 +144,11 @@ function number(
   };
 }
 
+const maxShortName = 8;
+
 /**
  * Lists each server with its replica's state. Healthy followers are the norm, so only screen readers get their label.
- * On a narrow screen that applies to all states, which leaves the room to the names.
+ * On a narrow screen or with long names that applies to all states, which leaves the room to the names.
  */
 function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) {
   const { t } = useTranslation();
@@ -157,7 +161,13 @@ function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) 
           {state === 'leader' ? (
             <Crown />
           ) : (
-            <span className={state === 'follower' ? 'sr-only' : 'shrink-0 text-text-3 @max-[90rem]:sr-only'}>
+            <span
+              className={
+                state === 'follower' || server.length > maxShortName
+                  ? 'sr-only'
+                  : 'shrink-0 text-text-3 @max-6xl:sr-only'
+              }
+            >
               {t(`placement:legend.${state}`)}
             </span>
           )}

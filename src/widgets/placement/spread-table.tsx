@@ -9,6 +9,7 @@ import { exportedTime, exportedTolerance } from '../exported';
 import { literal } from '../literal';
 import { Name } from '../name';
 import { nameCell } from '../name-cell';
+import { replicasWidth } from '../replica-summary';
 import { Status } from '../status';
 import { faultToleranceLabel } from './use-matrix-labels';
 
@@ -69,7 +70,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
       id: 'account',
       header: t('placement:groups.account'),
       width: 'minmax(5rem, 1fr)',
-      priority: 3,
+      priority: 2,
       value: ({ row }) => row.stream.accountName,
       ...nameCell('account', ({ row }) => row.stream.accountName, 'text-text-2'),
     },
@@ -83,12 +84,13 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
     {
       id: 'zones',
       header: t('placement:zones.title'),
-      width: 'minmax(18rem, 3fr)',
+      width: 'minmax(9rem, 3fr)',
       priority: 2,
       value: ({ row }) =>
         replicasByZone(row, zones)
           .map(([zone, servers]) => [zone ?? [], servers.join(' ')].flat().join(': '))
           .join(', '),
+      namesWidth: ({ row }) => replicasWidth(row.cells) + 40 * row.cells.length,
       cell: ({ row }) => (
         <span className="flex min-w-0 gap-3">
           {replicasByZone(row, zones).map(([zone, servers]) => (

@@ -8,17 +8,21 @@ import { useSiblings } from '../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinValueAndUnit } from '../format';
 import { fullName } from '../name-label';
+import { useHasOneAccount } from '../one-account';
 import type { MatrixLabels } from './matrix-text';
 
 /** Returns the matrix's localised texts. */
 export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): MatrixLabels {
   const { t } = useTranslation();
   const texts = useMemo(() => new LabelCache(t), [t]);
+  const allAccounts = useSiblings('account');
+  const accounts = useHasOneAccount() || group === 'account' ? null : allAccounts;
   const stream = useSiblings('stream');
   const consumer = useSiblings('consumer');
   return useMemo(
     () => ({
       siblings: { stream, consumer },
+      accounts,
       cell: (cell) => texts.cell(cell),
       group: (one) => groupLabel(t, group, one),
       survival: (survival, short) => texts.survival(survival, short),
@@ -30,7 +34,7 @@ export function useMatrixLabels(group: Grouping, heat: Heat, rateOf: RateOf): Ma
               return value === null ? null : heatText(heat, value);
             },
     }),
-    [t, texts, stream, consumer, group, heat, rateOf],
+    [t, texts, stream, consumer, accounts, group, heat, rateOf],
   );
 }
 

@@ -1,4 +1,4 @@
-import { filterTest } from '../../../lib/names/typed-name';
+import { filterTest } from '../../../lib/names/search';
 import { approximate, max, type Count } from '../../base/count';
 import type { HealthMark } from '../model/cluster-model';
 import { conditionOf } from '../model/health';

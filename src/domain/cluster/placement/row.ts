@@ -1,4 +1,4 @@
-import { searchable } from '../../../lib/names/typed-name';
+import { searchable } from '../../../lib/names/search';
 import { mapInSteps, type Steps } from '../../../lib/steps';
 import { add, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';

@@ -1,12 +1,5 @@
-import { createContext, use } from 'react';
 import { Name } from './name';
-
-export const OneAccountContext = createContext(false);
-
-/** Whether all streams are in the same account, so that naming it says nothing. */
-export function useHasOneAccount(): boolean {
-  return use(OneAccountContext);
-}
+import { useHasOneAccount } from './one-account';
 
 /** `APP / ` before a stream's name, if the cluster has several accounts. */
 export function AccountPrefix({ name, isShort = false }: { readonly name: string; readonly isShort?: boolean }) {

@@ -1,0 +1,191 @@
+import type { Page } from '@playwright/test';
+import { realisticName, realisticServers, shardName } from '../../scripts/demo/realistic.mjs';
+import { addStream, nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
+import { realisticCluster } from '../../src/testing/scripted-server/realistic-cluster';
+import { wallPages } from '../../src/widgets/wall/wall-settings';
+import { goTo, openDemo, openHealthy } from '../support/console';
+import { nameFaults, shownTexts } from '../support/name-faults';
+import { realisticPages } from '../support/realistic-pages';
+import { startService } from '../support/service';
+import { measureWall, wallScreens } from '../support/wall-type';
+import { expect, test } from './test';
+
+const laptop = { width: 1366, height: 768 };
+const screens = [{ width: 390, height: 844 }, laptop, { width: 1920, height: 1080 }];
+const settled = { timeout: 30_000 };
+
+function fiveServers(): ScriptedCluster {
+  const servers = [0, 1, 2, 3, 4].map((ordinal) => `${realisticName}-${ordinal}`);
+  const cluster = realisticCluster(servers);
+  addStream(cluster, '$G', 'PROD_COMMERCE_AUDIT_EVENTS_V2', servers);
+  return cluster;
+}
+
+/** Servers that differ near the start, keys for accounts, and Chinese streams that both accounts have. */
+function otherNames(): ScriptedCluster {
+  const servers = ['a', 'b', 'c'].map((zone) => `nats-eu1${zone}-0.nats-headless.messaging.svc.cluster.local`);
+  const keys = ['ADQ4', 'ADQ7'].map((start) => `${start}${'MW5X'.repeat(13)}`);
+  const cluster = { ...realisticCluster(servers), accounts: ['$G', ...keys] };
+  for (const key of keys)
+    for (const topic of ['订单', '支付'])
+      addStream(cluster, key, `生产环境华东区域电子商务平台${topic}事件处理队列第二版`, servers, {
+        consumers: ['数据仓库导出'],
+      });
+  return cluster;
+}
+
+/** A follower of every stream is behind, so that the lists of lag have rows. */
+function lagging(cluster: ScriptedCluster): ScriptedCluster {
+  for (const { copies, behind } of cluster.streams.values()) if (copies[1]) behind.set(copies[1], 40);
+  return cluster;
+}
+
+/** Keeps what the placement matrix last wrote at its left edge. */
+function recordCanvas() {
+  const { prototype } = CanvasRenderingContext2D;
+  const { fillText, putImageData } = Object.getOwnPropertyDescriptors(prototype);
+  prototype.putImageData = function (...args: unknown[]) {
+    this.canvas.dataset['rows'] = '';
+    Reflect.apply(putImageData.value!, this, args);
+  };
+  prototype.fillText = function (text, x, y) {
+    if (x <= 20) this.canvas.dataset['rows'] += `${text}\n`;
+    fillText.value!.call(this, text, x, y);
+  };
+}
+
+async function expectRowsApart(page: Page, what: string) {
+  const rows = new Map<string, string>();
+  for (const { row, isName, visible } of await shownTexts(page))
+    if (row !== null && isName) rows.set(row, `${rows.get(row) ?? ''} ${visible}`);
+  const canvas = page.locator('canvas');
+  if (rows.size === 0) await expect(canvas).toHaveAttribute('data-rows', /\n.+\n/);
+  const labels = rows.size > 0 ? [...rows.values()] : (await canvas.getAttribute('data-rows'))!.split('\n');
+  expect
+    .soft(
+      labels.filter((label, at) => labels.indexOf(label) < at),
+      what,
+    )
+    .toEqual([]);
+}
+
+for (const [names, make, tag] of [
+  ['long names', fiveServers, []],
+  ['keys and Chinese names', otherNames, ['@verify']],
+] as const) {
+  test(
+    `with ${names}, no two objects look the same in any list or drawing`,
+    { tag: [...tag] },
+    async ({ page, start }) => {
+      test.slow();
+      const cluster = lagging(make());
+      const servers = [...cluster.nodes.keys()];
+      await page.addInitScript(recordCanvas);
+      await openDemo(page, await start(cluster));
+      await goTo(page, 'lag');
+      await expect(page.getByTestId('lag-row').first()).toBeVisible(settled);
+      nodeOf(cluster, servers[2]!).up = false;
+      await expect(page.getByTestId('answered')).toHaveAttribute('data-state', 'warn', settled);
+      const lists = ['streams', 'consumers', 'placement', 'placement-table', 'lag'];
+      const filtered = ['streams?', 'consumers?', 'placement?view=table&'].map(
+        (path) => [path, [`${path}filter=订单`, '[data-row]']] as const,
+      );
+      for (const [name, [path, shown]] of [
+        ...Object.entries(realisticPages(servers)),
+        ...(make === otherNames ? filtered : []),
+      ]) {
+        await goTo(page, path);
+        await expect(page.locator(shown).first()).toBeAttached(settled);
+        for (const size of screens) {
+          await page.setViewportSize(size);
+          const what = `${name} at ${size.width} px`;
+          await expect
+            .configure({ soft: true })
+            .poll(() => nameFaults(page), { message: what, timeout: 3000 })
+            .toEqual([]);
+          if (lists.includes(name) || name.includes('?')) await expectRowsApart(page, what);
+        }
+      }
+    },
+  );
+}
+
+test(
+  'the wall tells long names apart, and gives the problem before the name',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    const cluster = lagging(realisticCluster());
+    const { address, url } = await startService((await start(cluster)).serviceOptions('admin'));
+    await page.goto(address.replace('/#', '/wall.html#'));
+    await expect(page.getByTestId('wall')).toBeVisible(settled);
+    const check = async (name: string) => {
+      await expect(page.getByTestId('wall')).toHaveAttribute('data-page', name, settled);
+      await expect(page.getByTestId('wall-sentence')).not.toBeEmpty(settled);
+      for (const size of Object.values(wallScreens).toReversed()) {
+        await page.setViewportSize(size);
+        await expect
+          .poll(async () => [...(await measureWall(page)).faults, ...(await nameFaults(page))], name)
+          .toEqual([]);
+      }
+    };
+    for (const name of wallPages) {
+      await page.goto(`${url}/wall.html?pages=${name}`);
+      await check(name);
+    }
+    nodeOf(cluster, realisticServers[2]!).up = false;
+    await expect(page.getByTestId('wall-detail')).toHaveText('A server is not responding', settled);
+    await check('incident');
+    await expect(page.getByTestId('wall-server').filter({ visible: true })).toHaveCount(3);
+  },
+);
+
+test(
+  'a label stays while the list moves, and a resized column is kept',
+  { tag: '@verify' },
+  async ({ page, context, start }) => {
+    const name = shardName('ORDER_FULFILLMENT', 3);
+    const shown = page.getByRole('link', { name, exact: true }).locator('bdi');
+    const header = page.getByRole('columnheader').first();
+    const width = async () => Math.round((await header.boundingBox())!.width);
+    await context.grantPermissions(['clipboard-read']);
+    await page.setViewportSize({ width: 1366, height: 1000 });
+    await openHealthy(page, await start(), 'streams');
+    await expect(shown).toBeVisible();
+    const before = await width();
+    const edge = (await header.getByTestId('resize-column').boundingBox())!;
+    await page.mouse.move(edge.x + 4, edge.y + 4);
+    await page.mouse.down();
+    await page.mouse.move(edge.x + 4 - before + 240, edge.y + 4);
+    await page.mouse.up();
+    await expect.poll(width).toBe(240);
+    await expect(shown).toHaveAttribute('data-label', /ORDER….*_03$/);
+    const label = (await shown.getAttribute('data-label'))!;
+
+    await page.getByRole('grid').evaluate((grid) => grid.scrollTo(0, 500));
+    await expect(page.getByTestId('stream-row').first()).not.toHaveAttribute('data-index', '0');
+    await expect(shown).toHaveAttribute('data-label', label);
+    await page.getByPlaceholder('Filter streams').fill(name);
+    await expect(page.getByTestId('stream-row')).toHaveCount(1);
+    await expect(shown).toHaveAttribute('data-label', label);
+
+    await header.getByRole('button').press('Shift+ArrowRight');
+    await shown.evaluate(({ firstChild: text }) => getSelection()!.setBaseAndExtent(text!, 2, text!, 9));
+    await page.keyboard.press('ControlOrMeta+c');
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(name);
+    await page.reload();
+    await expect.poll(width, settled).toBe(264);
+    await header.getByTestId('resize-column').dblclick();
+    await expect.poll(width).toBe(before);
+  },
+);
+
+test('on a laptop, the guide shows what to do without scrolling', { tag: '@verify' }, async ({ page, start }) => {
+  const cluster = realisticCluster();
+  await page.setViewportSize(laptop);
+  await openHealthy(page, await start(cluster));
+  nodeOf(cluster, realisticServers[2]!).up = false;
+  await page.getByTestId('finding').filter({ hasText: 'under-replicated' }).getByRole('link').first().click(settled);
+  const guide = page.getByTestId('incident-guide');
+  await expect(guide.getByRole('heading', { name: 'Do now' })).toBeInViewport({ ratio: 1 });
+  await expect(guide.locator('ol > li').first()).toBeInViewport({ ratio: 1 });
+});
