@@ -123,6 +123,6 @@ test('a file is uploaded, backed up, restored and downloaded unchanged', async (
   await goTo(page, 'objects/APP/files');
   await page.getByTestId('object-row').click();
   const object = await saveWith(page, 'Download');
-  expect(object.suggestedFilename()).toBe('a-file.bin');
+  expect(object.suggestedFilename()).toBe('a file.bin');
   expect(content.equals(await readFile(await object.path()))).toBe(true);
 });

@@ -11,12 +11,11 @@ import { commandMessageKey } from '../widgets/command-text';
 import { literal } from '../widgets/literal';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { nameInWidth } from '../widgets/text-width';
-import { isTypedName } from '../widgets/typed-name';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
 import { GuardedButton } from './guard/guarded-button';
 import { commandQuestion } from './guard/questions';
 import { PlanView } from './plan-view';
-import type { TypedConfirmation } from './typed-confirmation';
+import { isTypedAs, type TypedConfirmation } from './typed-confirmation';
 
 /** Shows the plan, or a placeholder while it loads. */
 export function PlanOrPlaceholder({ answer }: { readonly answer: Result<Plan, OpError> | null }) {
@@ -69,7 +68,7 @@ function describeRefusal(t: Translate, plan: Plan, command: Command, typed: Type
   // The other outages are uncertain, and only an attempt can tell.
   if (plan.auditOutage === 'down' && typed.isEmergency !== true) return t('actions:auditOutage.down');
   const wanted = confirmationText(plan);
-  return wanted === null || isTypedName(typed.target, wanted) ? null : t('actions:type', { text: literal(wanted) });
+  return wanted === null || isTypedAs(typed.target, wanted) ? null : t('actions:type', { text: literal(wanted) });
 }
 
 /** Shows whether the command has been sent yet. */

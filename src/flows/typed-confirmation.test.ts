@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
-import { withAcceptedLoss } from './typed-confirmation';
+import { isTypedAs, withAcceptedLoss } from './typed-confirmation';
 
 const target = { kind: 'server', name: serverName('n5') } as const;
 const command: Command = {
@@ -26,9 +26,30 @@ describe('accounts whose loss is confirmed by name', () => {
     expect(givenUp('* APP', 'APP', '*')).toEqual(['*', 'APP']);
   });
 
+  it('may be typed as they are shown', () => {
+    expect(givenUp('A\\u200bB', 'A\u200bB', 'AB')).toEqual(['A\u200bB']);
+    expect(givenUp('A B', 'A\u00a0B', 'A B')).toEqual(['A B']);
+  });
+
   it('may have spaces in their names', () => {
     expect(givenUp('Team A  Team', 'Team', 'Team A')).toEqual(['Team', 'Team A']);
     expect(givenUp('Team A', 'Team', 'Team A')).toEqual(['Team A']);
     expect(givenUp('A B', 'A', 'B')).toEqual(['A', 'B']);
   });
+});
+
+it.each([
+  [' ORDERS ', 'ORDERS', true],
+  ['orders', 'ORDERS', false],
+  ['a\\u200bb', 'a\u200bb', true],
+  ['a\u200bb', 'a\u200bb', true],
+  ['ab', 'a\u200bb', false],
+  ['a\u3000', 'a\u3000', true],
+  ['a', 'a\u3000', false],
+  ['a \u00a0b', 'a  b', true],
+  ['cafe\\u0301', 'cafe\u0301', true],
+  ['cafe\u0301', 'caf\u00e9', true],
+  ['', ' ', false],
+])('typing %j confirms the name %j: %s', (typed, name, confirms) => {
+  expect(isTypedAs(typed, name)).toBe(confirms);
 });

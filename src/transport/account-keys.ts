@@ -3,10 +3,17 @@ import { bucketOf } from '../domain/base/bucket-names';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
 import { MsgHdrsImpl } from './nats-library';
+import { tokens } from './subject';
 import type { Transport } from './transport';
 
 /** One revision of a key, as returned by the client library. */
 export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
+
+/** In place of the library's own checks, which refuse keys that servers accept and other clients write. */
+const keyChecks = {
+  validateKey: tokens,
+  validateSearchKey: (filter: string) => tokens(filter.replace(/[*>]/g, '_')),
+};
 
 /** Runs an operation on a key-value bucket. Never creates one: a missing bucket is an error. */
 export async function withKeys<T>(
@@ -21,12 +28,9 @@ export async function withKeys<T>(
   const { api, bucket } = found.value;
   const options = { bindOnly: true, streamName: streamOf(place) };
   return runStoreOperation(transport, intent, async (native) =>
-    run(Object.assign(await jetstream(native, api).views.kv(bucket, options), serversRules)),
+    run(Object.assign(await jetstream(native, api).views.kv(bucket, options), keyChecks)),
   );
 }
-
-/** The library refuses keys that servers store and other clients write, such as `conf:key`. Callers check them. */
-const serversRules = { validateKey: () => undefined, validateSearchKey: () => undefined };
 
 const streamOf = ({ bucket }: BucketAddress) => `KV_${bucket}`;
 

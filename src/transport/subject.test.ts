@@ -14,8 +14,7 @@ describe('a subject', () => {
     ['a tab', 'a\tb'],
     ['a line break that would start a protocol line', 'a\r\nPUB x 0'],
     ['a NUL', 'a\0'],
-    ['unusual whitespace', 'a\u00a0b'],
-    ['the line separator', 'a\u2028b'],
+    ['a form feed', 'a\fb'],
     ['half a character', 'a\ud800'],
     ['a wildcard', '*'],
     ['the tail wildcard', '>'],
@@ -58,7 +57,7 @@ describe('a subject', () => {
         return;
       }
       expect(built.split('.')).toEqual(parts);
-      expect(built).not.toMatch(/[\s>]|(^|\.)\*(\.|$)/);
+      expect(built).not.toMatch(/[ \t\r\n\f\v]|(^|\.)[*>](\.|$)/);
     },
   );
 });

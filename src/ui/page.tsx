@@ -22,7 +22,7 @@ export function Page({ title, lead, actions, fill = false, isSteady = false, chi
   return (
     <div
       className={clsx(
-        '@container flex flex-col gap-4 p-3 in-data-[density=compact]:gap-2 sm:not-in-data-[density=compact]:p-5',
+        '@container flex flex-col gap-4 p-3 wrap-break-word in-data-[density=compact]:gap-2 sm:not-in-data-[density=compact]:p-5',
         fill && 'h-full min-h-0 in-data-auto-height:max-h-[calc(100*var(--vh))] low:min-h-120',
       )}
     >

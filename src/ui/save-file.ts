@@ -1,10 +1,8 @@
+import { fileName } from '../lib/file-name';
 import { pageSubject } from './page-subject';
 
 /** How long a browser may take to start the download, in ms. */
 const revokeDelayMs = 30_000;
-
-/** What a file system refuses, and what is invisible or could disguise the type of a file. */
-const unsafe = /[\p{C}\p{Zl}\p{Zp}"*/:<>?\\|]+/gu;
 
 /** Saves a file through the browser. */
 export function saveFile(content: Blob, name: string): void {
@@ -13,11 +11,16 @@ export function saveFile(content: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), revokeDelayMs);
 }
 
-/** Lets the browser fetch and save a file. Its name comes from a cluster, and keeps what every file system accepts. */
+/** Lets the browser fetch and save a file. */
 export function saveFromLink(address: string, name: string): void {
   const link = document.createElement('a');
   link.href = address;
-  const subject = pageSubject();
-  link.download = (subject === null ? name : `${subject}-${name}`).replace(unsafe, '-');
+  link.download = savedName(name);
   link.click();
+}
+
+/** What a file is called once it is saved. */
+export function savedName(name: string): string {
+  const subject = pageSubject();
+  return fileName(subject === null ? name : `${subject}-${name}`);
 }

@@ -1,4 +1,4 @@
-import { searchable } from '../../lib/names/search';
+import { matcherOf } from '../../lib/typed-text';
 import type { PaletteAction, PaletteEntry } from './palette-entries';
 
 export interface PaletteIndex {
@@ -41,17 +41,17 @@ export function searchPalette(
 }
 
 function wordsOf(text: string): readonly string[] {
-  return searchable(text).split(/\s+/u).filter(Boolean);
+  return text.toLowerCase().split(/\s+/u).filter(Boolean);
 }
 
 /** The entries that contain all the words: the very name first, then names that start with them. */
 function ranked(entries: readonly PaletteEntry[], words: readonly string[]) {
   const wanted = words.join(' ');
+  const matches = matcherOf(wanted);
   return entries
     .flatMap((entry, index) => {
-      const text = searchable(entry.text);
-      const all = `${text} ${searchable(entry.within ?? '')}`;
-      if (!words.every((word) => all.includes(word))) return [];
+      const text = entry.text.toLowerCase();
+      if (!matches(`${text} ${entry.within ?? ''}`)) return [];
       return [{ entry, index, rank: text === wanted ? 0 : text.startsWith(wanted) ? 1 : 2 }];
     })
     .toSorted((a, b) => a.rank - b.rank);

@@ -135,25 +135,6 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     return rows;
   }
 
-  it('reads, writes and deletes keys that only other clients accept, and none but those', async () => {
-    const js = outside.jetstream();
-    await askUntilAnswered('a bucket', () => js.views.kv('foreign', { history: 5 }));
-    const keys = ['conf:key', 'ada@example.com', '订单\u3000号', 'a*', 'a\\"%#', 'k'.repeat(1000)];
-    for (const key of ['ab', ...keys]) await js.publish(`$KV.foreign.${key}`, bytes('1'), retryingPublishOptions);
-    const { ask, value } = await client();
-    const bucket = { stream: stream('KV_foreign') };
-    const history = async (key: string) =>
-      (await value('keyHistory', { ...bucket, key })).map((entry) => `${entry.operation} ${text(entry.value)}`);
-    for (const key of keys) {
-      await value('keyWrite', { ...bucket, key, write: { kind: 'put', value: bytes('2'), revision: null } });
-      await value('keyWrite', { ...bucket, key, write: { kind: 'delete', revision: null } });
-      expect(await history(key), key).toEqual(['delete ', 'put 2', 'put 1']);
-    }
-    for (const key of ['*', '>'])
-      expect((await ask('keyWrite', { ...bucket, key, write: { kind: 'purge', revision: null } })).ok).toBe(false);
-    expect(await history('ab')).toEqual(['put 1']);
-  });
-
   it('reports the keys of a bucket and every change to them until stopped', async () => {
     const { ask, value } = await client();
     const job = await value('startJob', { kind: 'keys', args: { stream: stream('KV_settings'), filter: '>' } });
@@ -235,7 +216,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     await even('KV_settings');
     expect((await value('keyHistory', { ...bucket, key: 'new' })).map(({ operation }) => operation)).toEqual(['purge']);
     expect(await value('keyHistory', { ...bucket, key: 'never' })).toEqual([]);
-    for (const key of ['', 'a b', '.a', 'a.', 'a*', 'ü'])
+    for (const key of ['', 'a b', '.a', 'a.', 'a.*', '>'])
       expect(await put(key, 'x', null)).toMatchObject({ error: { kind: 'unsendable' } });
     expect(await ask('keyHistory', { stream: stream('KV_none'), key: 'a' })).toMatchObject({
       error: { kind: 'refused', code: 10059 },

@@ -1,6 +1,6 @@
 import {
+  isKey,
   isKeyFilter,
-  isStoredKey,
   maxKeys,
   type KeyEntry,
   type KeyOperation,
@@ -30,7 +30,7 @@ type KeyQueryResult<Name extends keyof ClientQueries> = Promise<
 export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): KeyQueryResult<'keyHistory'> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
-  if (!isStoredKey(key)) return err({ kind: 'unsendable' });
+  if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
   const read = await withKeys(transport, place, 'read', (keys) => readHistory(keys, key));
   return read.ok ? ok(read.value.map(entryOf).reverse()) : err(clientFailure(read.error));
@@ -43,7 +43,7 @@ export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): 
 export async function keyWrite(deps: PipelineDeps, { stream, key, write }: KeyWriteArgs): KeyQueryResult<'keyWrite'> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
-  if (!isStoredKey(key)) return err({ kind: 'unsendable' });
+  if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
   const expected = write.revision === null ? {} : { previousSeq: Number(write.revision) };
   const written = await withKeys(transport, place, 'change', async (keys) => {

@@ -9,8 +9,8 @@ import { joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
-import { isTypedName } from '../../widgets/typed-name';
 import { GuardedButton } from '../guard/guarded-button';
+import { isTypedAs } from '../typed-confirmation';
 import { useSequence } from '../use-sequence';
 import { LeftOut, StreamSteps } from './bulk-rows';
 import { describeBulk, detailOf, nameStreams } from './bulk-text';
@@ -74,7 +74,7 @@ export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
           {isReady && (
             <GuardedButton
               look={wanted === null ? 'primary' : 'danger'}
-              refused={wanted === null || isTypedName(typed, wanted) ? undefined : toType}
+              refused={wanted === null || isTypedAs(typed, wanted) ? undefined : toType}
               isDestructive={wanted !== null}
               question={() => ({
                 action: action.kind,

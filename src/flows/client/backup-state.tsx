@@ -9,6 +9,7 @@ import { CodeBlock } from '../../ui/code-block';
 import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
+import { savedName } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { useSaveOnce, type SavedOnce } from './use-save-once';
 import { formatBytes } from '../../widgets/format';
@@ -91,7 +92,8 @@ interface DoneProps {
 function Done({ stream, report, size, saved }: DoneProps) {
   const { t } = useTranslation();
   const { domain } = streamPlace(stream);
-  const { contents, name } = report;
+  const { contents } = report;
+  const name = savedName(report.name);
   if (saved.isExpired) return <Notice tone="warn" title={t('backup:expired')} announce />;
   return (
     <>

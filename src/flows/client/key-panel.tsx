@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import * as v from 'valibot';
 import { previewOf } from '../../domain/account/bodies/preview';
-import type { KeyEntry } from '../../domain/account/queries/buckets';
+import { isKey, type KeyEntry } from '../../domain/account/queries/buckets';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { useKeptState } from '../../state/kept-input';
@@ -67,7 +67,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
           {answer === null && <ValuePlaceholder isConnected={isConnected} />}
           {answer?.ok === false && (
             <p role="alert" className="text-warn-ink">
-              {describeQueryFailure(t, answer.error)}
+              {isKey(name) ? describeQueryFailure(t, answer.error) : t('buckets:keys.unaddressable')}
             </p>
           )}
           {answer?.ok === true && !keyExists && <p className="text-text-2">{t('buckets:keys.gone')}</p>}

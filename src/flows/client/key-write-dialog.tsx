@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import * as v from 'valibot';
 import { textOf } from '../../domain/account/bodies/utf8';
 import { bodyOf, lacksContent } from '../../domain/account/queries/body-file';
-import { isKey, isStoredKey } from '../../domain/account/queries/buckets';
+import { isKey, isPortableKey } from '../../domain/account/queries/buckets';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { count, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
@@ -12,8 +12,10 @@ import { useRunAccountQuery } from '../../state/use-account-query';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { TextArea, TextField } from '../../ui/field';
+import { KeyValues } from '../../ui/key-values';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
 import { GuardedButton } from '../guard/guarded-button';
 import { named, useQuestion } from '../guard/questions';
 import { NewVersionNotice } from '../new-version-notice';
@@ -60,8 +62,7 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
-  const isValid = name === '' ? isKey(key) : isStoredKey(key);
-  const fault = !isValid ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
+  const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
   const refused = lacksContent(file) ? t('client:file.lacking') : fault;
 
   const write = async () => {
@@ -102,14 +103,18 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
       <form id={form} noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
         <NewVersionNotice />
         {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
-        <TextField
-          label={t('buckets:keys.key')}
-          mono
-          value={key}
-          readOnly={name !== ''}
-          error={key === '' || isValid ? undefined : t('buckets:keys.keyInvalid')}
-          onChange={(event) => change({ key: event.target.value })}
-        />
+        {name === '' ? (
+          <TextField
+            label={t('buckets:keys.key')}
+            mono
+            value={key}
+            {...(isKey(key) && !isPortableKey(key) ? { hint: t('buckets:keys.notPortable') } : {})}
+            error={key === '' || isKey(key) ? undefined : t('buckets:keys.keyInvalid')}
+            onChange={(event) => change({ key: event.target.value })}
+          />
+        ) : (
+          <KeyValues items={[{ label: t('buckets:keys.key'), value: <Name text={name} className="type-mono" /> }]} />
+        )}
         <TextArea
           label={t('buckets:keys.text')}
           mono

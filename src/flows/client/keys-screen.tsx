@@ -4,6 +4,7 @@ import { isKeyFilter, maxKeys, type KeyRow } from '../../domain/account/queries/
 import { compare } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { bucketOf } from '../../domain/base/bucket-names';
+import { unescaped } from '../../lib/typed-text';
 import { useKeptState } from '../../state/kept-input';
 import { paths } from '../../state/paths';
 import { useOwnConnection } from '../../state/use-access';
@@ -47,7 +48,8 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const place = streamPlace(stream);
   const { own, name: accountName } = useOwnConnection(place.account);
   const [at, set] = usePageSearch(search);
-  const [pattern, setPattern] = useState(at.watch);
+  const [pattern, setPattern] = useState(literal(at.watch));
+  const watch = unescaped(pattern);
   const [isNew, setNew] = useKeptState(`new key\n${stream}`, v.boolean(), () => false);
   const mayWrite = useMay('query:keyWrite');
   const keys = useKeys(stream, at.watch, own === 'live', useIncarnation(stream));
@@ -114,7 +116,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
               className="w-44"
               onSubmit={(event) => {
                 event.preventDefault();
-                if (isKeyFilter(pattern)) set({ watch: pattern });
+                if (isKeyFilter(watch)) set({ watch });
               }}
             >
               <TextField
@@ -122,10 +124,10 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
                 mono
                 value={pattern}
                 title={t('buckets:keys.patternHint')}
-                error={isKeyFilter(pattern) ? undefined : t('buckets:keys.patternInvalid')}
+                error={isKeyFilter(watch) ? undefined : t('buckets:keys.patternInvalid')}
                 onChange={(event) => setPattern(event.target.value)}
                 onBlur={() => {
-                  if (isKeyFilter(pattern)) set({ watch: pattern });
+                  if (isKeyFilter(watch)) set({ watch });
                 }}
               />
             </form>

@@ -18,10 +18,10 @@ import { useTranslation } from '../../ui/translate';
 import { formatCount } from '../../widgets/format';
 import { literal } from '../../widgets/literal';
 import { fullName } from '../../widgets/name-label';
-import { isTypedName } from '../../widgets/typed-name';
 import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
 import { useQuestion } from '../guard/questions';
+import { isTypedAs } from '../typed-confirmation';
 import { describeQueryFailure } from './failure-text';
 
 const recountEvery: DurationMs = 3000;
@@ -54,7 +54,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
             <GuardedButton
               look="danger"
               isDestructive
-              refused={isTypedName(typed, name) ? undefined : hint}
+              refused={isTypedAs(typed, name) ? undefined : hint}
               question={() => question('streamPurge', 'guard:purge', { count: plan.messages })}
               onConfirm={() => onConfirm(plan)}
             >

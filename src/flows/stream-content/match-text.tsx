@@ -1,9 +1,9 @@
 import type { MessageListItem } from '../../domain/account/queries/messages';
 import { Chip } from '../../ui/chip';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
+import { literalContent } from '../../widgets/literal';
 
-const oneLine = (text: string) => literal(text.replace(/\s+/g, ' '));
+const oneLine = (text: string) => literalContent(text.replace(/\s+/g, ' '));
 
 /** What a search found, marked within the text around it. */
 export function MatchText({ match }: { readonly match: NonNullable<MessageListItem['match']> }) {

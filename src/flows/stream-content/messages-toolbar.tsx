@@ -1,6 +1,6 @@
 import { List, RefreshCw, Search } from 'lucide-react';
 import { useRef, useState, type SubmitEvent, type SyntheticEvent } from 'react';
-import { unescaped } from '../../lib/names/search';
+import { unescaped } from '../../lib/typed-text';
 import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';

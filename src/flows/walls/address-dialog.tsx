@@ -1,11 +1,12 @@
 import { Download } from 'lucide-react';
+import { shellArgument } from '../../domain/base/shell';
 import { wallAddress, wallCodeLifetime, type ChangedWall } from '../../domain/session/access/walls';
 import { wallChanges } from '../../state/use-walls';
 import { Button } from '../../ui/button';
 import { CodeBlock } from '../../ui/code-block';
 import { Dialog } from '../../ui/dialog';
 import { currentLanguage } from '../../ui/locale';
-import { saveFile } from '../../ui/save-file';
+import { savedName, saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';
 import { LoopbackNotice } from './loopback-notice';
@@ -60,7 +61,11 @@ export function AddressDialog({ wall, code, onClose }: ChangedWall & { readonly 
           </Button>
           <span className="type-small text-text-3">{t('walls:kiosk.secret')}</span>
         </div>
-        <CodeBlock text={`chromium --kiosk ~/${fileName}`} label={t('walls:kiosk.command')} {...labels} />
+        <CodeBlock
+          text={`chromium --kiosk ~/${shellArgument(savedName(fileName))}`}
+          label={t('walls:kiosk.command')}
+          {...labels}
+        />
       </div>
     </Dialog>
   );

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { isSubjectFilter } from '../../domain/cluster/model/client-list';
-import { unescaped } from '../../lib/names/search';
+import { unescaped } from '../../lib/typed-text';
 import { TextField } from '../../ui/field';
 import { useTranslation } from '../../ui/translate';
 import { literal } from '../../widgets/literal';

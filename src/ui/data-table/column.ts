@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { filterTest, searchable } from '../../lib/names/search';
+import { matcherOf } from '../../lib/typed-text';
 import type { NameReaders } from '../names/name-scope';
 
 /** A table column. Define the column list outside the component or memoise it: a new list re-renders all rows. */
@@ -75,8 +75,9 @@ export function comparatorOf<Row>(columns: readonly Column<Row>[], sort: Sort | 
 
 /** Returns the rows whose text contains every word of the filter, in any order and case. */
 export function filterRows<Row>(rows: readonly Row[], text: (row: Row) => string, filter: string): readonly Row[] {
-  const passes = filterTest(filter);
-  return passes === null ? rows : rows.filter((row) => passes(searchable(text(row))));
+  if (filter.trim() === '') return rows;
+  const matches = matcherOf(filter);
+  return rows.filter((row) => matches(text(row)));
 }
 
 /** Returns the sort after a click on a column header: its first direction, then the opposite. */

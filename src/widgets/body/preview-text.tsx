@@ -1,6 +1,6 @@
 import type { Preview } from '../../domain/account/bodies/preview';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../literal';
+import { literalContent } from '../literal';
 
 /** The start of a body, on one line. */
 export function PreviewText({ preview }: { readonly preview: Preview }) {
@@ -8,7 +8,7 @@ export function PreviewText({ preview }: { readonly preview: Preview }) {
   if (preview.kind === 'empty') return <span className="text-text-3">{t('messages:body.empty')}</span>;
   const more = preview.cut ? '…' : '';
   if (preview.kind === 'text') {
-    return <bdi className="type-mono text-text-2">{`${literal(preview.text.replace(/\s+/g, ' '))}${more}`}</bdi>;
+    return <bdi className="type-mono text-text-2">{`${literalContent(preview.text.replace(/\s+/g, ' '))}${more}`}</bdi>;
   }
   return <span className="type-mono text-text-3">{`${preview.hex}${more}`}</span>;
 }

@@ -5,7 +5,7 @@ import { textOf } from '../../domain/account/bodies/utf8';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { VirtualLines } from '../../ui/virtual-lines';
-import { literal } from '../literal';
+import { literalContent } from '../literal';
 
 /** The character width of `type-mono`, in px. */
 const characterWidth = 7.2;
@@ -32,7 +32,7 @@ export function TextView({ bytes }: { readonly bytes: Uint8Array }) {
       <VirtualLines
         label={t('messages:body.text')}
         count={lines.length}
-        line={(index) => <bdi>{literal(lines[index] ?? '')}</bdi>}
+        line={(index) => <bdi>{literalContent(lines[index] ?? '')}</bdi>}
       />
     </div>
   );

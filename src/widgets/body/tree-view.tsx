@@ -4,7 +4,7 @@ import { initialFolds, visibleLines, type BodyLine } from '../../domain/account/
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { VirtualLines } from '../../ui/virtual-lines';
-import { literal } from '../literal';
+import { literalContent } from '../literal';
 
 const noFolds: ReadonlySet<number> = new Set();
 /** Maximum characters shown of one value. */
@@ -77,7 +77,9 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
         <button
           type="button"
           aria-expanded={!folded}
-          aria-label={t(folded ? 'messages:body.expand' : 'messages:body.collapse', { name: literal(name ?? '') })}
+          aria-label={t(folded ? 'messages:body.expand' : 'messages:body.collapse', {
+            name: literalContent(name ?? ''),
+          })}
           onClick={onToggle}
           className="-my-1 flex size-6 shrink-0 items-center justify-center text-text-3 hover:text-text focus-visible:focus-ring-inset"
         >
@@ -88,7 +90,7 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
       )}
       {name !== null && (
         <>
-          <bdi>{literal(JSON.stringify(name))}</bdi>
+          <bdi>{literalContent(JSON.stringify(name))}</bdi>
           <span className="text-text-3">:&nbsp;</span>
         </>
       )}
@@ -116,5 +118,5 @@ function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: T
 
 /** Truncates very long values; the text view shows them in full. */
 function shown(text: string): string {
-  return literal(text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text);
+  return literalContent(text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text);
 }

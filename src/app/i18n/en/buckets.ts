@@ -37,7 +37,10 @@ export default {
     new: 'New key…',
     edit: 'Write value…',
     putTitle: 'Write key',
-    keyInvalid: 'Use letters, digits and - / _ =. Single dots are allowed, but not at the start or end.',
+    keyInvalid: 'Use up to 3 KiB, without spaces or wildcards. Single dots are allowed, but not at the start or end.',
+    notPortable: 'Most client libraries cannot read this key. They allow only A–Z, a–z, digits and - / _ = .',
+    unaddressable:
+      'This key cannot be requested by name: it has a wildcard or a control character, or is too long. Open it in the messages of the stream, where its revision is the sequence.',
     expected: 'Expected revision',
     expectedHint:
       'Writes only if the key is at this revision. Enter 0 if the key must not exist, or leave empty to always write.',

@@ -8,7 +8,7 @@ export default {
   nameHasSeparator: 'Names cannot contain spaces, tabs, line breaks, dots, * or >.',
   nameHasPathSeparator: 'Names cannot contain slashes or backslashes.',
   nameTooLong: 'The name is {{bytes}} bytes long. The maximum is {{most}}.',
-  nameNotSendable: 'The name contains invisible characters or unusual spaces that cannot be used in a subject.',
+  nameNotSendable: 'The name contains invisible characters that cannot be used in a subject.',
   notSupported: 'This requires nats-server {{since}} or later, but a server in this cluster is older.',
   outOfRange: 'The value must be between {{least}} and {{most}}.',
   descriptionTooLong: 'The description is {{bytes}} bytes long. The maximum is {{most}}.',

@@ -6,7 +6,7 @@ export default {
   nameHasSeparator: '名称不能包含空格、制表符、换行符、点号、* 或 >。',
   nameHasPathSeparator: '名称不能包含斜杠或反斜杠。',
   nameTooLong: '名称长度为 {{bytes}} 字节，上限为 {{most}}。',
-  nameNotSendable: '名称包含不能用于主题的不可见字符或特殊空格。',
+  nameNotSendable: '名称包含不能用于主题的不可见字符。',
   notSupported: '此项需要 nats-server {{since}} 或更高版本，但集群中有服务器版本更低。',
   outOfRange: '值必须在 {{least}} 到 {{most}} 之间。',
   descriptionTooLong: '描述长度为 {{bytes}} 字节，上限为 {{most}}。',

@@ -22,7 +22,7 @@ export const maxBackupJsonBytes = 1024 * 1024;
 
 /** The name of the archive that holds both files, such as `ORDERS-20261121T183000Z.tar`. */
 export function backupName(stream: string, at: Date): string {
-  return `${stream.replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-')}-${at.toISOString().replace(/[-:]|\.\d+/g, '')}.tar`;
+  return `${stream}-${at.toISOString().replace(/[-:]|\.\d+/g, '')}.tar`;
 }
 
 export interface BackupArgs {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
-import { isSubject } from '../../config/schema/subjects';
+import { isLiteral, isSubject } from '../../config/schema/subjects';
 import { bucketOf, bucketStream } from '../../base/bucket-names';
-import { isKey, isKeyFilter, isStoredKey } from './buckets';
+import { isKey, isKeyFilter, isPortableKey } from './buckets';
 
 describe('a bucket', () => {
   it('is recognized by its stream name', () => {
@@ -18,9 +18,15 @@ describe('a bucket', () => {
 });
 
 describe('a key', () => {
-  it('is valid if the clients accept it', () => {
-    for (const key of ['a', 'a.b', 'A-1/x=_', '0']) expect(isKey(key)).toBe(true);
-    for (const key of ['', '.', '.a', 'a.', 'a..b', 'a b', 'a*', '>', 'ü', 'a\n']) expect(isKey(key)).toBe(false);
+  it('is any subject without wildcards that fits in a request', () => {
+    for (const key of ['conf:key', 'ключ.一', 'a*', 'a\u00a0b']) expect(isKey(key)).toBe(true);
+    for (const key of ['', 'a..b', 'a b', 'a\r\n', 'a.*', '>', 'ü'.repeat(2000)]) expect(isKey(key)).toBe(false);
+  });
+
+  it('is portable if the clients accept it', () => {
+    for (const key of ['a', 'a.b', 'A-1/x=_', '0']) expect(isPortableKey(key)).toBe(true);
+    for (const key of ['', '.', '.a', 'a.', 'a..b', 'a b', 'a*', '>', 'ü', 'a\n'])
+      expect(isPortableKey(key)).toBe(false);
   });
 
   it('can be watched with a pattern', () => {
@@ -35,8 +41,8 @@ describe('arbitrary names and keys', () => {
   /** As defined in `nats.go`. */
   const validKey = /^[-/_=.a-zA-Z0-9]+$/;
 
-  test.prop([text])('a key uses the characters that clients allow and has no empty token', (key) => {
-    expect(isKey(key)).toBe(validKey.test(key) && key.split('.').every((part) => part !== ''));
+  test.prop([text])('a portable key uses the characters that clients allow and has no empty token', (key) => {
+    expect(isPortableKey(key)).toBe(validKey.test(key) && key.split('.').every((part) => part !== ''));
   });
 
   test.prop([text])('a key is also a valid filter, and still a valid subject with wildcards', (key) => {
@@ -48,7 +54,7 @@ describe('arbitrary names and keys', () => {
     }
     if (isKeyFilter(key)) {
       expect(isSubject(`$KV.b.${key}`)).toBe(true);
-      expect(isStoredKey(key)).toBe(!/(^|\.)[*>](\.|$)/.test(key));
+      expect(isKey(key)).toBe(isLiteral(key));
     }
   });
 

@@ -20,18 +20,22 @@ export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
 }
 
-/** Whether every client library accepts the text as a key. New keys must be such. */
+/** A key becomes part of a protocol line. Servers close the connection if that exceeds 4 KiB. */
+const maxKeyBytes = 3072;
+
+/** Whether a request can name this key, and no other with it. */
 export function isKey(text: string): boolean {
-  return /^[-/=.\w]+$/.test(text) && !text.startsWith('.') && !text.endsWith('.') && !text.includes('..');
+  return isKeyFilter(text) && text.split('.').every(isToken);
 }
 
-/** Whether a server stores the text as exactly one key. Some clients write keys that others refuse. */
-export function isStoredKey(text: string): boolean {
-  return text.split('.').every(isToken);
+/** Whether the client libraries accept the key too. They allow fewer characters than servers do. */
+export function isPortableKey(text: string): boolean {
+  return isKey(text) && /^[-/=.\w]+$/.test(text);
 }
 
-/** Like {@link isStoredKey}, but allows wildcards, for watching a subset. */
+/** Like {@link isKey}, but allows wildcards, for watching a subset. */
 export function isKeyFilter(text: string): boolean {
+  if (new TextEncoder().encode(text).length > maxKeyBytes) return false;
   const parts = text.split('.');
   return parts.every((part, index) => part === '*' || (part === '>' && index === parts.length - 1) || isToken(part));
 }

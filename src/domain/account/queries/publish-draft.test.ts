@@ -99,7 +99,7 @@ describe('a draft field is valid up to its limit and no further', () => {
     ['subject', { subject: 'x'.repeat(2_048) }, { subject: 'x'.repeat(2_049) }],
     ['subject', { subject: '漢'.repeat(682) + 'xx' }, { subject: '漢'.repeat(683) }],
     ['subject', { subject: 'a*b.c>' }, { subject: 'a.*.c' }],
-    ['subject', { subject: 'a.\u200b' }, { subject: 'a.\u00a0' }],
+    ['subject', { subject: 'a.\u00a0' }, { subject: 'a.\u0085' }],
     ['lastSequence', { lastSequence: ' 0 ' }, { lastSequence: '-0' }],
     ['lastSequence', { lastSequence: '9'.repeat(19) }, { lastSequence: '1'.repeat(20) }],
     ['lastSequence', { lastSequence: '007' }, { lastSequence: '0x7' }],

@@ -44,7 +44,6 @@ export interface DraftFaults {
 
 /** Dot-separated tokens without wildcards. */
 export function isPublishable(subject: string): boolean {
-  // The same check as the transport's: no whitespace, control characters or lone surrogates.
   return new TextEncoder().encode(subject).byteLength <= 2048 && subject.split('.').every(isToken);
 }
 

@@ -1,3 +1,4 @@
+import { matcherOf } from '../../../lib/typed-text';
 import { add, compare, type Count } from '../../base/count';
 import type { SubjectRow } from './subjects';
 
@@ -46,14 +47,14 @@ export function branchOf({ subjects, counts }: SubjectList, under: string): Bran
   };
 }
 
-/** The full subjects under `under` that contain the text, ignoring case. */
+/** The full subjects under `under` that contain the words of the text, ignoring case. */
 export function searchSubjects({ subjects, counts }: SubjectList, under: string, text: string): Branch {
   const prefix = under === '' ? '' : `${under}.`;
-  const needle = text.toLowerCase();
+  const matches = matcherOf(text);
   const rows: SubjectRow[] = [];
   let total: Count = 0;
   for (const [index, subject] of subjects.entries()) {
-    if (!subject.startsWith(prefix) || !subject.toLowerCase().includes(needle)) continue;
+    if (!subject.startsWith(prefix) || !matches(subject)) continue;
     const messages = counts[index] ?? 0;
     rows.push({ label: subject, path: subject, own: messages, below: 0, messages });
     total = add(total, messages);

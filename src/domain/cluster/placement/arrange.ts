@@ -1,4 +1,4 @@
-import { filterTest } from '../../../lib/names/search';
+import { matcherOf } from '../../../lib/typed-text';
 import { approximate, max, type Count } from '../../base/count';
 import type { HealthMark } from '../model/cluster-model';
 import { conditionOf } from '../model/health';
@@ -44,12 +44,12 @@ export class Arranger {
   #places: readonly number[] = [];
 
   arrange(rows: readonly PlacementRow[], { group, sort, descending, search }: Arrangement): readonly RowGroup[] {
-    const passes = filterTest(search);
+    const matches = matcherOf(search);
     this.#places = sorted(rows, sort, descending, this.#places);
     const groups = new Map<string, PlacementRow[]>();
     for (const place of this.#places) {
       const row = rows[place];
-      if (row === undefined || passes?.(row.text) === false) continue;
+      if (row === undefined || !matches(row.text)) continue;
       const id = groupOf(row, group);
       const known = groups.get(id);
       if (known === undefined) groups.set(id, [row]);

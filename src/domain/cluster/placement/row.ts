@@ -1,4 +1,3 @@
-import { searchable } from '../../../lib/names/search';
 import { mapInSteps, type Steps } from '../../../lib/steps';
 import { add, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
@@ -51,7 +50,7 @@ export function placementRow(
 }
 
 function textOf({ accountName, name }: StreamModel, cells: readonly PlacementCell[]): string {
-  return searchable(`${accountName} ${name} ${cells.map(({ server }) => server).join(' ')}`);
+  return `${accountName} ${name} ${cells.map(({ server }) => server).join(' ')}`.toLowerCase();
 }
 
 function sameServers(a: readonly PlacementCell[], b: readonly PlacementCell[]): boolean {

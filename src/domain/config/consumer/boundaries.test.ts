@@ -23,7 +23,7 @@ describe('a rule rejects the first value past its limit, accepts the last one wi
     ['nameHasPathSeparator name', { durableName: '', name: 'a/b' }, { durableName: '', name: 'a|b' }],
     ['nameHasSeparator durableName', { durableName: 'a.b' }, { durableName: 'a·b' }],
     ['nameHasSeparator durableName', { durableName: ' ' }, { durableName: '漢字' }],
-    ['nameNotSendable durableName', { durableName: 'a\u00a0b' }, { durableName: 'a\u200bb' }],
+    ['nameNotSendable durableName', { durableName: 'a\u0085b' }, { durableName: 'a\u00a0b' }],
     ['nameNotSendable durableName', { durableName: '\ud83d' }, { durableName: '🙂' }],
     ['namesDiffer name durableName', { name: 'c' }, { name: 'C' }],
     ['descriptionTooLong description', { description: '€'.repeat(1_366) }, { description: '€'.repeat(1_365) + 'x' }],

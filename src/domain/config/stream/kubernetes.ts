@@ -1,4 +1,4 @@
-import { shortHash } from '../../../lib/names/short-hash';
+import { fingerprint } from '../../../lib/fingerprint';
 import type { ExportedConfig } from '../schema/export';
 import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
 import type { Json, JsonObject } from '../schema/write';
@@ -118,5 +118,5 @@ export function resourceName(name: string): string {
     .replace(/[^a-z0-9-]+/g, '-')
     .replace(/^-+|-+$/g, '');
   if (plain.length <= 63 && /^[ -~]*$/.test(name)) return plain || 'unnamed';
-  return `${plain.slice(0, 54) || 'unnamed'}-${shortHash(name)}`;
+  return `${plain.slice(0, 54) || 'unnamed'}-${fingerprint(name)}`;
 }

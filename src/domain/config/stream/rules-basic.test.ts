@@ -19,27 +19,22 @@ describe('a name', () => {
     expect(errorsOf({ name: `${character}.` })).toEqual(['nameHasPathSeparator name']);
   });
 
-  it.each([
-    '\0',
-    '\u0001',
-    '\u001b',
-    '\u007f',
-    '\u0085',
-    '\u00a0',
-    '\u2003',
-    '\u2028',
-    '\u3000',
-    '\ufeff',
-    '\ud800',
-    '\v',
-  ])('must not contain %j, which the console never sends in a subject', (character) => {
-    expect(errorsOf({ name: `a${character}b` })).toEqual(['nameNotSendable name']);
-  });
+  it.each(['\0', '\u0001', '\u001b', '\u007f', '\u0085', '\ud800', '\v'])(
+    'must not contain %j, which the console never sends in a subject',
+    (character) => {
+      expect(errorsOf({ name: `a${character}b` })).toEqual(['nameNotSendable name']);
+    },
+  );
 
   it.each([
     '漢字',
     'الأوامر',
     'ЗАКАЗЫ',
+    '\u00a0',
+    '\u2003',
+    '\u2028',
+    '\u3000',
+    '\ufeff',
     'e\u0301',
     '🙂',
     '\u200b',

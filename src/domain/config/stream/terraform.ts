@@ -1,4 +1,4 @@
-import { shortHash } from '../../../lib/names/short-hash';
+import { fingerprint } from '../../../lib/fingerprint';
 import { wholeSeconds } from '../schema/duration';
 import type { ExportedConfig } from '../schema/export';
 import { exportFields, type ExportFieldNames } from '../schema/export-values';
@@ -126,6 +126,6 @@ const plainBlock = (kind: string, values: Readonly<Record<string, string>>): Hcl
 
 /** Resource labels start with a letter or an underscore, and contain no dot. A name that loses letters gets a hash. */
 export function resourceLabel(name: string): string {
-  const plain = name.replace(/[^A-Za-z0-9_-]+/g, '_') + (/^[ -~]*$/.test(name) ? '' : `_${shortHash(name)}`);
+  const plain = name.replace(/[^A-Za-z0-9_-]+/g, '_') + (/^[ -~]*$/.test(name) ? '' : `_${fingerprint(name)}`);
   return /^[A-Za-z_]/.test(plain) ? plain : `_${plain}`;
 }

@@ -1,4 +1,4 @@
-import { shortHash } from '../../../lib/names/short-hash';
+import { sha256 } from '../../../lib/sha256';
 
 /** Servers allow 255 bytes, but use the name for a folder and in subjects with others. */
 const maxLength = 120;
@@ -23,6 +23,10 @@ export function distinctNames(wishes: readonly { readonly text: string; readonly
     const isUsable = name.length <= maxLength && uses.get(name.toLowerCase())?.size === 1;
     return isUsable ? name : `${name.slice(0, maxLength)}_${shortHash(identity)}`;
   });
+}
+
+function shortHash(text: string): string {
+  return [...sha256(text).subarray(0, 4)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 /** Where the copy publishes. On the channel's own subject, subscribers would get it and publishers could slip in. */
