@@ -101,7 +101,7 @@ for (const [names, make, tag] of [
           const what = `${name} at ${size.width} px`;
           await expect
             .configure({ soft: true })
-            .poll(() => nameFaults(page), { message: what, timeout: 3000 })
+            .poll(() => nameFaults(page), what)
             .toEqual([]);
           if (lists.includes(name) || name.includes('?')) await expectRowsApart(page, what);
         }

@@ -31,12 +31,7 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
   const saveDialog = async (name: string, action: string) => {
     await goTo(page, pages.stream[0]);
     await chooseAction(page, action);
-    await expect(
-      dialog
-        .getByRole('table')
-        .or(dialog.getByText(/eligible|quorum|respond.*\./))
-        .first(),
-    ).toBeVisible(settled);
+    await expect(dialog.locator('table, [data-tone]').first()).toBeVisible(settled);
     await save(name);
     await page.keyboard.press('Escape');
   };

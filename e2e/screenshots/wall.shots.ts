@@ -41,7 +41,7 @@ test('the wall, calm and in trouble', async ({ page, context }) => {
     const walls = new Map<string, Page>();
     for (const [variant, query] of Object.entries(variants)) {
       const wall = await open(query, 'incident');
-      await expect(wall.getByTestId('wall-fact').first()).not.toContainText(/^(Evidence|依据)/, { timeout: 60_000 });
+      await expect(wall.getByTestId('wall-fact').first()).not.toContainText(/^(Do now|立即处理)/, { timeout: 60_000 });
       await save(wall, 'incident', variant);
       walls.set(variant, wall);
     }

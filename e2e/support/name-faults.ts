@@ -21,7 +21,7 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
     while (document.querySelector('[data-fitting]')) await new Promise(requestAnimationFrame);
 
     const clipOf = (start: Element) => {
-      const clip = { left: -Infinity, right: Infinity, bottom: Infinity };
+      const clip = { left: -Infinity, right: Infinity, top: -Infinity, bottom: Infinity };
       for (let element: Element | null = start; element !== null; element = element.parentElement) {
         const { overflowX, display, textOverflow, fontSize } = getComputedStyle(element);
         if (overflowX === 'auto' || overflowX === 'scroll') break;
@@ -31,6 +31,7 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
         const inset = hasEllipsis ? parseFloat(getComputedStyle(element).paddingRight) + parseFloat(fontSize) / 2 : 0;
         clip.left = Math.max(clip.left, box.left);
         clip.right = Math.min(clip.right, box.right - inset);
+        clip.top = Math.max(clip.top, box.top);
         clip.bottom = Math.min(clip.bottom, box.bottom);
       }
       return clip;
@@ -38,15 +39,18 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
     const visibleOf = (node: Text) => {
       const clip = clipOf(node.parentElement!);
       const range = new Range();
-      const isSeen = (_: string, at: number) => {
-        range.setStart(node, at);
-        range.setEnd(node, at + 1);
+      const isSeen = (from: number, to: number) => {
+        range.setStart(node, from);
+        range.setEnd(node, to);
         const { left, right, top, bottom, width } = range.getBoundingClientRect();
-        return (
-          width === 0 || (left >= clip.left - 1.5 && right <= clip.right + 1.5 && (top + bottom) / 2 < clip.bottom)
-        );
+        // The box of a letter is higher than the letter.
+        const slack = parseFloat(getComputedStyle(node.parentElement!).fontSize) / 3;
+        const isBetween = top + slack >= clip.top && bottom - slack <= clip.bottom;
+        return width === 0 || (left >= clip.left - 1.5 && right <= clip.right + 1.5 && isBetween);
       };
-      return node.data.split('').filter(isSeen).join('');
+      return isSeen(0, node.length)
+        ? node.data
+        : node.data.replace(/./gs, (one, at) => (isSeen(at, at + 1) ? one : ''));
     };
     // A pseudo-element cannot be measured, so a real one takes its place for a moment.
     const visibleOfLabel = (element: Element, label: string) => {
@@ -78,7 +82,7 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
   });
 }
 
-/** Names that CSS cuts off, and different texts that look the same in one list or drawing. */
+/** Names that CSS cuts off or that widen the page, and different texts that look the same in one list or drawing. */
 export async function nameFaults(page: Page | Frame): Promise<readonly string[]> {
   const faults = new Set<string>();
   const meanings = new Map<string, string>();
@@ -88,5 +92,6 @@ export async function nameFaults(page: Page | Frame): Promise<readonly string[]>
     if (other !== full && visible.trim() !== '') faults.add(`"${other}" and "${full}" both read "${visible}"`);
     meanings.set(`${place} ${visible}`, full);
   }
+  if (await page.locator('main').evaluate((main) => main.scrollWidth > main.clientWidth)) faults.add('too wide');
   return [...faults];
 }

@@ -5,15 +5,9 @@ import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { streamPlace, type ServerName, type StreamKey } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
 import { toStaleIncident, type IncidentRecord } from '../domain/cluster/incidents/incident';
-import type { LagBoard, LagSeries } from '../domain/cluster/lag/lag-model';
-import { toStaleLagBoard } from '../domain/cluster/lag/stale-lag-board';
 import { toStaleLeaderHistory, type LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import { toStaleConsumer, toStaleMeta, toStaleServer, toStaleStream } from '../domain/cluster/model/stale-model';
-import type { RaftLog } from '../domain/cluster/raft-log/raft-log';
-import { toStaleRaftLog } from '../domain/cluster/raft-log/stale-raft-log';
-import { toStaleTopology } from '../domain/cluster/topology/stale-topology';
-import type { TopologyModel } from '../domain/cluster/topology/topology-model';
 import type { ClusterRow } from '../engine/protocol';
 import { useEngine } from './engine-context';
 import type { TopicListing } from './row-store';
@@ -162,31 +156,6 @@ export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerMod
 /** The consumers of all streams. The engine polls every account's details while this is mounted. */
 export function useAllConsumers(): TopicListing<ConsumerModel> {
   return useStaleIfEngineLost(useSelected('consumers', {}, whole), toStaleConsumers);
-}
-
-/** The topology, which the engine polls while this is mounted. `null` until the first model. */
-export function useTopology(): TopologyModel | null {
-  const row = useSelected('topology', {}, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<TopologyModel | null>(row, toStaleTopology);
-}
-
-/**
- * The Raft log positions of a stream's replicas, which the engine polls while this is mounted. `null`: not known yet.
- */
-export function useRaftLog(stream: StreamKey): RaftLog | null {
-  const row = useSelected('raftLog', { stream }, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<RaftLog | null>(row, toStaleRaftLog);
-}
-
-/** The lagging replicas, worst first. `null` until the first model. */
-export function useLagBoard(): LagBoard | null {
-  const row = useSelected('lag', {}, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<LagBoard | null>(row, toStaleLagBoard);
-}
-
-/** Lag over time, for a stream's replicas or else the worst on the board. */
-export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
-  return useSelected('lagHistory', stream === undefined ? {} : { stream }, whole);
 }
 
 /** The leader history of each meta group. */

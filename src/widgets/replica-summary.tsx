@@ -23,12 +23,12 @@ export function ReplicaSummary({ copies: replicas }: { readonly copies: readonly
           className={clsx('contents', replicas.length > 3 ? 'not-first:*:first:ml-0.5' : 'not-first:*:first:ml-1.5')}
         >
           <Mark tone={replica.mark} size={10} label={t(`model:mark.${replica.mark}`)} />
+          {replica.role === 'leader' && <Crown />}
           <Name
             text={replica.server ?? replica.peer ?? '?'}
             among="server"
             className={leads(replica) ? 'font-medium' : 'text-text-2'}
           />
-          {replica.role === 'leader' && <Crown />}
         </span>
       ))}
     </span>

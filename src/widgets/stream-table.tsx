@@ -111,7 +111,7 @@ function streamColumns(t: Translate, trends: StreamTableProps['trends']): readon
       width: '5.5rem',
     },
     growthColumn(t, trendOf),
-    rateColumn(t('trends:column.rate'), trendOf),
+    { ...rateColumn(t('trends:column.rate'), trendOf), priority: 3 },
     { ...sparkColumn(t, trendOf), isOptional: true },
     { ...messageTimeColumn('firstMessage', t('streams:firstMessage'), 'first'), width: '8.5rem', isHidden: true },
     { ...messageTimeColumn('lastMessage', t('streams:lastMessage'), 'last'), isOptional: true },

@@ -4,8 +4,9 @@ import { streamPlace } from '../../domain/base/ids';
 import { messageLagOf } from '../../domain/cluster/lag/board';
 import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import { paths } from '../../state/paths';
+import { useLagBoard, useLagHistory } from '../../state/use-lag';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLagBoard, useLagHistory, useServers, useStreams } from '../../state/use-rows';
+import { useCluster, useServers, useStreams } from '../../state/use-rows';
 import { useTenant } from '../../state/use-tenant';
 import { Button } from '../../ui/button';
 import { sortOf, sortText } from '../../ui/data-table/column';
@@ -66,7 +67,7 @@ export function LagPage() {
           >
             <span className="inline-flex gap-2">
               <Mark tone={headline.mark} className="mt-1" />
-              <span>{headline.text}</span>
+              <span className="wrap-anywhere">{headline.text}</span>
             </span>
           </span>
         )

@@ -88,7 +88,7 @@ export function NoConsumers({ stream }: { readonly stream: StreamModel }) {
 /** The stream is known, and on a phone the actions need the room in the first line. */
 function onStreamPage(column: Column<ConsumerRow>): readonly Column<ConsumerRow>[] {
   if (column.id === 'stream') return [];
-  if (column.id === 'unprocessed') return [{ ...column, priority: 2 }];
+  if (column.id === 'outstanding_acks') return [{ ...column, priority: 2 }];
   if (column.id === 'last_delivery') return [{ ...column, isOptional: true }];
   return [column.id === 'drain' ? { ...column, priority: 3, isOptional: true } : column];
 }

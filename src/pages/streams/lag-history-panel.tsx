@@ -1,8 +1,9 @@
 import * as v from 'valibot';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
+import { useLagBoard, useLagHistory } from '../../state/use-lag';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useLagBoard, useLagHistory, useServers } from '../../state/use-rows';
+import { useCluster, useServers } from '../../state/use-rows';
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';

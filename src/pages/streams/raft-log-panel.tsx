@@ -1,6 +1,6 @@
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import { useRaftLog } from '../../state/use-rows';
+import { useRaftLog } from '../../state/use-lag';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';

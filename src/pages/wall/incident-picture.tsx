@@ -41,14 +41,16 @@ export function IncidentPicture({ headline, problems, liveness }: IncidentPictur
           {problems.length > 0 && t('wall:incidents', { count: problems.length })}
         </WallHead>
         <div className="px-8">
-          <Verdict tone={tone} word={headline.verdict} isPlain />
-          <div className="wall-sentence flex gap-x-8 portrait:flex-col">
-            <p data-testid="wall-detail" className="line-clamp-2 flex-1 wrap-anywhere portrait:line-clamp-4">
+          <div className="flex flex-wrap items-baseline justify-between gap-x-8">
+            <Verdict tone={tone} word={headline.verdict} isPlain />
+            <p className="wall-sentence font-normal whitespace-nowrap">{worst && <Age at={worst.since} />}</p>
+          </div>
+          <div className="flex flex-wrap items-baseline gap-x-5">
+            <p data-testid="wall-detail" className="wall-sentence line-clamp-2 wrap-anywhere portrait:line-clamp-4">
               {problem}
             </p>
-            <p className="font-normal whitespace-nowrap">{worst && <Age at={worst.since} />}</p>
+            {name !== null && <SubjectName name={name} className={name.length > 16 ? 'wall-name' : 'wall-sentence'} />}
           </div>
-          {name !== null && <SubjectName name={name} className="wall-lead" />}
         </div>
       </div>
       <div className="flex min-h-0 flex-1 gap-8 px-8 pt-5 pb-7 portrait:flex-col">
@@ -74,16 +76,16 @@ function explain(t: Translate, incident: Incident): readonly ReactElement[] {
       return block(finding.id, findingHeadline(t, finding).problem, subjectList(t, finding));
     });
   return [
-    worst ?? block('evidence', t('wall:incident.evidence'), evidence),
+    ...(worst ? [worst] : []),
     incident.triage === null
       ? block('do', t('wall:incident.doNow'), joinSentences([steps[0] ?? '', avoid]))
       : block('triage', t('wall:incident.handled'), triageText(t, incident.triage)),
-    ...lesser,
+    ...(worst ? lesser : [block('evidence', t('wall:incident.evidence'), evidence)]),
   ];
 }
 
-/** In characters: two lines, and one name in them. */
-const room = { list: 64, name: 24 };
+/** In characters: one line, and one name in it. */
+const room = { list: 32, name: 24 };
 
 function subjectList(t: Translate, { subjects, count }: Finding): string {
   const names = subjects.map((one) => (one.kind === 'stream' ? streamPlace(one.stream).name : one.name));

@@ -17,7 +17,7 @@ export interface Column<Row> {
   readonly total?: (rows: readonly Row[]) => ReactNode;
   /** The names in a cell. They are siblings within the table. Those not in lists get their width before other columns. */
   readonly names?: NameReaders<Row>;
-  /** In px, for a cell with several names that need not be shown in full. */
+  /** In px: more room that the cell should get first, for a list of names or for what stands beside one. */
   readonly namesWidth?: (row: Row) => number;
   /** Not shown until the user chooses it. */
   readonly isHidden?: boolean;

@@ -10,6 +10,7 @@ const maxTaskLength = 10;
 
 const fitted = new Map<Element, MakeLabel>();
 let observer: ResizeObserver | null = null;
+let range: Range | null = null;
 let ruler: CanvasRenderingContext2D | null = null;
 
 /** A ref callback's body. Labels are made after layout and before painting. */
@@ -49,13 +50,16 @@ function fit(elements: readonly Element[]): void {
 }
 
 function labelFor(element: Element): string | undefined {
-  const { clientWidth, scrollWidth, clientHeight, scrollHeight } = element;
   const style = getComputedStyle(element);
-  const isUpright = style.writingMode === 'horizontal-tb';
-  const [room, needed] = isUpright ? [clientWidth, scrollWidth] : [clientHeight, scrollHeight];
-  if (needed <= room) return undefined;
+  const length = style.writingMode === 'horizontal-tb' ? 'width' : 'height';
+  const text = (range ??= new Range());
+  text.selectNodeContents(element);
+  const [room, needed] = [element.getBoundingClientRect()[length], text.getBoundingClientRect()[length]];
+  // A range would keep the element in memory, and slow down changes to it.
+  text.selectNode(document.head);
+  if (needed <= room + 0.5) return undefined;
   const widthOf = measurer(`${style.fontWeight} ${style.fontSize} ${style.fontFamily}`);
-  // Makes up for what a canvas does not know, such as letter spacing.
+  // Makes up for what a canvas does not know, such as letter spacing and zoom.
   const scale = Math.max(1, needed / widthOf(element.textContent));
   return fitted.get(element)?.((label) => widthOf(label) * scale <= room);
 }

@@ -157,10 +157,9 @@ function ReplicaStates({ cells }: { readonly cells: readonly PlacementCell[] }) 
       {cells.map(({ server, state, replica }) => (
         <span key={server} className="contents not-first:*:first:ml-1.5">
           <Mark tone={replica?.mark ?? 'busy'} size={10} />
+          {state === 'leader' && <Crown />}
           <Name text={server} among="server" />
-          {state === 'leader' ? (
-            <Crown />
-          ) : (
+          {state !== 'leader' && (
             <span
               className={
                 state === 'follower' || server.length > maxShortName

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { isInService, isResponding } from '../../domain/cluster/model/presence';
+import { isResponding } from '../../domain/cluster/model/presence';
 import { compareNames } from '../../lib/compare-names';
 import { Mark } from '../../ui/mark';
 import type { Translate } from '../../ui/translate';
@@ -28,19 +28,14 @@ export function nameColumn(t: Translate): ServerColumn {
       meta_leader: ({ metaRole }) => (metaRole === 'unknown' ? null : metaRole === 'leader'),
     },
     names: { server: ({ name }) => name },
+    namesWidth: ({ presence }) => (isUnremarkable(presence) ? 8 : 136),
     cell: (server) => (
       <span className="flex min-w-0 items-center gap-2">
         <Mark tone={server.mark} label={t(`model:mark.${server.mark}`)} />
-        <Name
-          text={server.name}
-          among="server"
-          className={clsx('type-strong', !isInService(server.presence) && 'max-w-1/4 shrink-0')}
-        />
+        <Name text={server.name} among="server" className="type-strong" />
         {server.metaRole === 'leader' && <Crown />}
         {!isUnremarkable(server.presence) && (
-          <span
-            className={clsx(isInService(server.presence) ? 'shrink-0' : 'truncate', presenceTextClass(server.presence))}
-          >
+          <span className={clsx('max-w-[calc(100%-3.5rem)] shrink-0 truncate', presenceTextClass(server.presence))}>
             <PresenceLabel presence={server.presence} />
           </span>
         )}

@@ -70,7 +70,7 @@ export function consumerColumns(t: Translate): readonly ConsumerColumn[] {
   return [
     nameColumn(t),
     streamColumn(t),
-    { ...count('unprocessed', t('streams:consumer.pending'), (row) => row.unprocessed), priority: 1, width: '7.75rem' },
+    { ...count('unprocessed', t('streams:consumer.pending'), (row) => row.unprocessed), priority: 2, width: '7.75rem' },
     {
       ...sparkColumn(t, trendOf, { shadeOf }),
       width: 'minmax(7rem, 1.4fr)',
@@ -83,7 +83,6 @@ export function consumerColumns(t: Translate): readonly ConsumerColumn[] {
       ...count('outstanding_acks', t('streams:consumer.ackPending'), ({ outstanding }) => outstanding),
       width: 'minmax(10.5rem, 1.5fr)',
       align: 'start',
-      priority: 2,
       value: { outstanding_acks: (row) => row.outstanding, max_ack_pending: (row) => row.maxOutstanding },
       cell: (row) => <Outstanding row={row} />,
     },
