@@ -49,7 +49,7 @@ function recordCanvas() {
     Reflect.apply(putImageData.value!, this, args);
   };
   prototype.fillText = function (text, x, y) {
-    if (x <= 20) this.canvas.dataset['rows'] += `${text}\n`;
+    if (x <= 20) this.canvas.dataset['rows']! += `${text}\n`;
     fillText.value!.call(this, text, x, y);
   };
 }

@@ -50,7 +50,7 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
       };
       return isSeen(0, node.length)
         ? node.data
-        : node.data.replace(/./gs, (one, at) => (isSeen(at, at + 1) ? one : ''));
+        : node.data.replace(/./gs, (one, at: number) => (isSeen(at, at + 1) ? one : ''));
     };
     // A pseudo-element cannot be measured, so a real one takes its place for a moment.
     const visibleOfLabel = (element: Element, label: string) => {

@@ -1,6 +1,7 @@
 import type { StreamKey } from '../domain/base/ids';
 import { consumersAtRisk } from '../domain/cluster/diagnosis/servers/ack-all-fault';
-import { useConsumers, useServers } from '../state/use-rows';
+import { useServers } from '../state/use-rows';
+import { useConsumers } from '../state/use-streams';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
 import { nameList } from './name-list';

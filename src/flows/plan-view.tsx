@@ -4,7 +4,7 @@ import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { StreamKey } from '../domain/base/ids';
 import { isNotResponding } from '../domain/cluster/model/presence';
 import { useAccountNames } from '../state/use-account-names';
-import { useStream } from '../state/use-rows';
+import { useStream } from '../state/use-streams';
 import { useTenant } from '../state/use-tenant';
 import { CodeBlock } from '../ui/code-block';
 import { formatList } from '../ui/locale';

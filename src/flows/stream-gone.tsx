@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { StreamKey } from '../domain/base/ids';
 import { paths } from '../state/paths';
 import { useClusterKey } from '../state/use-page-search';
-import { useStream } from '../state/use-rows';
+import { useStream } from '../state/use-streams';
 import { ButtonLink } from '../ui/button';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';

@@ -6,7 +6,8 @@ import type { ServerName } from '../domain/base/ids';
 import { compareVersions, lowestVersion } from '../domain/base/version';
 import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import { useIsAccountReachable } from '../state/use-access';
-import { useAllConsumers, useCluster, useServers, useStreams } from '../state/use-rows';
+import { useCluster, useServers } from '../state/use-rows';
+import { useAllConsumers, useStreams } from '../state/use-streams';
 import { useStreamRates } from '../state/use-trends';
 
 /** The current leader plan and its steps. */

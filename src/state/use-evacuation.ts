@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import type { EvacuationCluster, EvacuationRefusal, EvacuationRequest } from '../domain/actions/evacuation/evacuation';
 import { useEngine } from './engine-context';
-import { useCluster, useServers, useStreams } from './use-rows';
+import { useCluster, useServers } from './use-rows';
+import { useStreams } from './use-streams';
 
 /** The cluster data that an evacuation is planned from, as this page sees it. `null` until the first model. */
 export function useEvacuationCluster(): EvacuationCluster | null {

@@ -8,7 +8,8 @@ import { modelOf } from '../testing/replay';
 import { EngineClient } from './engine-client';
 import { EngineProvider } from './engine-context';
 import type { EngineListener } from './engine-port';
-import { useIsRecognised, useStoreKey, useStream, useStreams } from './use-rows';
+import { useIsRecognised, useStoreKey } from './use-rows';
+import { useStream, useStreams } from './use-streams';
 
 const key = (name: string) => streamKey('' as never, 'APP' as never, name as never);
 const row = (name: string, messages = 0) => ({ key: key(name), name, messages });

@@ -4,7 +4,8 @@ import type { ClusterPart } from '../domain/cluster/model/cluster-part';
 import type { TrendKind, TrendRange } from '../domain/cluster/trends/trend';
 import { paths } from './paths';
 import { searchChoice, useClusterKey, usePageSearch } from './use-page-search';
-import { useActivity, useIncidentRecords } from './use-rows';
+import { useIncidentRecords } from './use-periods';
+import { useActivity } from './use-rows';
 import { useTrend } from './use-trends';
 
 /** The range of an address without one. */

@@ -26,7 +26,7 @@ export function Name({ text, among, full = text, className }: NameProps) {
   const siblings = useSiblings(among ?? 'other');
   const name = shorten(text, among === undefined ? maxNameLength : maxTextLength);
   const ref = useCallback(
-    (element: HTMLElement) => fitLabel(element, (isShort) => shortName(name, siblings, isShort)),
+    (element: HTMLElement) => fitLabel(element, (isShort, room) => shortName(name, siblings, isShort, room)),
     [name, siblings],
   );
   const shown = literal(name);

@@ -11,5 +11,5 @@ export function widthInCharacters(text: string): number {
 
 /** A name of at most `width` Latin characters, for a button or a drawing. */
 export function nameInWidth(name: string, width: number, siblings = noSiblings): string {
-  return shortName(name, siblings, (label) => widthInCharacters(label) <= width);
+  return shortName(name, siblings, (label) => widthInCharacters(label) <= width, String(width));
 }

@@ -3,7 +3,7 @@ import { Siblings } from '../../lib/names/siblings';
 import { withLabel } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translator';
-import { shortName } from '../../widgets/name-label';
+import { nameInWidth } from '../../widgets/text-width';
 
 /** A cluster's state in a word. */
 export function stateWord(t: Translate, { isConnected, mark }: ListedCluster, isStale: boolean): string {
@@ -20,7 +20,7 @@ export function othersSummary(t: Translate, others: readonly ListedCluster[]): {
   const [worst, ...more] = worstFirst.flatMap((tone) => others.filter(({ mark }) => mark === tone));
   if (worst === undefined) return { tone: 'ok', text: t('clusters:others.healthy') };
   const siblings = new Siblings(others.map(({ label }) => label));
-  const name = shortName(worst.label, siblings, ({ length }) => length <= maxLabel);
+  const name = nameInWidth(worst.label, maxLabel, siblings);
   const text = withLabel(name, stateWord(t, worst, false));
   return { tone: worst.mark, text: more.length === 0 ? text : `${text} +${String(more.length)}` };
 }

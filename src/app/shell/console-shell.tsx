@@ -13,16 +13,12 @@ import { useRouteAnnouncer, useTabStatus } from './tab-status';
 import { TopBar } from './top-bar';
 import { useScreens } from './use-screens';
 
-const Palette = lazy(async () => {
-  const [{ Palette: component }] = await Promise.all([import('./palette'), loadPageMessages()]);
-  return { default: component };
-});
-const SavedViews = lazy(async () => {
-  const [{ SavedViews: component }] = await Promise.all([import('./saved-views-dialog'), loadPageMessages()]);
-  return { default: component };
-});
+const withMessages = async <Code,>(code: Promise<Code>) => (await Promise.all([code, loadPageMessages()]))[0];
+
+const Palette = lazy(async () => ({ default: (await withMessages(import('./palette'))).Palette }));
+const SavedViews = lazy(async () => ({ default: (await withMessages(import('./saved-views-dialog'))).SavedViews }));
+const ShortcutList = lazy(async () => ({ default: (await withMessages(import('./shortcut-list'))).ShortcutList }));
 const PhoneMenu = lazy(async () => ({ default: (await import('./phone-menu')).PhoneMenu }));
-const ShortcutList = lazy(async () => ({ default: (await import('./shortcut-list')).ShortcutList }));
 
 type Overlay = 'palette' | 'help' | 'menu' | 'views' | null;
 

@@ -9,19 +9,21 @@ export function ShortcutList({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTranslation();
   const { destinations, nameOf } = useScreens();
   const rows: readonly (readonly [keys: readonly string[], text: string])[] = [
-    ...destinations.map(({ key, screen }) => [['g', key], withLabel(t('shell:shortcuts.go'), nameOf(screen))] as const),
-    [['Ctrl', 'K'], t('shell:shortcuts.palette')],
-    [['v'], t('shell:shortcuts.views')],
-    [['/'], t('shell:shortcuts.filter')],
-    [['j', 'k'], t('shell:shortcuts.rows')],
-    [['Enter'], t('shell:shortcuts.open')],
-    [['Home', 'End'], t('shell:shortcuts.ends')],
-    [['Shift', '←', '→'], t('shell:shortcuts.resize')],
-    [['Esc'], t('shell:shortcuts.close')],
-    [['?'], t('shell:shortcuts.help')],
+    ...destinations.map(
+      ({ key, screen }) => [['g', key], withLabel(t('palette:shortcuts.go'), nameOf(screen))] as const,
+    ),
+    [['Ctrl', 'K'], t('palette:shortcuts.palette')],
+    [['v'], t('palette:shortcuts.views')],
+    [['/'], t('palette:shortcuts.filter')],
+    [['j', 'k'], t('palette:shortcuts.rows')],
+    [['Enter'], t('palette:shortcuts.open')],
+    [['Home', 'End'], t('palette:shortcuts.ends')],
+    [['Shift', '←', '→'], t('palette:shortcuts.resize')],
+    [['Esc'], t('palette:shortcuts.close')],
+    [['?'], t('palette:shortcuts.help')],
   ];
   return (
-    <Dialog title={t('shell:shortcuts.title')} closeLabel={t('ui:close')} onClose={onClose}>
+    <Dialog title={t('palette:shortcuts.title')} closeLabel={t('ui:close')} onClose={onClose}>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-2">
         {rows.map(([keys, text]) => (
           <div key={text} className="contents">

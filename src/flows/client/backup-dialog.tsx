@@ -11,7 +11,7 @@ import { useJob } from '../../state/use-job';
 import { useLowestVersion } from '../../state/use-lowest-version';
 import { useClusterKey } from '../../state/use-page-search';
 import { useMayRun } from '../../state/use-person';
-import { useStream } from '../../state/use-rows';
+import { useStream } from '../../state/use-streams';
 import { Button, ButtonLink } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
 import { CodeBlock } from '../../ui/code-block';

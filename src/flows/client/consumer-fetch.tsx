@@ -2,7 +2,7 @@ import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { useOwnConnection } from '../../state/use-access';
 import { useAccountQuery } from '../../state/use-account-query';
-import { useConsumers } from '../../state/use-rows';
+import { useConsumers } from '../../state/use-streams';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { Notice } from '../../ui/notice';

@@ -24,7 +24,8 @@ import { useAccountQuery, useRunAccountQuery } from '../../state/use-account-que
 import { useJob } from '../../state/use-job';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { useMayRun } from '../../state/use-person';
-import { useStoreKey, useStream } from '../../state/use-rows';
+import { useStoreKey } from '../../state/use-rows';
+import { useStream } from '../../state/use-streams';
 import { Button, ButtonLink } from '../../ui/button';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';

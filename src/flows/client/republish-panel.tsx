@@ -4,7 +4,7 @@ import type { PublishDraft } from '../../domain/account/queries/publish-draft';
 import { matchesStreamSubjects } from '../../domain/account/queries/publish-subject';
 import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '../../domain/account/queries/republish';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useConsumers, useStream } from '../../state/use-rows';
+import { useConsumers, useStream } from '../../state/use-streams';
 import { KeyValues } from '../../ui/key-values';
 import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';

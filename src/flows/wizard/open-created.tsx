@@ -2,7 +2,7 @@ import { useRouter, type RouterHistory } from '@tanstack/react-router';
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import type { ConsumerName, StreamKey } from '../../domain/base/ids';
 import { useTellNextScreen } from '../../state/next-screen';
-import { useConsumers, useStream } from '../../state/use-rows';
+import { useConsumers, useStream } from '../../state/use-streams';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useIncidentRecords } from '../../state/use-rows';
+import { useIncidentRecords } from '../../state/use-periods';
 import { Button } from '../../ui/button';
 import { formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';

@@ -14,7 +14,7 @@ import type {
 import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useConsumers } from '../../state/use-rows';
+import { useConsumers } from '../../state/use-streams';
 import type { NamedColumn } from '../../ui/data-table/column';
 import { TableTools } from '../../ui/data-table/table-tools';
 import { EmptyState } from '../../ui/empty-state';

@@ -5,7 +5,8 @@ import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
 import { paths } from '../../state/paths';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useFailureImpactRows } from '../../state/use-rows';
+import { useCluster } from '../../state/use-rows';
+import { useFailureImpactRows } from '../../state/use-streams';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList } from '../../ui/locale';

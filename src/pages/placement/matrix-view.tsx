@@ -8,7 +8,7 @@ import { maxHeat } from '../../domain/cluster/placement/heat';
 import { columnTotals, holdingsOf } from '../../domain/cluster/placement/totals';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useConsumers } from '../../state/use-rows';
+import { useConsumers } from '../../state/use-streams';
 import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';

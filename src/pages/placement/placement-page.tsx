@@ -5,7 +5,8 @@ import { conditionOf, conditions, type Condition } from '../../domain/cluster/mo
 import type { PlacementRow } from '../../domain/cluster/placement/row';
 import { paths } from '../../state/paths';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useFailureImpactRows, useStreams } from '../../state/use-rows';
+import { useCluster } from '../../state/use-rows';
+import { useFailureImpactRows, useStreams } from '../../state/use-streams';
 import { Button } from '../../ui/button';
 import { MarkExportsPartial } from '../../ui/data-table/table-context';
 import { Deferred } from '../../ui/deferred';

@@ -8,7 +8,7 @@ import { paths } from '../../state/paths';
 import { useAccountNames } from '../../state/use-account-names';
 import { useAccountQuery, type AccountQueryResult } from '../../state/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
-import { useConsumers, useStream } from '../../state/use-rows';
+import { useConsumers, useStream } from '../../state/use-streams';
 import { useTrendCharts } from '../../state/use-trend-charts';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';

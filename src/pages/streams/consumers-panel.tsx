@@ -5,7 +5,7 @@ import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
 import { useFlows, type Flows } from '../../state/flows';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useConsumers } from '../../state/use-rows';
+import { useConsumers } from '../../state/use-streams';
 import { useConsumerList } from '../../state/use-trends';
 import { ButtonLink } from '../../ui/button';
 import type { Column, Sort } from '../../ui/data-table/column';

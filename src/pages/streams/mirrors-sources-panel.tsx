@@ -5,7 +5,7 @@ import type { HealthMark, StreamModel } from '../../domain/cluster/model/cluster
 import { upstreamLinksOf, type UpstreamLink, type UpstreamState } from '../../domain/cluster/model/upstreams';
 import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useStreams } from '../../state/use-rows';
+import { useStreams } from '../../state/use-streams';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Panel } from '../../ui/panel';

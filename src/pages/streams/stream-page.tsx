@@ -5,7 +5,7 @@ import { conditionOf } from '../../domain/cluster/model/health';
 import { useFlowLack, useFlows } from '../../state/flows';
 import { paths, type StreamTab } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useStream } from '../../state/use-rows';
+import { useStream } from '../../state/use-streams';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';

@@ -3,7 +3,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useFlows } from '../../state/flows';
 import { paths, streamTabs, type StreamTab } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useStream } from '../../state/use-rows';
+import { useStream } from '../../state/use-streams';
 import { TableHostContext, useTableHost } from '../../ui/data-table/table-context';
 import { LinkTabs } from '../../ui/link-tabs';
 import { useTranslation } from '../../ui/translate';

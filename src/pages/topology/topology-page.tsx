@@ -5,7 +5,8 @@ import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/
 import type { TopologyLink, TopologyModel } from '../../domain/cluster/topology/topology-model';
 import { paths } from '../../state/paths';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useFailureImpactRows, useServers } from '../../state/use-rows';
+import { useCluster, useServers } from '../../state/use-rows';
+import { useFailureImpactRows } from '../../state/use-streams';
 import { useTopology } from '../../state/use-topology';
 import { Deferred } from '../../ui/deferred';
 import { Notice } from '../../ui/notice';

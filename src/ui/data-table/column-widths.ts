@@ -1,3 +1,4 @@
+import type { Steps } from '../../lib/steps';
 import type { Column } from './column';
 import { tablePreference } from './table-preference';
 
@@ -18,12 +19,12 @@ export const { useValues: useResizedWidths, save: saveResizedWidths } = tablePre
 const besideName = { first: 64, other: 24 };
 
 /** What each column of names needs to show all of them in full. */
-export function nameWidths<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): ColumnWidths {
+export function* nameWidths<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): Steps<ColumnWidths> {
   const widths = new Map<string, number>();
   for (const [at, { id, names, namesWidth, isHidden = false }] of columns.entries()) {
     if ((names ?? namesWidth) === undefined || isHidden) continue;
     let width = at === 0 ? besideName.first : besideName.other;
-    if (namesWidth) width += rows.reduce((most, row) => Math.max(most, namesWidth(row)), 0);
+    if (namesWidth) width += rows.reduce((widest, row) => Math.max(widest, namesWidth(row)), 0);
     for (const read of Object.values(names ?? {})) {
       let longest = '';
       for (const row of rows) {
@@ -33,6 +34,7 @@ export function nameWidths<Row>(columns: readonly Column<Row>[], rows: readonly 
       width += estimatedWidth(longest);
     }
     widths.set(id, Math.ceil(width));
+    yield;
   }
   return widths;
 }

@@ -88,7 +88,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const { shown = noRows, columns = props.columns } = current ?? {};
   // A long table shows its previous result for a moment. That nothing matched then says nothing about now.
   const isSettled = current?.filter === filter && current.rows.length === rows.length;
-  const layout = useLayout(name, columns, rows, width);
+  const layout = useLayout(name, columns, rows, width, current?.nameWidths);
   const names = useMemo(() => [...layout.line1, ...layout.line2].flatMap((column) => column.names ?? []), [layout]);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);

@@ -1,7 +1,7 @@
 import { use, useMemo, useState } from 'react';
 import type { Column } from './column';
 import { useColumnChoice } from './column-choice';
-import { nameWidths, useResizedWidths } from './column-widths';
+import { noWidths, useResizedWidths } from './column-widths';
 import { arrange, type Layout } from './layout';
 import { TableOriginContext } from './table-context';
 
@@ -11,6 +11,7 @@ export function useLayout<Row>(
   columns: readonly Column<Row>[],
   rows: readonly Row[],
   width: number,
+  needed = noWidths,
 ): Layout<Row> {
   const choice = useColumnChoice(table);
   const resized = useResizedWidths(table);
@@ -21,7 +22,6 @@ export function useLayout<Row>(
   }, [columns, rows, candidate]);
 
   // Only grows: columns would jump whenever a short-lived consumer or client comes and goes.
-  const needed = useMemo(() => nameWidths(columns, rows), [columns, rows]);
   const [wanted, setWanted] = useState(needed);
   const wider = [...needed].filter(([id, px]) => px > (wanted.get(id) ?? 0));
   if (wider.length > 0) setWanted(new Map([...wanted, ...wider]));

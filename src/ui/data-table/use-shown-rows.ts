@@ -1,10 +1,12 @@
 import { useCallback } from 'react';
 import { useSteps } from '../use-steps';
+import { nameWidths, type ColumnWidths } from './column-widths';
 import { shownRows, type RowSelection } from './shown-rows';
 
 /** A selection with its result. */
 export interface ShownRows<Row> extends RowSelection<Row> {
   readonly shown: readonly Row[];
+  readonly nameWidths: ColumnWidths;
   readonly isLong: boolean;
 }
 
@@ -16,7 +18,8 @@ export function useShownRows<Row>(selection: RowSelection<Row>): ShownRows<Row> 
   const isLong = selection.rows.length > maxRowsAtOnce;
   const select = useCallback(
     function* () {
-      return { ...selection, shown: yield* shownRows(selection), isLong };
+      const shown = yield* shownRows(selection);
+      return { ...selection, shown, nameWidths: yield* nameWidths(selection.columns, selection.rows), isLong };
     },
     [selection, isLong],
   );

@@ -3,7 +3,8 @@
  * class `fitted` paints `data-label` in its place. So a label never changes the room that it was made for.
  */
 
-type MakeLabel = (fits: (label: string) => boolean) => string;
+/** `room` changes whenever `fits` does. */
+type MakeLabel = (fits: (label: string) => boolean, room: string) => string;
 
 /** In ms. The remaining labels follow in another task. */
 const maxTaskLength = 10;
@@ -61,7 +62,7 @@ function labelFor(element: Element): string | undefined {
   const widthOf = measurer(`${style.fontWeight} ${style.fontSize} ${style.fontFamily}`);
   // Makes up for what a canvas does not know, such as letter spacing and zoom.
   const scale = Math.max(1, needed / widthOf(element.textContent));
-  return fitted.get(element)?.((label) => widthOf(label) * scale <= room);
+  return fitted.get(element)?.((label) => widthOf(label) * scale <= room, `${room} ${needed}`);
 }
 
 /** Returns a function for the width of a text in px. */

@@ -1,6 +1,6 @@
 import type { ServerName } from '../../domain/base/ids';
 import type { CriticalSet, CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
-import { Siblings } from '../../lib/names/siblings';
+import type { Siblings } from '../../lib/names/siblings';
 import { EmptyState } from '../../ui/empty-state';
 import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import { useSiblings } from '../../ui/names/name-scope';

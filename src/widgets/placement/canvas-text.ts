@@ -1,4 +1,4 @@
-import { Siblings } from '../../lib/names/siblings';
+import type { Siblings } from '../../lib/names/siblings';
 import { onHolderChange } from '../../lib/storage';
 import { shortName } from '../name-label';
 
@@ -9,10 +9,9 @@ interface FontCache {
   readonly widths: Map<string, number>;
   /** Keyed by available width and text. */
   readonly cuts: Map<string, string>;
-  readonly labels: WeakMap<Siblings, Map<string, string>>;
 }
 
-const emptyCache = (): FontCache => ({ widths: new Map(), cuts: new Map(), labels: new WeakMap() });
+const emptyCache = (): FontCache => ({ widths: new Map(), cuts: new Map() });
 
 const fonts = new Map<string, FontCache>();
 onHolderChange(clearTextWidthCache);
@@ -49,14 +48,9 @@ export class CanvasTextWriter {
 
   /** Shortens a name as `Name` does. */
   name(name: string, siblings: Siblings, room: number): string {
-    const labels = this.#known.labels.get(siblings) ?? new Map<string, string>();
-    const key = `${Math.round(room)}\n${name}`;
     // Adding up cached characters is much faster than measuring each attempt, and only leaves out the kerning.
     const fits = (text: string) => Array.from(text).reduce((sum, one) => sum + this.width(one), 0) <= room;
-    const label = labels.get(key) ?? shortName(name, siblings, fits);
-    if (labels.size > maxCachedTexts) labels.clear();
-    this.#known.labels.set(siblings, labels.set(key, label));
-    return label;
+    return shortName(name, siblings, fits, `${room} ${this.width(name)}`);
   }
 
   /** Truncates other text with an ellipsis; returns an empty string if not even that fits. */

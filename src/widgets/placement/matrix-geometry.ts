@@ -1,4 +1,4 @@
-import { Siblings } from '../../lib/names/siblings';
+import type { Siblings } from '../../lib/names/siblings';
 import { widthInCharacters } from '../text-width';
 
 /** The matrix's horizontal layout, in CSS px. */

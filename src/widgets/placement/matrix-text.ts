@@ -1,7 +1,7 @@
 import type { RowGroup } from '../../domain/cluster/placement/arrange';
 import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import type { FaultTolerance, PlacementRow } from '../../domain/cluster/placement/row';
-import { Siblings } from '../../lib/names/siblings';
+import type { Siblings } from '../../lib/names/siblings';
 import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
 import { CanvasTextWriter } from './canvas-text';
 import { stateOf } from './matrix-codes';

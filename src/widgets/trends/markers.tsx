@@ -3,7 +3,7 @@ import type { ActivityRow } from '../../domain/actions/audit/activity';
 import { isOutage, type IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import type { TrendKind } from '../../domain/cluster/trends/trend';
-import { Siblings } from '../../lib/names/siblings';
+import type { Siblings } from '../../lib/names/siblings';
 import { withLabel } from '../../ui/locale';
 import type { Marker, Period } from '../../ui/time-chart/chart';
 import type { Translate } from '../../ui/translate';

@@ -48,7 +48,6 @@ export default {
     latestAfterGap: '{{from}} → {{to}}, {{length}} without a leader',
     noChange: 'no change since {{time}}',
   },
-  leader: 'Leader',
   quorum: 'Quorum',
   pending: 'Pending requests',
   notReported: 'requires nats-server 2.14',

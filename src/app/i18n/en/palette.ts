@@ -1,4 +1,4 @@
-/** The palette and the saved views. */
+/** The palette, the list of shortcuts and the saved views. */
 export default {
   title: 'Jump to anything',
   placeholder: 'A name, or an action such as “purge orders”',
@@ -26,6 +26,19 @@ export default {
     incidents: { name: 'Incidents and audit log', words: 'outages history changes' },
   },
   words: { removePeer: 'evict eviction', maintenance: 'drain restart upgrade' },
+  shortcuts: {
+    title: 'Keyboard shortcuts',
+    go: 'Go to',
+    palette: 'Jump to a page, a name or an action',
+    views: 'Save or open a view',
+    filter: 'Filter the list',
+    rows: 'Enter the list, and move between rows',
+    open: 'Open the row',
+    resize: 'In a header: resize the column',
+    ends: 'First or last row',
+    help: 'Show this list',
+    close: 'Close',
+  },
   views: {
     title: 'Saved views',
     name: 'Name for this page',

@@ -130,19 +130,6 @@ export default {
       'The Conclave service now runs another version, so this page gets no updates. Reload to continue here with what you have typed.',
     reload: 'Reload',
   },
-  shortcuts: {
-    title: 'Keyboard shortcuts',
-    go: 'Go to',
-    palette: 'Jump to a page, a name or an action',
-    views: 'Save or open a view',
-    filter: 'Filter the list',
-    rows: 'Enter the list, and move between rows',
-    open: 'Open the row',
-    resize: 'In a header: resize the column',
-    ends: 'First or last row',
-    help: 'Show this list',
-    close: 'Close',
-  },
   error: {
     fault: {
       title: 'Something went wrong on this page',

@@ -45,7 +45,6 @@ export default {
     latestAfterGap: '{{from}} → {{to}}，其间 {{length}}无领导者',
     noChange: '自 {{time}} 起无变化',
   },
-  leader: '领导者',
   quorum: '法定人数',
   pending: '待处理请求',
   notReported: '需要 nats-server 2.14',

@@ -123,19 +123,6 @@ export default {
     wrongBuildBody_service: 'Conclave 服务已更换版本，此页面不再更新。重新加载后可在原处继续，已输入的内容会保留。',
     reload: '重新加载',
   },
-  shortcuts: {
-    title: '键盘快捷键',
-    go: '前往',
-    palette: '跳转到页面、名称或操作',
-    views: '保存或打开视图',
-    filter: '筛选列表',
-    rows: '进入列表并在行间移动',
-    open: '打开当前行',
-    resize: '在表头中：调整列宽',
-    ends: '首行或末行',
-    help: '显示此列表',
-    close: '关闭',
-  },
   error: {
     fault: {
       title: '此页面出错了',

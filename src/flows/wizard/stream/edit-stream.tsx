@@ -10,7 +10,7 @@ import { paths } from '../../../state/paths';
 import type { DraftKeys } from '../../../state/saved-drafts';
 import { useAccountQuery } from '../../../state/use-account-query';
 import { useClusterKey, usePageSearch } from '../../../state/use-page-search';
-import { useStream } from '../../../state/use-rows';
+import { useStream } from '../../../state/use-streams';
 import { useTranslation } from '../../../ui/translate';
 import { fullName } from '../../../widgets/name-label';
 import { Merge } from '../edit/merge-panels';

@@ -1,7 +1,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { accountId, domainName } from '../../../domain/base/ids';
 import type { KeptDraft } from '../../../state/saved-drafts';
-import { useCluster, useStreams } from '../../../state/use-rows';
+import { useCluster } from '../../../state/use-rows';
+import { useStreams } from '../../../state/use-streams';
 import { Page } from '../../../ui/page';
 import { Panel } from '../../../ui/panel';
 import { Skeleton } from '../../../ui/skeleton';

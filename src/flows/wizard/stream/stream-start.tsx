@@ -2,7 +2,7 @@ import type { StreamConfig, streamFields } from '../../../domain/config/stream/f
 import { streamTemplates, type Template, type TemplateName } from '../../../domain/config/stream/templates';
 import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
-import { useStreams } from '../../../state/use-rows';
+import { useStreams } from '../../../state/use-streams';
 import { ButtonLink } from '../../../ui/button';
 import { Select } from '../../../ui/field';
 import { Panel } from '../../../ui/panel';

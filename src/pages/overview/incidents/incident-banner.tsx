@@ -5,7 +5,8 @@ import { isProblem, leadFinding, type Incident } from '../../../domain/cluster/d
 import { paths } from '../../../state/paths';
 import { useIncidents } from '../../../state/use-incidents';
 import { useClusterKey } from '../../../state/use-page-search';
-import { useCluster, useStream } from '../../../state/use-rows';
+import { useCluster } from '../../../state/use-rows';
+import { useStream } from '../../../state/use-streams';
 import { ButtonLink } from '../../../ui/button';
 import { joinFacts } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';

@@ -119,7 +119,7 @@ function Title({ incident, consequence }: { readonly incident: Incident; readonl
   const ofConsequence = consequence?.phase === 'open' ? title : t('incidents:titled.cleared', { title });
   return (
     <>
-      {consequence ? ofConsequence : withPhase(t, incident, title)}{' '}
+      <span>{consequence ? ofConsequence : withPhase(t, incident, title)}</span>
       {name !== null && <Name text={name} className="type-strong block" />}
     </>
   );

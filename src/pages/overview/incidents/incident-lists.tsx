@@ -48,7 +48,9 @@ export function QuietLists(props: IncidentRowsProps) {
 
 const search = v.object({ open: searchChoice(['', 'advice']) });
 
-const reveal = (list: HTMLElement | null) => void list?.scrollIntoView();
+function reveal(list: HTMLElement | null): void {
+  list?.scrollIntoView();
+}
 
 interface FoldedProps extends IncidentRowsProps {
   readonly title: string;

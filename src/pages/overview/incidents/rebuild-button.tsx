@@ -1,7 +1,7 @@
 import { rebuildOf } from '../../../domain/actions/commands/rebuild';
 import type { StreamKey } from '../../../domain/base/ids';
 import { useFlows } from '../../../state/flows';
-import { useStream } from '../../../state/use-rows';
+import { useStream } from '../../../state/use-streams';
 import { withLabel } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { literal } from '../../../widgets/literal';
