@@ -48,7 +48,9 @@ if (only === undefined || only === 'model') {
   code ||= run.code;
 }
 if (only === undefined || only === 'live') {
-  const args = ['test', '--config', 'e2e/bench/playwright.config.ts', ...files];
+  // A bare name would also match the folders above the checkout.
+  const chosen = files.map((name) => (existsSync(`e2e/bench/${name}.bench.ts`) ? `/${name}.bench.ts` : name));
+  const args = ['test', '--config', 'e2e/bench/playwright.config.ts', ...chosen];
   const run = await runPackage('@playwright/test/cli.js', args, { env, onLine: (line) => console.log(line) });
   code ||= run.code;
 }
