@@ -42,6 +42,7 @@ test(
     await goTo(page, 'streams/ORDERS/ORDERS');
     await chooseAction(page, 'Step down leader…');
     const dialog = page.getByRole('dialog');
+    await dialog.getByText('Request and CLI command').press('Enter');
     await expect(dialog.getByText('ORDERS.$JS.API.STREAM.LEADER.STEPDOWN.ORDERS', { exact: true })).toBeVisible();
     await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
     await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });

@@ -53,7 +53,7 @@ test('removing a dead server known only by its ID requires accepting the loss of
   const lost = dialog.getByRole('listitem');
   await expect(lost).toHaveCount(1, { timeout: 30_000 });
   await expect(lost).toContainText('ONLY');
-  await expect(dialog).toContainText('1 replicated stream gets a new replica');
+  await expect(dialog).toContainText('1 stream stays under-replicated');
   await expect(dialog).toContainText('The streams of these accounts are unknown');
   const confirm = dialog.getByRole('button', { name: /^Remove / });
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');

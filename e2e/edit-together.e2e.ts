@@ -134,6 +134,7 @@ test('sealing keeps changes made elsewhere during the review', async ({ page }) 
   await expect(dialog).toContainText('"sealed.a"');
   await changeElsewhere('SEALED', { subjects: ['sealed.a', 'sealed.b'] });
   // The list of changes may show it first. The confirmation is cleared when the request follows.
+  await dialog.getByText('Request and CLI command').press('Enter');
   await expect(dialog.getByLabel(/request/i).filter({ hasText: '"sealed.b"' })).toBeVisible();
   await dialog.getByLabel('Confirmation').fill('SEALED');
   await pressEnter(dialog.getByRole('button', { name: 'Apply to SEALED' }));

@@ -14,6 +14,7 @@ test(
       await goTo(page, 'meta');
       await page.getByRole('button', { name: 'Step down…' }).click();
       const dialog = page.getByRole('dialog');
+      await dialog.getByText('Request and CLI command').press('Enter');
       await expect(dialog.getByText('$JS.API.META.LEADER.STEPDOWN', { exact: true })).toBeVisible();
       await dialog.getByRole('button', { name: `Step down ${before}` }).click();
       await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });

@@ -1,6 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
 import type { ConfirmRequest } from '../../src/sdk/protocol';
-import { shorten } from '../../src/widgets/literal';
 import { chooseAction, openStreamTab } from '../support/action-menu';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, type Embedded, type Host } from '../support/host';
@@ -185,5 +184,5 @@ async function showRestart({ witness, text, main, go }: FrameVisit) {
   await go(['servers', text]);
   await witness.sees(text, main, 'version', 'id');
   const tooltips = attributesOf(main.getByTestId('chart-marker'), 'title');
-  await witness.reads(text, 'chartTooltip', tooltips, shorten(text, 24));
+  await witness.reads(text, 'chartTooltip', tooltips);
 }

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { headers } from 'nats.ws';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { retryingPublishOptions } from '../../src/testing/new-stream';
-import { shorten } from '../../src/widgets/literal';
+import { nameInWidth } from '../../src/widgets/text-width';
 import { createStream } from '../support/account';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, type Host } from '../support/host';
@@ -86,7 +86,7 @@ export async function showStored(page: Page, world: World, host: Host, witness: 
     await witness.sees(text, panel, 'objectNote', 'objectValue', 'digest', 'objectHeader', 'objectHeaderValue');
     await witness.reads(text, 'objectKey', () => panel.getByRole('term').allInnerTexts());
     await witness.reads(text, 'object', () => main.getByTestId('object-row').allInnerTexts());
-    await witness.reads(text, 'objectLink', textsOf(main.getByTestId('object-row')), shorten(`texts/${text}`, 32));
+    await witness.reads(text, 'objectLink', textsOf(main.getByTestId('object-row')), nameInWidth(`texts/${text}`, 32));
     await panel.getByRole('button', { name: 'Delete…' }).click();
     await witness.reads(text, 'confirmTitle', () => dialog.getByRole('heading').innerText(), `Delete ${text}`);
     await dialog.getByRole('button', { name: 'Delete object' }).click();

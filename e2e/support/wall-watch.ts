@@ -6,7 +6,7 @@ import type { Login } from '../../scripts/cluster/accounts.mjs';
 function readWall(): string {
   const all = (id: string) => [...document.querySelectorAll<HTMLElement>(`[data-testid="${id}"]`)];
   const [wall] = all('wall');
-  const parts = ['offline', 'message', 'not-live', 'sentence', 'detail', 'reason', 'notice'];
+  const parts = ['offline', 'message', 'not-live', 'sentence', 'detail', 'subject', 'reason', 'notice'];
   const words = parts.flatMap((part) => all(`wall-${part}`)).map(({ innerText }) => innerText.replace(/\s+/g, ' '));
   return [wall ? `${wall.dataset['liveness'] ?? ''} ${wall.dataset['page'] ?? ''}` : 'none', ...words].join(' | ');
 }
@@ -24,7 +24,7 @@ export const healthy = /^live verdict \| Healthy/;
 export const notLive = (reason: string) =>
   new RegExp(`^stale stale \\| NOT LIVE since (\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d:\\d\\d.*${reason}`);
 export const notResponding = (server: string) =>
-  new RegExp(`^live incident \\|.*${server} is (not responding|stopped)`);
+  new RegExp(`^live incident \\|.*is (not responding|stopped) \\| ${server}`);
 
 export interface WallWatch {
   /** Does something, and waits until the wall says this. Fails if anything was ever green while the wall was not live. */

@@ -65,8 +65,10 @@ function SignedInUser() {
   const text = describeUser(identity?.userName ?? who, identity?.accountName ?? identity?.account);
   const via = status?.connectedTo ?? null;
   return (
-    <p className="type-small flex flex-wrap gap-x-1 text-text-2" title={describeUser(who, identity?.account)}>
-      <span className="truncate">{text}</span>{' '}
+    <p className="type-small flex flex-wrap gap-x-1 text-text-2">
+      <span className="truncate" title={describeUser(who, identity?.account)}>
+        {text}
+      </span>{' '}
       {via !== null && (
         <span className="flex min-w-0 whitespace-pre text-text-3">
           <Message id="shell:viaServer" elements={{ server: <Name text={via} among="server" /> }} />

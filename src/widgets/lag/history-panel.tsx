@@ -153,7 +153,10 @@ function Drawing(props: HistoryPanelProps) {
     };
   }, [t, series, isOfOneStream, servers, since, now, span]);
   return (
-    <div data-testid="lag-chart" className="relative grid gap-x-2 px-3 pt-2 pb-1 @3xl:grid-cols-[minmax(0,1fr)_17rem]">
+    <div
+      data-testid="lag-chart"
+      className="relative grid grid-cols-1 gap-x-2 px-3 pt-2 pb-1 @3xl:grid-cols-[minmax(0,1fr)_17rem]"
+    >
       <div ref={frame} className="min-w-0" style={{ minHeight: chartHeight }}>
         {width > 0 && (
           <LagChart rows={rows} lines={lines} window={window} ticks={ticksOf(span, window)} top={top} width={width} />

@@ -3,13 +3,11 @@ import type { ActivityRow } from '../../domain/actions/audit/activity';
 import { isOutage, type IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import type { TrendKind } from '../../domain/cluster/trends/trend';
-import type { Siblings } from '../../lib/names/siblings';
 import { withLabel } from '../../ui/locale';
 import type { Marker, Period } from '../../ui/time-chart/chart';
 import type { Translate } from '../../ui/translate';
 import { incidentTitle } from '../incidents/incident-text';
 import { fullName } from '../name-label';
-import { nameInWidth } from '../text-width';
 
 export interface MarkerSources {
   readonly kind: TrendKind;
@@ -26,11 +24,7 @@ type Look = Pick<Marker, 'label' | 'icon' | 'tone' | 'rank'>;
 const icon = { size: 12, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Outages, restarts, elections and actions. What happens to a server is marked everywhere, since it explains the rest. */
-export function markersOf(
-  t: Translate,
-  { kind, path, activity, incidents, hrefOf }: MarkerSources,
-  servers: Siblings,
-): readonly Marker[] {
+export function markersOf(t: Translate, { kind, path, activity, incidents, hrefOf }: MarkerSources): readonly Marker[] {
   const concerns = ({ subject, place, kind: event }: ActivityRow) => {
     if (event === 'notRunning') return true;
     if (kind === 'server') return subject === path;
@@ -39,7 +33,7 @@ export function markersOf(
     return `${subject}/`.startsWith(`${path}/`) || path.startsWith(`${subject}/`);
   };
   const events = activity.filter(concerns).flatMap((row) => {
-    const look = lookOf(t, row, kind === 'stream' || kind === 'consumer', servers);
+    const look = lookOf(t, row, kind === 'stream' || kind === 'consumer');
     return look === null ? [] : [{ ...look, id: row.id, at: row.at, href: hrefOf(row.place) }];
   });
   const outages = incidents.filter(isOutage).map((incident) => ({
@@ -54,13 +48,11 @@ export function markersOf(
   return [...events, ...(kind === 'cluster' ? outages : [])];
 }
 
-function lookOf(t: Translate, row: ActivityRow, isOwn: boolean, servers: Siblings): Look | null {
+function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
   // A server's name is not a path, even if it contains a slash.
-  const name =
-    row.place?.kind === 'server'
-      ? nameInWidth(row.subject, 16, servers)
-      : fullName(row.subject.slice(row.subject.lastIndexOf('/') + 1));
-  const leader = nameInWidth(row.to ?? '?', 16, servers);
+  const start = row.place?.kind === 'server' ? 0 : row.subject.lastIndexOf('/') + 1;
+  const name = fullName(row.subject.slice(start));
+  const leader = fullName(row.to ?? '?');
   const crown = { icon: <Crown {...icon} />, tone: null };
   if (row.kind === 'silence') return { label: t('trends:marker.silence', { name }), icon: null, tone: 'warn', rank: 0 };
   if (row.kind === 'shutdown')

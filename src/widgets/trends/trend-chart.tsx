@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react';
 import { trendSpans, type Trend, type TrendRange } from '../../domain/cluster/trends/trend';
 import { joinFacts, withLabel } from '../../ui/locale';
-import { NameScope, useSiblings, type NameReaders } from '../../ui/names/name-scope';
+import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { TimeChart } from '../../ui/time-chart/time-chart';
@@ -48,10 +48,9 @@ const Chart = memo(function Chart(props: TrendChartProps & { readonly trend: Tre
     return { from: Math.min(start, to - minLength), to, first, step };
   }, [trend, range, to]);
   const lanes = useMemo(() => lanesOf(t, kind, trend), [t, kind, trend]);
-  const servers = useSiblings('server');
   const markers = useMemo(
-    () => markersOf(t, { kind, path, activity, incidents, hrefOf }, servers),
-    [t, kind, path, activity, incidents, hrefOf, servers],
+    () => markersOf(t, { kind, path, activity, incidents, hrefOf }),
+    [t, kind, path, activity, incidents, hrefOf],
   );
   const bands = useMemo(() => bandsOf(incidents), [incidents]);
   return (
