@@ -44,6 +44,7 @@ function* merged<Row>(left: readonly Row[], right: readonly Row[], compare: (a: 
     rows.push(isLeftFirst ? a : b);
     if (isLeftFirst) inLeft += 1;
     else inRight += 1;
-    if (rows.length % (4 * itemsPerStep) === 0) yield;
+    // Also at the start, or many short runs would be merged in one step.
+    if (rows.length % itemsPerStep === 1) yield;
   }
 }
