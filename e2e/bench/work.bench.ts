@@ -51,7 +51,7 @@ const shows = (page: Page, selector: string) =>
 async function sortBy(page: Page, ...headers: readonly string[]) {
   for (const name of headers) {
     const header = page.locator('[role="columnheader"]').filter({ hasText: new RegExp(`^${name}$`) });
-    await header.locator('button').click();
+    await header.locator('button').click({ timeout: 15_000 });
     await shows(page, `[role="columnheader"]:nth-child(${await header.evaluate(placeOf)})[aria-sort$="scending"]`);
     await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   }
@@ -118,7 +118,7 @@ test(`main thread, ${streams} streams and ${consumers} consumers`, async ({ page
     await rows(streams);
     await shows(page, '[data-testid="rate"][data-value]');
   });
-  await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Last 10 min', 'Msgs/s'));
+  await measure('sorting the stream list', () => sortBy(page, 'Stream', 'Bytes', 'Msgs/s'));
   await measure('the stream list', watch);
   await measure('selecting all streams', async () => {
     await page.locator('[role="columnheader"] input').press('Space');

@@ -1,5 +1,10 @@
+import type { Steps } from '../steps';
+
 /** Stands for one or more characters that a label leaves out. */
 export const gap = '…';
+
+/** This many names are searched within a millisecond. */
+export const fewNames = 500;
 
 /**
  * The names that a label must not be mistaken for. A prefix tree that grows only along the names that are asked about,
@@ -12,6 +17,18 @@ export class Siblings {
 
   constructor(names: readonly string[]) {
     this.names = names;
+  }
+
+  /** Does ahead of time what would make the first label of a long list slow. */
+  *prepare(): Steps<void> {
+    const waiting: Siblings[] = [this];
+    for (const part of waiting) {
+      if (part.names.length <= fewNames) continue;
+      part.#fork ??= forkOf(part.names);
+      for (const [next, branch] of part.#fork.branches) if (next !== '') waiting.push(branch);
+      yield;
+    }
+    this.#endings();
   }
 
   /** Each place at which others part from this name, from left to right, with the siblings up to there. */
@@ -43,9 +60,11 @@ export class Siblings {
   }
 
   #mayEndWith(tail: string): readonly string[] {
-    if (tail.length < 2) return this.names;
-    this.#byEnding ??= grouped(this.names, (name) => name.slice(-2));
-    return this.#byEnding.get(tail.slice(-2)) ?? [];
+    return tail.length < 2 ? this.names : (this.#endings().get(tail.slice(-2)) ?? []);
+  }
+
+  #endings(): ReadonlyMap<string, readonly string[]> {
+    return (this.#byEnding ??= grouped(this.names, (name) => name.slice(-2)));
   }
 }
 

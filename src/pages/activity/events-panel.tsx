@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useDeferredValue, useMemo } from 'react';
 import { isRoutine, maxEntries, type ActivityRow } from '../../domain/actions/audit/activity';
 import { paths } from '../../state/paths';
 import { useAccessHref } from '../../state/use-access-href';
@@ -34,7 +34,8 @@ export function EventsPanel() {
   const { t } = useTranslation();
   const accessHref = useAccessHref();
   const cluster = useClusterKey();
-  const [search, set] = usePageSearch(eventSearch);
+  const [typed, set] = usePageSearch(eventSearch);
+  const search = useDeferredValue(typed);
   const { rows, loaded } = useActivity();
   const nameOf = useAccountNames();
   const isObserver = useStatus()?.identity?.role === 'observer';
@@ -49,7 +50,7 @@ export function EventsPanel() {
       routine: selected.reduce((sum, row) => sum + (isRoutine(row) ? row.times : 0), 0),
     };
   }, [rows, search, t]);
-  const open = search.event === '' ? undefined : rows.find(({ id }) => id === search.event);
+  const open = typed.event === '' ? undefined : rows.find(({ id }) => id === typed.event);
   return (
     <>
       {missing.length > 0 && (

@@ -42,7 +42,7 @@ export function FailureImpactPage() {
   const { servers, metas, streams } = useFailureImpactRows();
   const [{ servers: text, show }, set] = usePageSearch(search);
   const chosen = useMemo(() => selectionOf(text), [text]);
-  const { consequence, asked } = useFailureImpact(servers, metas, streams.rows, chosen);
+  const { consequence, asked, streamsKnown } = useFailureImpact(servers, metas, streams, chosen);
   const found = useStoppingSets(servers, metas, streams.rows, maxSets);
   // Streams of unknown state count as not stopping, which would look reassuring.
   const isStale = cluster !== null && cluster.link !== 'live';
@@ -77,7 +77,7 @@ export function FailureImpactPage() {
             ) : isStale ? (
               <EmptyState title={t('what-if:stale')} />
             ) : (
-              <Outcome consequence={consequence} streamsKnown={streams.loaded} />
+              <Outcome consequence={consequence} streamsKnown={streamsKnown} />
             )}
           </Panel>
           <Panel title={t('what-if:sets.title')} padding="none">
@@ -98,7 +98,7 @@ export function FailureImpactPage() {
           </Panel>
         </div>
       </div>
-      {asked.length > 0 && streams.loaded && !isStale && (
+      {asked.length > 0 && streamsKnown && !isStale && (
         <StreamNames of={streams.rows}>
           <ImpactTabs
             fates={consequence.streams}

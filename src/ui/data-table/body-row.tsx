@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { memo, type MouseEvent, type ReactNode } from 'react';
+import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RowData, RowTone } from './column';
 import type { Layout } from './layout';
 import { RowCells } from './row-cells';
@@ -44,6 +44,11 @@ function BodyRowInner<Row>({
   isTicked,
   onToggle,
 }: BodyRowProps<Row>) {
+  // Ticking or moving a row leaves its cells alone.
+  const cells = useMemo(
+    () => new Map([...layout.line1, ...layout.line2].map((column) => [column, column.cell(row)])),
+    [layout, row],
+  );
   const first = (content: ReactNode) => {
     const linked =
       href === undefined ? (
@@ -85,7 +90,7 @@ function BodyRowInner<Row>({
     >
       <RowCells
         layout={layout}
-        content={(column) => (column === layout.line1[0] ? first(column.cell(row)) : column.cell(row))}
+        content={(column) => (column === layout.line1[0] ? first(cells.get(column)) : cells.get(column))}
       />
     </div>
   );

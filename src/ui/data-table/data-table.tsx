@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { clsx } from 'clsx';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { NameScope } from '../names/name-scope';
+import { SiblingsContext, useSiblingsWith } from '../names/name-scope';
 import { useWidth } from '../use-width';
 import type { Column, RowData, RowTone, Sort } from './column';
 import { HeaderRow } from './header-row';
@@ -90,6 +90,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const isSettled = current?.filter === filter && current.rows.length === rows.length;
   const layout = useLayout(name, columns, rows, width, current?.nameWidths);
   const names = useMemo(() => [...layout.line1, ...layout.line2].flatMap((column) => column.names ?? []), [layout]);
+  const siblings = useSiblingsWith(rows, names);
   const hasTotals = shown.length > 0 && [...layout.line1, ...layout.line2].some(({ total }) => total !== undefined);
   const [activeKey, setActiveKey] = useState<string | null>(null);
   const found = activeKey === null ? -1 : shown.findIndex((row) => rowKey(row) === activeKey);
@@ -116,11 +117,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useLayoutEffect(() => {
     if (scroller.current) scroller.current.scrollTop = 0;
   }, [current?.filter, current?.sort?.column, current?.sort?.direction]);
-  // Lays out a long table's new rows now, so that this is not one task with painting them.
-  useLayoutEffect(() => {
-    if (current?.isLong) scroller.current?.getBoundingClientRect();
-  }, [current]);
-  const items = isMeasured ? virtual.getVirtualItems() : [];
+  const items = isMeasured && siblings !== null ? virtual.getVirtualItems() : [];
   const atEnd = current?.rows === rows && shown.length > 0 && (items.at(-1)?.index ?? -1) >= shown.length - 1;
   const visible = items.flatMap((item) => {
     const row = shown[item.index];
@@ -130,6 +127,11 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     visible.map(({ key }) => key),
     props.isUrgent === true && current?.isLong === false,
   );
+  const drawnKeys = [...admitted].join();
+  // Lays out a long table's new rows now, so that this is not one task with painting them.
+  useLayoutEffect(() => {
+    if (current?.isLong) scroller.current?.getBoundingClientRect();
+  }, [current, drawnKeys]);
   const { onEnd } = props;
   useEffect(() => {
     if (atEnd) onEnd?.();
@@ -140,7 +142,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   useListEntry(scroller, current?.filter === filter && isDrawn);
 
   return (
-    <NameScope rows={rows} names={names}>
+    <SiblingsContext value={siblings}>
       <TableTools
         name={name}
         label={label}
@@ -201,6 +203,6 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         {hasTotals && <TotalsRow rows={shown} layout={layout} />}
         {current?.shown.length === 0 && isSettled && props.empty}
       </div>
-    </NameScope>
+    </SiblingsContext>
   );
 }

@@ -7,7 +7,7 @@
 type MakeLabel = (fits: (label: string) => boolean, room: string) => string;
 
 /** In ms. The remaining labels follow in another task. */
-const maxTaskLength = 10;
+const maxTaskLength = 8;
 
 const fitted = new Map<Element, MakeLabel>();
 let observer: ResizeObserver | null = null;

@@ -1,5 +1,7 @@
-import { createContext, use, useMemo, useState, type ReactNode } from 'react';
-import { noSiblings, Siblings } from '../../lib/names/siblings';
+import { createContext, use, useCallback, useState, type ReactNode } from 'react';
+import { fewNames, noSiblings, Siblings } from '../../lib/names/siblings';
+import { mapInSteps, type Steps } from '../../lib/steps';
+import { useSteps } from '../use-steps';
 
 /** Names are told apart from others of their kind. */
 export type NameKind =
@@ -21,10 +23,10 @@ export type NameReaders<Row> = {
 
 type SiblingsByKind = ReadonlyMap<string, Siblings>;
 
-const SiblingsContext = createContext<SiblingsByKind>(new Map());
+export const SiblingsContext = createContext<SiblingsByKind | null>(null);
 
 export function useSiblings(kind: NameKind): Siblings {
-  return use(SiblingsContext).get(kind) ?? noSiblings;
+  return use(SiblingsContext)?.get(kind) ?? noSiblings;
 }
 
 interface NameScopeProps<Row> {
@@ -34,34 +36,51 @@ interface NameScopeProps<Row> {
   readonly children: ReactNode;
 }
 
-/** Adds to the siblings of the names inside it. */
+/** Adds to the siblings of the names inside it. With a long list, its content appears after a moment. */
 export function NameScope<Row>({ rows, names, children }: NameScopeProps<Row>) {
+  const siblings = useSiblingsWith(rows, names);
+  return siblings && <SiblingsContext value={siblings}>{children}</SiblingsContext>;
+}
+
+/** The siblings from around and those in these rows. `null` until a long list has been read for the first time. */
+export function useSiblingsWith<Row>(rows: readonly Row[], names: NameScopeProps<Row>['names']): SiblingsByKind | null {
   const outer = use(SiblingsContext);
-  const current = useMemo(() => withNames(outer, rows, [names].flat()), [outer, rows, names]);
-  // Rows change with every poll, their names rarely. Only then are the labels made again.
-  const [kept, setKept] = useState(current);
-  const isKept = useMemo(() => haveSameNames(kept, current), [kept, current]);
-  if (!isKept) setKept(current);
-  return <SiblingsContext value={kept}>{children}</SiblingsContext>;
+  const [index] = useState(() => new NameIndex());
+  const read = useCallback(() => index.read(outer, rows, [names].flat()), [index, outer, rows, names]);
+  return useSteps(read, rows.length > fewNames);
 }
 
-function withNames<Row>(outer: SiblingsByKind, rows: readonly Row[], readers: readonly NameReaders<Row>[]) {
-  const all = new Map(outer);
-  for (const [kind, read] of readers.flatMap((byKind) => Object.entries(byKind))) {
-    const names = [...(all.get(kind)?.names ?? [])];
-    for (const row of rows) {
-      const found = read(row) ?? [];
-      if (typeof found !== 'string') names.push(...found);
-      else if (found !== names.at(-1)) names.push(found);
+/** Rows change with every poll, their names rarely. Only then is there a new result, and labels are made again. */
+class NameIndex {
+  #last: SiblingsByKind = new Map();
+
+  *read<Row>(
+    outer: SiblingsByKind | null,
+    rows: readonly Row[],
+    readers: readonly NameReaders<Row>[],
+  ): Steps<SiblingsByKind> {
+    const added = new Map<string, Set<string>>();
+    for (const [kind, read] of readers.flatMap((byKind) => Object.entries(byKind))) {
+      const names = added.get(kind) ?? new Set();
+      added.set(kind, names);
+      yield* mapInSteps(rows, (row) => {
+        const found = read(row) ?? [];
+        for (const name of typeof found === 'string' ? [found] : found) names.add(name);
+      });
     }
-    all.set(kind, new Siblings(names));
+    const all = new Map(outer);
+    for (const [kind, names] of added) {
+      const around = outer?.get(kind) ?? noSiblings;
+      for (const name of around.names) names.add(name);
+      yield;
+      const same = [around, this.#last.get(kind)].find(
+        (known) => known?.names.length === names.size && known.names.every((name) => names.has(name)),
+      );
+      const siblings = same ?? new Siblings([...names]);
+      yield* siblings.prepare();
+      all.set(kind, siblings);
+    }
+    if (all.size !== this.#last.size || [...all].some(([kind, one]) => one !== this.#last.get(kind))) this.#last = all;
+    return this.#last;
   }
-  return all;
-}
-
-function haveSameNames(a: SiblingsByKind, b: SiblingsByKind): boolean {
-  return [...b].every(([kind, { names }]) => {
-    const before = a.get(kind)?.names;
-    return before === names || (before?.length === names.length && names.every((name, at) => name === before[at]));
-  });
 }

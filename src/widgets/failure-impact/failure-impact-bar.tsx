@@ -24,15 +24,15 @@ export interface FailureImpactBarProps {
 /** Summarises in one line what would stop if the servers selected in a diagram failed, and links to the details. */
 export function FailureImpactBar({ servers, metas, streams, chosen, href, onClear }: FailureImpactBarProps) {
   const { t } = useTranslation();
-  const { consequence, asked } = useFailureImpact(servers, metas, streams.rows, chosen);
-  const tone = barTone(consequence, streams.loaded);
-  const [head, ...rest] = describeImpactBar(t, consequence, asked.length, streams.loaded);
+  const { consequence, asked, streamsKnown } = useFailureImpact(servers, metas, streams, chosen);
+  const tone = barTone(consequence, streamsKnown);
+  const [head, ...rest] = describeImpactBar(t, consequence, asked.length, streamsKnown);
   return (
     <div
       data-testid="consequence-bar"
       data-servers={selectionText(asked)}
       data-state={tone}
-      data-stops={streams.loaded ? consequence.streams.stops.length : ''}
+      data-stops={streamsKnown ? consequence.streams.stops.length : ''}
       className="flex flex-wrap items-center gap-x-3 gap-y-1 border-t border-line bg-raised px-3 py-1.5"
     >
       <p aria-live="polite" className="flex min-w-0 flex-1 basis-60 items-start gap-2 text-pretty">

@@ -1,19 +1,28 @@
-import { useDeferredValue, useMemo } from 'react';
+import { useCallback } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import { failureImpactOf, type FailureImpact } from '../../domain/cluster/failure-impact/failure-impact';
+import { streamVote } from '../../domain/cluster/model/votes';
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { mapInSteps } from '../../lib/steps';
+import { useSteps } from '../../ui/use-steps';
 
-/** Deferred until the page has handled a click or shown a poll: 10,000 streams take about 10 ms. */
+const maxStreamsAtOnce = 1000;
+
+/** On a large cluster the result follows after a moment, so it says what it was computed from. */
 export function useFailureImpact(
   servers: readonly ServerModel[],
   metas: readonly MetaGroup[],
-  streams: readonly StreamModel[],
-  chosen: readonly ServerName[],
-): { readonly consequence: FailureImpact; readonly asked: readonly ServerName[] } {
-  const now = useMemo(() => ({ servers, metas, streams, chosen }), [servers, metas, streams, chosen]);
-  const deferred = useDeferredValue(now);
-  return useMemo(
-    () => ({ consequence: failureImpactOf(deferred, deferred.chosen), asked: deferred.chosen }),
-    [deferred],
+  { rows, loaded }: { readonly rows: readonly StreamModel[]; readonly loaded: boolean },
+  asked: readonly ServerName[],
+): { readonly consequence: FailureImpact; readonly asked: readonly ServerName[]; readonly streamsKnown: boolean } {
+  const compute = useCallback(
+    function* () {
+      // The votes are most of the work, and are cached.
+      yield* mapInSteps(rows, streamVote);
+      return { consequence: failureImpactOf({ servers, metas, streams: rows }, asked), asked, streamsKnown: loaded };
+    },
+    [servers, metas, rows, loaded, asked],
   );
+  const result = useSteps(compute, rows.length > maxStreamsAtOnce);
+  return result ?? { consequence: failureImpactOf({ servers, metas, streams: [] }, asked), asked, streamsKnown: false };
 }

@@ -133,7 +133,8 @@ export function Matrix(props: MatrixProps) {
       chosen: new Set([...chosen].flatMap((name) => at.get(name) ?? [])),
     };
   }, [servers, selected, chosen]);
-  const [range, setRange] = useState({ first: 0, last: maxAriaLines - 1 });
+  // The others that are in sight follow once the size is known.
+  const [range, setRange] = useState({ first: 0, last: 9 });
   const inSight = useMemo(() => lines.slice(range.first, range.last + 1), [lines, range]);
 
   const hover = useRef(-1);

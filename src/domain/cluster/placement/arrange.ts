@@ -89,8 +89,11 @@ function keysOf(rows: readonly PlacementRow[], sort: Sorting): readonly (string 
       return null;
     case 'tag':
       return rows.map(tagsOf);
-    case 'leader':
-      return rows.map(({ leader }) => naturalKey(leader ?? '\uffff'));
+    case 'leader': {
+      const leaders = rows.map(({ leader }) => leader ?? '\uffff');
+      const keys = new Map([...new Set(leaders)].map((name) => [name, naturalKey(name)]));
+      return leaders.map((name) => keys.get(name) ?? '');
+    }
     case 'size':
     case 'messages':
     case 'health':
