@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { realisticServers } from '../../scripts/demo/realistic.mjs';
 import { goTo, openHealthy, serverRow, waitForHealthy } from '../support/console';
 import { pageOnly } from '../support/mode';
 import { expect, test } from './test';
@@ -36,7 +37,7 @@ test(
   'a wizard stays mounted when the background worker restarts',
   pageOnly('the background worker', '@verify'),
   async ({ page }) => {
-    await goTo(page, 'create/stream?account=ORDERS&step=essentials');
+    await goTo(page, 'create/stream?account=%24G&step=essentials');
     const step = await page.getByTestId('wizard-step').elementHandle();
     await page.workers()[0]!.evaluate(() => {
       self.close();
@@ -57,7 +58,7 @@ async function expectNoticedAndBack(page: Page, break_: () => void) {
     .catch(() => undefined);
 
   await expect(page.getByRole('alert')).toContainText(/background worker/i);
-  for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+  for (const name of realisticServers) {
     await expect(serverRow(page, name)).toHaveAttribute('data-state', 'unknown');
   }
   await expect(page.getByTestId('overview-sentence')).toHaveAttribute('data-state', 'unknown');

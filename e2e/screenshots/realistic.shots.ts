@@ -51,6 +51,7 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
         await wall.goto(`${service.url}/wall.html?theme=${theme}`);
         await expect(wall.getByTestId('wall')).toHaveAttribute('data-page', wallPage, settled);
         await expect(wall.getByTestId('wall-server').last()).toContainText('/s', settled);
+        if (wallPage === 'incident') await expect(wall.getByText('Do now')).toBeVisible({ timeout: 2000 });
         await saveScreenshot(wall, `realistic-${state}-wall-${theme}`);
       }
       await wall.close();

@@ -12,7 +12,7 @@ export interface RescueChecksProps {
 export function RescueChecks({ command, onChange }: RescueChecksProps) {
   const { t } = useTranslation();
   return (
-    <fieldset className="flex flex-col gap-2">
+    <fieldset className="flex min-w-0 flex-col gap-2">
       <legend className="type-label pb-1 text-text-3">{t('effects:rescue.checks')}</legend>
       {rescueChecks.map((check) => (
         <label key={check} className="flex items-start gap-2">

@@ -1,3 +1,4 @@
+import { clsx } from 'clsx';
 import type { ServerMs } from '../../domain/base/time';
 import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { paths } from '../../state/paths';
@@ -37,7 +38,7 @@ export function ReplicaName({ replica, since }: { readonly replica: ReplicaModel
 /** The age of the replica's own last report. */
 export function ReplicaAge({ replica }: { readonly replica: ReplicaModel }) {
   return (
-    <span className={presenceTextClass(replica.presence)}>
+    <span className={clsx('whitespace-nowrap', presenceTextClass(replica.presence))}>
       {replica.asOf === null ? unknownText : <Age at={replica.asOf} />}
     </span>
   );

@@ -72,8 +72,10 @@ function explain(t: Translate, incident: Incident): readonly ReactElement[] {
   const [worst, ...lesser] = incident.findings
     .filter((finding) => finding !== lead && finding.phase === 'open')
     .map((finding) => {
-      if (finding.count === 1) return block(finding.id, t('wall:incident.impact'), <WallHeadline finding={finding} />);
-      return block(finding.id, findingHeadline(t, finding).problem, subjectList(t, finding));
+      const { problem, name } = findingHeadline(t, finding);
+      if (finding.count > 1) return block(finding.id, problem, subjectList(t, finding));
+      if (name === null) return block(finding.id, t('wall:incident.impact'), problem);
+      return block(finding.id, problem, <SubjectName name={name} />);
     });
   return [
     ...(worst ? [worst] : []),

@@ -31,7 +31,7 @@ export function ServerPicker({ servers, chosen, onChoose }: ServerPickerProps) {
           <ZoneButtons zones={zones} chosen={chosen} onChoose={onChoose} />
         </Group>
       ))}
-      <fieldset className="flex flex-col">
+      <fieldset className="flex min-w-0 flex-col">
         <legend className="type-label mb-1 text-text-3">{t('what-if:servers')}</legend>
         <div className="max-h-[calc(50*var(--vh))] overflow-y-auto">
           {servers
