@@ -49,6 +49,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
           </Section>
         </>
       )}
+      <Cause finding={shown} />
       <Section title={t('incidents:guide.impact')}>
         <ImpactList incident={incident.id} findings={others} isLive={isLive} />
         <div className="flex flex-wrap gap-x-3 gap-y-1">
@@ -57,7 +58,6 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
         </div>
         {isOpen && isLossCode(shown.code) && <LossList finding={shown.id} />}
       </Section>
-      <Cause finding={shown} />
       {incident.severity !== 'advice' && (
         <Section title={t('incidents:guide.recovery')}>
           <RecoveryList incident={incident} isLive={isLive} />

@@ -34,7 +34,7 @@ interface IncidentGuideProps {
 
 const frame = 'flex min-w-0 flex-1 flex-col border-line bg-panel @5xl:w-110 @5xl:flex-none @5xl:border-l';
 
-/** One incident: what to do and not to do, what is affected, why, and whether it worked. */
+/** One incident: what to do and not to do, why, what is affected, and whether it worked. */
 export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideProps) {
   const { t } = useTranslation();
   const { TriageActions } = useFlows();
