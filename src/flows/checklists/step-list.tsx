@@ -31,7 +31,7 @@ export function StepList({ state: maintenance, name }: StepListProps) {
             data-step={id}
             data-state={state}
             aria-current={id === current?.id ? 'step' : undefined}
-            className="group flex gap-3"
+            className="flex gap-3"
           >
             <span aria-hidden className="flex flex-col items-center">
               <span
@@ -44,9 +44,9 @@ export function StepList({ state: maintenance, name }: StepListProps) {
               >
                 {state === 'done' ? <Check size={14} /> : state === 'skipped' ? <Minus size={14} /> : index + 1}
               </span>
-              <span className="my-1 flex-1 border-l border-line-strong group-last:hidden" />
+              {index < steps.length - 1 && <span className="my-1 flex-1 border-l border-line-strong" />}
             </span>
-            <div className="min-w-0 pb-3 wrap-anywhere group-last:pb-0 @3xl:pb-7">
+            <div className={clsx('min-w-0 wrap-anywhere', index < steps.length - 1 && 'pb-3 @3xl:pb-7')}>
               <p className={state === 'locked' || state === 'skipped' ? 'text-text-2' : 'type-strong'}>
                 {t(`checks:step.${id}`, { server })}
               </p>

@@ -1,3 +1,5 @@
+import { mapInSteps, type Steps } from '../../../lib/steps';
+import { streamVote } from '../model/votes';
 import type { DomainName, ServerName } from '../../base/ids';
 import type { StreamModel } from '../model/cluster-model';
 import { failureGroups, losesQuorumWithout, type FailureGroup } from '../model/failure-groups';
@@ -38,7 +40,9 @@ type SearchGroup = Pick<FailureGroup, 'voters' | 'spare'> & { readonly streams: 
  * create none. Only a group's own peers can stop it, so this searches the subsets of each distinct peer set, smallest
  * first, rather than those of the cluster. Yields every few milliseconds, so as not to block the caller.
  */
-export function* criticalSetSteps(cluster: FailureImpactCluster, maxSets: number): Generator<undefined, CriticalSets> {
+export function* criticalSetSteps(cluster: FailureImpactCluster, maxSets: number): Steps<CriticalSets> {
+  // The votes are most of the work of grouping, and are cached.
+  yield* mapInSteps(cluster.streams, streamVote);
   const all = failureGroups(cluster.streams);
   yield;
   const metas = metaFailureGroups(cluster.metas, cluster.servers);
