@@ -6,7 +6,7 @@ export function AccountPrefix({ name, isShort = false }: { readonly name: string
   if (useHasOneAccount()) return null;
   return (
     <>
-      <Name text={name} among={isShort ? 'account' : undefined} className="max-w-2/5 shrink-0 text-text-3" />
+      <Name text={name} among={isShort ? 'account' : undefined} className="max-w-[max(40%,5em)] shrink-0 text-text-3" />
       <span className="shrink-0 whitespace-pre-wrap text-text-3"> / </span>
     </>
   );

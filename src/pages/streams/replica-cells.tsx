@@ -24,9 +24,13 @@ export function ReplicaName({ replica, since }: { readonly replica: ReplicaModel
   const { t } = useTranslation();
   return (
     <span className="inline-flex max-w-full items-center gap-2">
-      <Name text={replica.server ?? replica.peer ?? unknownText} among="server" className="type-strong" />
+      <Name
+        text={replica.server ?? replica.peer ?? unknownText}
+        among="server"
+        className="type-strong max-w-max flex-[1_0_4rem]"
+      />
       {replica.role === 'leader' && <Crown />}
-      <span className="max-w-3/5 shrink-0 overflow-hidden text-ellipsis whitespace-nowrap text-text-3">
+      <span className="truncate text-text-3">
         {replica.role === 'leader' && since !== null
           ? t('streams:leaderSince', { time: formatClock(since) })
           : t(`model:role.${replica.role}`)}

@@ -98,7 +98,7 @@ function spreadColumns(t: Translate, zones: ReadonlyMap<ServerName, string>): re
               <Name
                 text={zone ?? t('placement:zones.none')}
                 among="zone"
-                className="type-mono mr-1 max-w-1/2 shrink-0 text-text-3"
+                className="type-mono mr-1 max-w-[max(50%,4em)] shrink-0 text-text-3"
               />{' '}
               {servers.map((server, at) => (
                 <Fragment key={server}>
