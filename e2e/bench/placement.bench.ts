@@ -85,6 +85,8 @@ async function untilDrawn(page: Page): Promise<number> {
       )
         break;
     }
+    // The text follows in the next frame.
+    await new Promise(requestAnimationFrame);
     return performance.now() - started;
   });
 }

@@ -49,6 +49,12 @@ export function distinct({ clients }: ClientRow, of: (client: Client) => string 
   return [...new Set(clients.map(of))].filter((value) => value !== null);
 }
 
+/** The first of {@link distinct}, without reading all connections. */
+export function firstValue({ clients }: ClientRow, of: (client: Client) => string | null): string | null {
+  const first = clients.find((client) => of(client) !== null);
+  return first === undefined ? null : of(first);
+}
+
 const maxInTitle = 20;
 
 /** The first of several values, and how many more there are. `full`: the same unabridged, for the title. */

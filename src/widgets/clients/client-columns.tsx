@@ -11,7 +11,7 @@ import { Figure, figureColumn } from '../figure-column';
 import { exportedTime } from '../exported';
 import { formatAge, formatDuration, unknownText } from '../format';
 import { Name } from '../name';
-import { ClientName, distinct, FirstOf } from './client-cells';
+import { ClientName, distinct, FirstOf, firstValue } from './client-cells';
 import { addressOf, isApplication, libraryOf, type ClientRow, type ClientView } from './client-rows';
 
 export interface ClientColumnOptions {
@@ -100,7 +100,7 @@ function closingColumns(t: Translate): ClientColumn[] {
 
 function originColumns(t: Translate, nameOf: (account: string) => string): ClientColumn[] {
   const text = (kind: NameKind, of: (client: Client) => string | null, shown = of) => ({
-    names: { [kind]: (row: ClientRow) => distinct(row, shown) },
+    names: { [kind]: (row: ClientRow) => firstValue(row, shown) },
     cell: (row: ClientRow) => <FirstOf among={kind} values={distinct(row, shown)} full={distinct(row, of)} />,
     value: (row: ClientRow) => distinct(row, of).join(', ') || null,
     compare: (a: ClientRow, b: ClientRow) => compareNames(shown(a.clients[0]) ?? '', shown(b.clients[0]) ?? ''),

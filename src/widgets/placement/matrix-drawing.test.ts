@@ -46,7 +46,7 @@ const view: MatrixViewport = {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Provides the number of paints after the next frame. */
+/** A matrix that is on screen. Provides the number of further paints after the next frame. */
 function start() {
   const put = vi.fn();
   const context = {
@@ -60,6 +60,10 @@ function start() {
   };
   const canvas = { width: 0, height: 0, getContext: () => context };
   const drawing = new MatrixDrawing(canvas as unknown as HTMLCanvasElement);
+  drawing.show(sceneAt('2'), texts);
+  drawing.look(view);
+  vi.runAllTimers();
+  put.mockClear();
   const drawings = () => {
     vi.advanceTimersToNextFrame();
     return put.mock.calls.length;

@@ -42,16 +42,19 @@ export class MatrixDrawing {
     this.#frame = 0;
   }
 
-  /** Draws immediately instead of on the next frame. */
-  draw(): void {
+  #draw(): void {
     this.stop();
     const [context, scene, texts, view] = [this.#context, this.#scene, this.#words, this.#view];
     if (context === null || scene === null || texts === null || view === null) return;
-    drawMatrix(context, this.#buffer(context, scene, view), scene, texts, view);
+    const isFirst = this.#image === null;
+    drawCells(context, this.#buffer(context, scene, view), scene, view);
+    // The first frame also paints the page around it, which leaves no time to shorten a screenful of names.
+    if (isFirst) this.#ask();
+    else drawText(context, scene, view, texts);
   }
 
   #ask(): void {
-    if (this.#frame === 0) this.#frame = requestAnimationFrame(() => this.draw());
+    if (this.#frame === 0) this.#frame = requestAnimationFrame(() => this.#draw());
   }
 
   #buffer(context: CanvasRenderingContext2D, { geometry }: Scene, view: MatrixViewport): Buffer {
@@ -78,19 +81,17 @@ interface Buffer {
   readonly data: Uint32Array;
 }
 
-/** Paints the pixels, then the text on top. */
-function drawMatrix(
+/** Leaves the context scaled for the text. */
+function drawCells(
   context: CanvasRenderingContext2D,
   { image, data }: Buffer,
   scene: Scene,
-  texts: MatrixLabels,
   view: MatrixViewport,
 ): void {
   paintPixels({ data, width: image.width, height: image.height }, scene, view);
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.putImageData(image, 0, 0);
   context.setTransform(view.scale, 0, 0, view.scale, 0, 0);
-  drawText(context, scene, view, texts);
 }
 
 /** The maximum canvas height in browsers, in canvas pixels. */
