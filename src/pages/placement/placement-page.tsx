@@ -12,6 +12,7 @@ import { MarkExportsPartial } from '../../ui/data-table/table-context';
 import { Deferred } from '../../ui/deferred';
 import { FilterField } from '../../ui/filter-field';
 import { formatList } from '../../ui/locale';
+import { SiblingsContext, useSiblingsWith } from '../../ui/names/name-scope';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
@@ -19,7 +20,7 @@ import { useTranslation } from '../../ui/translate';
 import { FailureImpactBar } from '../../widgets/failure-impact/failure-impact-bar';
 import { literal } from '../../widgets/literal';
 import { PartialChip } from '../../widgets/partial-chip';
-import { StreamNames } from '../../widgets/stream-names';
+import { streamNames } from '../../widgets/stream-names';
 import { BalanceView } from './balance-view';
 import { MatrixView } from './matrix-view';
 import { search, views, type PlacementSearch, type SetSearch } from './placement-search';
@@ -34,7 +35,7 @@ export function PlacementPage() {
   const [values, set] = usePageSearch(search);
   const placement = usePlacement(values.order, values.heat === 'rate');
   const cluster = useCluster();
-  const streams = useStreams().rows;
+  const siblings = useSiblingsWith(useStreams().rows, streamNames);
   const unseen = cluster?.summary.unseenAccounts ?? [];
   const lost = useMemo(() => selectionOf(values.servers), [values.servers]);
   const chosen = useMemo(() => new Set(lost), [lost]);
@@ -56,11 +57,11 @@ export function PlacementPage() {
         <Notice tone="unknown" title={t('placement:unseen', { accounts: formatList(unseen.map(literal)) })} />
       )}
       {unseen.length > 0 && <MarkExportsPartial />}
-      {loaded ? (
+      {loaded && siblings !== null ? (
         <Deferred key={values.view}>
-          <StreamNames of={streams}>
+          <SiblingsContext value={siblings}>
             <View placement={placement} values={values} set={set} chosen={chosen} choose={choose} />
-          </StreamNames>
+          </SiblingsContext>
         </Deferred>
       ) : (
         <Skeleton label={t('model:loading')} lines={12} />
