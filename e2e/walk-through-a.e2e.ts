@@ -195,6 +195,7 @@ test(
 
     await startPublishing(page);
     await expect.poll(() => stored(page), { timeout: 20_000 }).toBeGreaterThanOrEqual(6);
+    await expect(page.getByText('Nothing published')).toHaveCount(0);
     await stage(page, '3-publishing');
     await createConsumer(page, world, 'foo_consumer');
 

@@ -209,9 +209,11 @@ function Publisher({
             onContinue={canSend && isFaultless(faults) ? (from, count) => start({ from, count }) : null}
           />
         )}
-        <Panel title={t('client:publish.results')} padding="none">
-          <PublishResults stream={stream} answers={answers} />
-        </Panel>
+        {(answers.length > 0 || bulkJob.view.state === 'idle') && (
+          <Panel title={t('client:publish.results')} padding="none">
+            <PublishResults stream={stream} answers={answers} />
+          </Panel>
+        )}
       </div>
     </div>
   );
