@@ -156,7 +156,11 @@ async function loseCoreServer(wall: WallWatch, cluster: Cluster, restart: () => 
   }
   await wall.step('engine restarted', restart, /^live incident.*is not responding.*core/);
   const accept = async () => {
-    await console.getByTestId('finding').filter({ hasText: 'not responding: core' }).getByRole('link').click();
+    await console
+      .getByTestId('finding')
+      .filter({ hasText: /(stopped|not responding): core/ })
+      .getByRole('link')
+      .click();
     await chooseTriage(console, 'Accept…');
     await console.getByLabel('Reason').fill('retired');
     await console.getByRole('button', { name: 'Accept', exact: true }).click();

@@ -77,6 +77,7 @@ export const availabilityRehearsals: readonly Rehearsal[] = [
       await stage.cluster.kill('n3');
       await operator.presses(await operator.sees('streamUnreachable'), 'serverRemove');
       expect(await stage.count(1), 'the stream is created again, empty').toBe(0);
+      await operator.seesStream(({ state }) => state?.messages === 0, 'the empty stream');
       await operator.performs({ kind: 'streamDelete', stream: operator.stream });
       await restore();
     },

@@ -48,6 +48,10 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
     return finding;
   }
 
+  async function seesStream(isSo: (stream: StreamModel) => boolean, what: string): Promise<void> {
+    await streams.until((rows) => rows.filter(isOurs).some(isSo), what, 10_000);
+  }
+
   /** What the action panel asks for: the checks of a rescue, and the loss that the plan of a removal names. */
   async function confirmed(command: Command): Promise<Command> {
     if (command.kind === 'metaRescue') return { ...command, checks: rescueChecks };
@@ -104,7 +108,7 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
     return Date.now() - (firstSeen ?? NaN);
   }
 
-  return { sees, presses, rebuilds, runs, performs, seesRecovery, permitted, page, stream };
+  return { sees, seesStream, presses, rebuilds, runs, performs, seesRecovery, permitted, page, stream };
 }
 
 export type Operator = Awaited<ReturnType<typeof openConclave>>;
