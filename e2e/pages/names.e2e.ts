@@ -189,3 +189,24 @@ test('on a laptop, the guide shows what to do without scrolling', { tag: '@verif
   await expect(guide.getByRole('heading', { name: 'Do now' })).toBeInViewport({ ratio: 1 });
   await expect(guide.locator('ol > li').first()).toBeInViewport({ ratio: 1 });
 });
+
+test(
+  'on a slow machine, a name is not shown cut off while it waits for its label',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    await page.setViewportSize(laptop);
+    await openHealthy(page, await start());
+    const inks = await page.evaluateHandle(() => {
+      const seen = new Set<string>();
+      new MutationObserver(() => {
+        for (const name of document.querySelectorAll('[data-fitting]'))
+          seen.add(getComputedStyle(name).webkitTextFillColor);
+      }).observe(document, { subtree: true, attributeFilter: ['data-fitting'] });
+      return seen;
+    });
+    const devTools = await page.context().newCDPSession(page);
+    await devTools.send('Emulation.setCPUThrottlingRate', { rate: 10 });
+    await goTo(page, 'streams');
+    await expect.poll(() => inks.evaluate((seen) => [...seen]), settled).toEqual(['rgba(0, 0, 0, 0)']);
+  },
+);

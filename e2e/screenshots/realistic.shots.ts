@@ -41,6 +41,8 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
       for (const [name, [path, shown]] of Object.entries(pages)) {
         await goTo(page, path);
         await expect(page.locator(shown).first()).toBeAttached(settled);
+        if (name === 'walls')
+          await expect(page.frameLocator('iframe').getByTestId('wall-server').first()).toBeVisible(settled);
         await save(`${state}-${name}`);
       }
       await saveDialog(`${state}-step-down`, 'Step down leader…');

@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 /** Saves to `.cache/screenshots`, for review, and renews the documentation's picture of that name if it has one. */
 export async function saveScreenshot(page: Page, name: string) {
   await page.evaluate(() => document.fonts.ready);
+  await expect(page.locator('[data-fitting]')).toHaveCount(0);
   const picture = await page.screenshot({ path: `.cache/screenshots/${name}.png` });
   if (existsSync(`docs/screenshots/${name}.png`)) writeFileSync(`docs/screenshots/${name}.png`, picture);
 }

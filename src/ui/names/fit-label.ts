@@ -6,7 +6,7 @@
 /** `room` changes whenever `fits` does. */
 type MakeLabel = (fits: (label: string) => boolean, room: string) => string;
 
-/** In ms. The remaining labels follow in another task. */
+/** In ms. The remaining labels follow in another task; until then `data-fitting` hides their cut-off text. */
 const maxTaskLength = 8;
 
 const fitted = new Map<Element, MakeLabel>();
@@ -34,31 +34,43 @@ function startObserving(): ResizeObserver | null {
 }
 
 function fit(elements: readonly Element[]): void {
-  const end = performance.now() + maxTaskLength;
-  const labels: (string | undefined)[] = [];
   // All are read before any is written, or each would cost a layout.
-  for (const element of elements) {
-    labels.push(labelFor(element));
+  const overflows = elements.flatMap((element) => overflowOf(element) ?? []);
+  const end = performance.now() + maxTaskLength;
+  const labels = new Map<Element, string | undefined>();
+  for (const overflow of overflows) {
+    labels.set(overflow.element, labelFor(overflow));
     if (performance.now() > end) break;
   }
-  for (const [at, element] of elements.entries()) {
-    const label = labels[at];
-    const isLate = element.toggleAttribute('data-fitting', at >= labels.length);
+  const late = new Set(overflows.slice(labels.size).map(({ element }) => element));
+  for (const element of elements) {
+    const label = labels.get(element);
+    element.toggleAttribute('data-fitting', late.has(element));
     if (label !== undefined) element.setAttribute('data-label', label);
-    else if (!isLate) element.removeAttribute('data-label');
+    else if (!late.has(element)) element.removeAttribute('data-label');
   }
-  if (labels.length < elements.length) setTimeout(() => fit(elements.slice(labels.length)));
+  if (late.size > 0) setTimeout(() => fit([...late]));
 }
 
-function labelFor(element: Element): string | undefined {
-  const style = getComputedStyle(element);
-  const length = style.writingMode === 'horizontal-tb' ? 'width' : 'height';
+/** Lengths are in px. */
+interface Overflow {
+  readonly element: Element;
+  readonly room: number;
+  readonly needed: number;
+}
+
+function overflowOf(element: Element): Overflow | null {
+  const length = getComputedStyle(element).writingMode === 'horizontal-tb' ? 'width' : 'height';
   const text = (range ??= new Range());
   text.selectNodeContents(element);
   const [room, needed] = [element.getBoundingClientRect()[length], text.getBoundingClientRect()[length]];
   // A range would keep the element in memory, and slow down changes to it.
   text.selectNode(document.head);
-  if (needed <= room + 0.5) return undefined;
+  return needed > room + 0.5 ? { element, room, needed } : null;
+}
+
+function labelFor({ element, room, needed }: Overflow): string | undefined {
+  const style = getComputedStyle(element);
   const widthOf = measurer(`${style.fontWeight} ${style.fontSize} ${style.fontFamily}`);
   // Makes up for what a canvas does not know, such as letter spacing and zoom.
   const scale = Math.max(1, needed / widthOf(element.textContent));
