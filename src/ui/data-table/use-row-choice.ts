@@ -1,4 +1,15 @@
-import { useCallback, useEffectEvent, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import {
+  useCallback,
+  useDeferredValue,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+} from 'react';
+
+const maxRowsAtOnce = 1_000;
 
 /** The rows that are ticked, by key. Rows that a filter hides stay ticked. */
 export interface RowChoice {
@@ -47,7 +58,9 @@ export function useRowChoice<Row>(
   }, []);
   const set = (some: readonly Row[], isTicked: boolean) =>
     choice?.onChange(changed(choice.keys, some.map(rowKey), isTicked));
-  const isAllDue = wantsAll && isCurrent && choice?.isLoading !== true;
+  // Ticking thousands of rows gets a task of its own, after that of the key press.
+  const hasTime = useDeferredValue(wantsAll) || rows.length <= maxRowsAtOnce;
+  const isAllDue = wantsAll && hasTime && isCurrent && choice?.isLoading !== true;
   const tickAll = useEffectEvent(() => set(rows, true));
   useLayoutEffect(() => {
     if (isAllDue) tickAll();
