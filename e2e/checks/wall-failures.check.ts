@@ -79,7 +79,10 @@ test('a wall with the service', async ({ page, browser, wall, network, place, wo
     await console.goto(service.address);
     await loseCoreServer(wall, world.cluster, restart, console);
 
+    // Otherwise the wall may reload before its notice is read.
+    await page.route('**/assets/next/**', (route) => route.abort());
     await wall.step('service upgraded', () => restart(writeNextBuild(place.folder)), /another version/);
+    await page.unrouteAll();
     await wall.step('new version taken', () => waitForNextBuild(page), healthy);
     await expect(page).toHaveURL(address.replace(/#.*/, ''));
   } finally {
