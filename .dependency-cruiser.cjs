@@ -7,25 +7,24 @@ const root = '^(src|scripts/lint-canary)';
 /** What the engine hands to the commands. Both engines may name this type; only the full one loads the commands. */
 const commandDeps = `${root}/commands/deps\\.ts$`;
 
-/** Gives the service the English texts and the addresses of the pages, for its webhook. */
-const serviceEnglish = `${root}/service/webhook/english\\.ts$`;
-
 const layers = {
   lib: [],
   sdk: [],
   domain: ['lib'],
+  text: ['domain', 'lib'],
+  contract: ['domain', 'lib'],
   wire: ['domain', 'lib'],
   transport: ['domain', 'lib'],
   collect: ['wire', 'transport', 'domain', 'lib'],
-  commands: ['collect', 'wire', 'transport', 'domain', 'lib'],
-  engine: ['collect', 'wire', 'transport', 'domain', 'lib'],
-  service: ['engine', 'commands', 'transport', 'domain', 'lib'],
-  state: ['domain', 'lib'],
+  commands: ['collect', 'wire', 'transport', 'contract', 'domain', 'lib'],
+  engine: ['collect', 'wire', 'transport', 'contract', 'domain', 'lib'],
+  service: ['engine', 'commands', 'transport', 'contract', 'text', 'domain', 'lib'],
+  state: ['contract', 'text', 'domain', 'lib'],
   ui: ['lib'],
-  widgets: ['ui', 'domain', 'lib'],
-  pages: ['state', 'widgets', 'ui', 'domain', 'lib'],
-  flows: ['state', 'widgets', 'ui', 'domain', 'lib'],
-  app: ['pages', 'flows', 'state', 'widgets', 'ui', 'domain', 'lib'],
+  widgets: ['ui', 'text', 'domain', 'lib'],
+  pages: ['state', 'widgets', 'ui', 'contract', 'text', 'domain', 'lib'],
+  flows: ['state', 'widgets', 'ui', 'contract', 'text', 'domain', 'lib'],
+  app: ['pages', 'flows', 'state', 'widgets', 'ui', 'contract', 'text', 'domain', 'lib'],
 };
 
 const layerRules = Object.entries(layers).map(([layer, allowed]) => ({
@@ -33,7 +32,7 @@ const layerRules = Object.entries(layers).map(([layer, allowed]) => ({
   severity: 'error',
   from: {
     path: `${root}/${layer}/`,
-    pathNot: ['\\.test\\.tsx?$', `${root}/engine/full\\.ts$`, serviceEnglish],
+    pathNot: ['\\.test\\.tsx?$', `${root}/engine/full\\.ts$`],
   },
   to: {
     path: `${root}/`,
@@ -47,6 +46,7 @@ function exceptions(layer) {
   if (layer === 'app') return [`${root}/engine/(protocol|read|full)\\.ts$`, `${root}/sdk/protocol\\.ts$`];
   if (layer === 'state') return [`${root}/engine/(protocol|codec)\\.ts$`];
   if (layer === 'pages' || layer === 'flows') return [`${root}/engine/protocol\\.ts$`];
+  if (layer === 'ui') return [`${root}/text/(locale|translator)\\.ts$`];
   if (layer === 'engine') return [commandDeps];
   return [];
 }
@@ -85,7 +85,13 @@ const domainRules = [
 ];
 
 /** Packages that one layer alone may import. */
-const owners = { 'nats\\.ws': 'transport', 'ws/': 'service', '@tanstack/react-query': '(state|app)', zustand: 'state' };
+const owners = {
+  'nats\\.ws': 'transport',
+  'ws/': 'service',
+  '@tanstack/react-query': '(state|app)',
+  zustand: '(state|ui|widgets)',
+  i18next: '(text|ui|app)',
+};
 
 module.exports = {
   forbidden: [
@@ -107,16 +113,16 @@ module.exports = {
       name: 'pure-layers-know-no-react',
       severity: 'error',
       from: {
-        path: `${root}/(lib|domain|wire|transport|collect|commands|engine|service)/`,
-        pathNot: ['\\.test\\.', serviceEnglish],
+        path: `${root}/(lib|domain|text|contract|wire|transport|collect|commands|engine|service)/`,
+        pathNot: ['\\.test\\.'],
       },
-      to: { path: '^node_modules/(react|react-dom|@tanstack|zustand|recharts|i18next)' },
+      to: { path: '^node_modules/(react|react-dom|@tanstack|zustand|recharts)' },
     },
     {
-      name: 'service-texts-reach-no-react',
+      name: 'source-imports-no-browser-tests',
       severity: 'error',
-      from: { path: serviceEnglish },
-      to: { path: '^node_modules/(@types/)?(react|@tanstack|zustand|recharts)|\\.tsx$', reachable: true },
+      from: { path: `${root}/` },
+      to: { path: '^e2e/' },
     },
     {
       name: 'sdk-has-no-dependencies',

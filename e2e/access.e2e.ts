@@ -1,7 +1,7 @@
+import { createStream } from '../src/testing/account-api';
 import { configuredAccounts } from '../src/testing/account-worlds';
 import { holderOf } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
-import { createStream } from './support/account';
 import { expectClean } from './support/axe';
 import { goTo, pressEnter } from './support/console';
 import { logIn } from './support/login';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
-import { createStream } from './support/account';
 import { chooseAction } from './support/action-menu';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';

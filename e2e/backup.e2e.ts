@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
+import { askApp, createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { chooseAction } from './support/action-menu';
-import { askApp, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
+import { askApp, askAs, createStream, publishAsApp } from '../src/testing/account-api';
 import { sampleServers } from '../src/testing/monitoring';
-import { askApp, askAs, createStream, publishAsApp } from './support/account';
 import { chooseAction } from './support/action-menu';
 import { expectClean } from './support/axe';
 import { goTo, openDemo, pressEnter, streamRow } from './support/console';

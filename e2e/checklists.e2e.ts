@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { createStream } from './support/account';
+import { createStream } from '../src/testing/account-api';
 import { expectClean } from './support/axe';
 import { goTo, openHealthy, pressEnter } from './support/console';
 import { proceedTo, step, verdict } from './support/maintenance';

@@ -1,8 +1,8 @@
 import { connectAs } from '../scripts/demo/client.mjs';
 import { ackAllVersions, isInRange } from '../src/domain/cluster/diagnosis/servers/ack-all-fault';
+import { askAs, createStream } from '../src/testing/account-api';
 import { configuredAccounts } from '../src/testing/account-worlds';
 import { sampleServers } from '../src/testing/monitoring';
-import { askAs, createStream } from './support/account';
 import { expectCleanAtRest } from './support/axe';
 import { goTo } from './support/console';
 import { addConnection, logIn, passwordOf } from './support/login';

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { request } from '../scripts/cluster/request.mjs';
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { askApp } from '../src/testing/account-api';
 import { actionsButton, chooseAction } from './support/action-menu';
-import { askApp } from './support/account';
 import { expectClean } from './support/axe';
 import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { request } from '../scripts/cluster/request.mjs';
-import { createStream } from './support/account';
+import { createStream } from '../src/testing/account-api';
 import { openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';

@@ -1,7 +1,7 @@
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { createStream } from '../src/testing/account-api';
 import { sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
-import { createStream } from './support/account';
 import { goTo, openHealthy, streamRow } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
+import { askApp, createStream } from '../src/testing/account-api';
 import { chooseAction } from './support/action-menu';
-import { askApp, createStream } from './support/account';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openDemo, pressEnter } from './support/console';
 import { expect, test } from './support/test';

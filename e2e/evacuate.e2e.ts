@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { askApp, createStream } from './support/account';
+import { askApp, createStream } from '../src/testing/account-api';
 import { expectClean } from './support/axe';
 import { goTo, openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { askApp, createStream, publishAsApp } from './support/account';
+import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo, saveExpected } from './support/console';
 import { actorName } from './support/mode';

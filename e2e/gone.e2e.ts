@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { askApp, createStream, publishAsApp } from './support/account';
+import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';
 import { expect, test } from './support/test';

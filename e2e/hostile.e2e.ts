@@ -1,6 +1,6 @@
+import { askAs } from '../src/testing/account-api';
 import { expectUnhurt, screens } from './pages/unhurt';
 import { openStreamTab } from './support/action-menu';
-import { askAs } from './support/account';
 import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld } from './support/world';

@@ -1,5 +1,5 @@
 import { request } from '../scripts/cluster/request.mjs';
-import { createStream, publishAsApp } from './support/account';
+import { createStream, publishAsApp } from '../src/testing/account-api';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';
 import { expect, test } from './support/test';

@@ -4,7 +4,7 @@ import { startCluster } from '../scripts/cluster/cluster.mjs';
 import { Relay } from '../scripts/cluster/relay.mjs';
 import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
-import { createStream } from './support/account';
+import { createStream } from '../src/testing/account-api';
 import { goTo } from './support/console';
 import { logIn } from './support/login';
 import { isServiceMode, pageOnly } from './support/mode';

@@ -1,8 +1,8 @@
 import { request } from '../scripts/cluster/request.mjs';
 import { waitFor } from '../scripts/cluster/wait.mjs';
+import { createStream } from '../src/testing/account-api';
 import { sampleServers } from '../src/testing/monitoring';
 import { actionsButton, chooseAction, offeredActions } from './support/action-menu';
-import { createStream } from './support/account';
 import { goTo, openDemo } from './support/console';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';

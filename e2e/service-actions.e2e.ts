@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { waitFor } from '../scripts/cluster/wait.mjs';
 import { connectAs } from '../scripts/demo/client.mjs';
-import { createStream } from './support/account';
+import { createStream } from '../src/testing/account-api';
 import { goTo, pressEnter, waitForHealthy } from './support/console';
 import { clientUrl, startService, type TestService } from './support/service';
 import { expect, test } from './support/test';

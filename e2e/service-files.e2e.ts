@@ -7,9 +7,9 @@ import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
 import { serveCluster, type ClusterService } from '../scripts/service/for-cluster.mjs';
 import { demoBuild } from '../scripts/setup/build.mjs';
+import { askApp, createStream } from '../src/testing/account-api';
 import { tarOf } from '../src/testing/backups';
 import { chooseAction } from './support/action-menu';
-import { askApp, createStream } from './support/account';
 import { goTo } from './support/console';
 import { expect, test } from './support/test';
 

@@ -1,8 +1,8 @@
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import type { ConfirmRequest, EmbedScope } from '../src/sdk/protocol';
+import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { chooseAction, offeredActions } from './support/action-menu';
 import { pressEnter } from './support/console';
-import { askApp, createStream, publishAsApp } from './support/account';
 import { startFrameService, type FrameService } from './support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host } from './support/host';
 import { stopServices } from './support/service';

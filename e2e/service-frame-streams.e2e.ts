@@ -5,7 +5,7 @@ import { connectAs } from '../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
 import type { Scope } from '../src/domain/session/access/scopes';
-import { askApp, createStream, publishAsApp } from './support/account';
+import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { chooseAction } from './support/action-menu';
 import { pressEnter } from './support/console';
 import { startFrameService } from './support/frame-tokens';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { createStream } from './support/account';
+import { createStream } from '../src/testing/account-api';
 import { goTo, serverRow, waitForHealthy } from './support/console';
 import { clientUrl, startService, type TestService } from './support/service';
 import { expect, test } from './support/test';

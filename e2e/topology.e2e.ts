@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { askApp } from './support/account';
+import { askApp } from '../src/testing/account-api';
 import { goTo, openHealthy, serverRow } from './support/console';
 import { recordMarks, type MarkEntry } from './support/marks';
 import { expect, test } from './support/test';

@@ -6,14 +6,14 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
+import { ensureNatsServer } from './nats-server/ensure.mjs';
+import { newestLine } from './nats-server/lines.mjs';
+import { prepareLines } from './nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
 import { cacheDirectory, runPackage } from './setup/run.mjs';
-import { ensureNatsServer } from './nats-server/ensure.mjs';
-import { newestLine } from './nats-server/lines.mjs';
-import { prepareLines } from './nats-server/tested-lines.mjs';
 import { sizeVariable } from './test/sizes.mjs';
 
 /** The suite to run. Default: all. The remaining arguments go to the browser test runner. */
@@ -55,7 +55,7 @@ if (only === undefined || only === 'live') {
   code ||= run.code;
 }
 
-/** @typedef {import('../e2e/bench/results').Result} Result */
+/** @typedef {import('../src/testing/bench-results').Result} Result */
 
 /** @type {Result[]} */
 const results = existsSync(file)

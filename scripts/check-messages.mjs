@@ -5,7 +5,7 @@ import { checkMessages } from './messages/check.mjs';
 import { readSources } from './messages/sources.mjs';
 import { root } from './setup/run.mjs';
 
-const catalogues = readCatalogues(`${root}/src/app/i18n`);
+const catalogues = readCatalogues(`${root}/src/text/catalogues`);
 const problems = checkMessages(catalogues, readSources(root));
 
 console.log([...catalogues].map(([language, messages]) => `${language}: ${messages.size} messages`).join(', '));

@@ -3,9 +3,9 @@ import { demoAccounts } from '../../scripts/cluster/accounts.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { report } from '../../src/testing/bench-results';
 import { recordMarks } from '../support/marks';
 import { startWorld, type Cluster, type World } from '../support/world';
-import { report } from './results';
 import { fullPicture } from './screen';
 
 const accounts = 300;

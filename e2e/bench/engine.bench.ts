@@ -1,9 +1,9 @@
 import { test } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { openHealthy } from '../support/console';
 import { recordMarks } from '../support/marks';
 import { startScriptedWorld } from '../support/scripted';
-import { report } from './results';
 import { saidAt } from './seen';
 
 test('the background worker crashes', async ({ browser }) => {

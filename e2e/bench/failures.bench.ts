@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { holderOf } from '../../src/testing/monitoring';
 import { goTo, openDemo, streamRow } from '../support/console';
 import { after, recordMarks } from '../support/marks';
 import { hearAdvisories, startWorld, type World } from '../support/world';
-import { report } from './results';
 import { saidAt } from './seen';
 
 /** Milliseconds. An election after a crash takes up to 9 s. */

@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test';
 import { connectAs } from '../../scripts/demo/client.mjs';
+import { report } from '../../src/testing/bench-results';
 import { goTo, openDemo } from '../support/console';
 import { addConnection } from '../support/login';
 import { startWorld, type World } from '../support/world';
 import { measured } from './measured';
-import { report } from './results';
 
 const keys = 100_000;
 /** Keys written between checks that the server is keeping up. */

@@ -1,7 +1,7 @@
 import { test } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { openHealthy } from '../support/console';
 import { startWorld, type World } from '../support/world';
-import { report } from './results';
 import { fullPicture, reportMainThread } from './screen';
 
 const tries = 12;

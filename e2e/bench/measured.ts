@@ -1,5 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
-import { report } from './results';
+import { report } from '../../src/testing/bench-results';
 import { mainThreadTasks } from './trace';
 
 /** Reports the main thread's tasks while a function runs. */

@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test';
 import { connectAs } from '../../scripts/demo/client.mjs';
+import { report } from '../../src/testing/bench-results';
 import { goTo, openDemo } from '../support/console';
 import { startWorld, type World } from '../support/world';
 import { measured } from './measured';
-import { report } from './results';
 
 const messages = 1_000_000;
 const subjects = 100_000;

@@ -1,8 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { report } from './results';
 import { mainThreadFrames, mainThreadTasks } from './trace';
 
 const streams = 10_000;

@@ -1,8 +1,8 @@
 import { test } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { chooseRole, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { report } from './results';
 import { fullPicture, reportMainThread } from './screen';
 
 const servers = 9;

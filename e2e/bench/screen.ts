@@ -1,6 +1,6 @@
 import { expect, type Browser, type Page } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { goTo } from '../support/console';
-import { report } from './results';
 import { mainThreadTasks } from './trace';
 
 /** When the page first showed all servers and streams (Unix time in ms). */

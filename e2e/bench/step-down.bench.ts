@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { testedLines } from '../../scripts/nats-server/tested-lines.mjs';
+import { report } from '../../src/testing/bench-results';
 import { openHealthy } from '../support/console';
 import { recordMarks } from '../support/marks';
 import { hearAdvisories, startWorld } from '../support/world';
-import { report } from './results';
 import { saidAt } from './seen';
 
 const tries = 20;

@@ -1,8 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { goTo, openHealthy } from '../support/console';
 import { recordMarks } from '../support/marks';
 import { startWorld, type Cluster, type World } from '../support/world';
-import { report } from './results';
 import { saidAt } from './seen';
 
 const tries = 3;

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
+import { report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { report } from './results';
 import { mainThreadTasks } from './trace';
 
 const streams = 10_000;

@@ -8,7 +8,7 @@ import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
 import type { ServerModel } from '../../src/domain/cluster/model/cluster-model';
 import { isLate, isNotResponding } from '../../src/domain/cluster/model/presence';
-import { createStream } from '../support/account';
+import { createStream } from '../../src/testing/account-api';
 import { visit } from '../support/operations';
 import { afterServices, clientUrl, startService } from '../support/service';
 import { buildOf, signIn } from '../support/service-client';

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { createStream, publishAsApp } from '../support/account';
+import { createStream, publishAsApp } from '../../src/testing/account-api';
 import { actionsButton, chooseAction, chooseTriage, openStreamTab } from '../support/action-menu';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo, openHealthy, pressEnter } from '../support/console';

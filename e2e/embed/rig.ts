@@ -1,6 +1,6 @@
 import type { FrameLocator, Page } from '@playwright/test';
 import type { ErrorCode } from '../../src/sdk/protocol';
-import { createStream } from '../support/account';
+import { createStream } from '../../src/testing/account-api';
 import { chooseAction } from '../support/action-menu';
 import { startFrameService, type FrameService, type WantedToken } from '../support/frame-tokens';
 import { embed, startHost, type Embedded, type EmbedOptions, type Host, type HostVariant } from '../support/host';

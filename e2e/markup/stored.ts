@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { headers } from 'nats.ws';
 import { connectAs } from '../../scripts/demo/client.mjs';
+import { createStream } from '../../src/testing/account-api';
 import { retryingPublishOptions } from '../../src/testing/new-stream';
 import { nameInWidth } from '../../src/widgets/text-width';
-import { createStream } from '../support/account';
 import { startFrameService } from '../support/frame-tokens';
 import { embed, type Host } from '../support/host';
 import { expect } from '../support/test';

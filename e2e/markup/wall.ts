@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { shorten } from '../../src/widgets/literal';
+import { shorten } from '../../src/text/literal';
 import type { TestService } from '../support/service';
 import type { Search, Visit } from './visit';
 import { marked, textsOf } from './witness';

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import problems from '../../src/app/i18n/en/problems';
+import problems from '../../src/text/catalogues/en/problems';
 
 export async function logIn(page: Page, url: string, user: string, password: string) {
   await page.getByLabel('Servers').fill(url);

@@ -7,7 +7,7 @@ import { mainPages } from '../support/main-pages';
 import { isServiceMode } from '../support/mode';
 import { expect, test } from './test';
 
-const catalogues = readCatalogues('src/app/i18n');
+const catalogues = readCatalogues('src/text/catalogues');
 const chinese = new Set(catalogues.get('zh-CN')!.values());
 
 /** English messages that are not also Chinese ones. Single lower-case words are left out: data can be spelled like them. */

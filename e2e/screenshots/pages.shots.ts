@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { languages } from '../../src/ui/locale';
+import { languages } from '../../src/text/locale';
 import { goTo, openHealthy } from '../support/console';
 import { mainPages } from '../support/main-pages';
 import { startWorld } from '../support/world';

@@ -8,7 +8,7 @@ import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { launchService, type ServiceProcess } from '../../scripts/service/process.mjs';
 import { demoBuild } from '../../scripts/setup/build.mjs';
-import { createStream, publishAsApp } from './account';
+import { createStream, publishAsApp } from '../../src/testing/account-api';
 import { clientUrl } from './service';
 
 export type Label = 'eu' | 'us' | 'down';

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Finds sentences built from fragments, which a translator cannot reorder. Combine self-contained messages with
- * `src/ui/locale.ts`, and insert elements into a message with `<Message>`.
+ * `src/text/locale.ts`, and insert elements into a message with `<Message>`.
  */
 import ts from 'typescript';
 import { descendants, locationOf } from './sources.mjs';

@@ -16,7 +16,7 @@ export function parse(name, text) {
  * @param {string} root
  * @param {RegExp} paths
  */
-export function readSources(root, paths = /^src\/(?!testing\/|app\/i18n\/[^/]+\/|.*\.test\.)/) {
+export function readSources(root, paths = /^src\/(?!testing\/|text\/catalogues\/[^/]+\/|.*\.test\.)/) {
   return readdirSync(`${root}/src`, { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file.replaceAll('\\', '/')}`)
     .filter((file) => /\.tsx?$/.test(file) && paths.test(file))

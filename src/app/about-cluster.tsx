@@ -1,5 +1,5 @@
 import type { ComponentType, ReactNode } from 'react';
-import { useTenant } from '../state/use-tenant';
+import { useTenant } from '../state/sign-in/use-tenant';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
 

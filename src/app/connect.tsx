@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ConnectPage, type ConnectPageProps, type WantedUser } from '../pages/connect/connect-page';
-import type { EngineClient } from '../state/engine-client';
+import type { EngineClient } from '../state/engine/engine-client';
 import { installationSettings, useInstallation } from '../state/installation';
 import { ConfigBanner } from './shell/config-banner';
 import { LanguageSwitch } from './shell/language-switch';

@@ -1,7 +1,7 @@
 import type { DurationMs } from '../domain/base/time';
 import type { TopicName } from '../engine/protocol';
-import type { EngineClient } from '../state/engine-client';
-import { paths } from '../state/paths';
+import type { EngineClient } from '../state/engine/engine-client';
+import { paths } from '../text/paths';
 import { OverviewPage, StreamsPage } from './screens';
 import { parseRoute } from './shell/route-info';
 

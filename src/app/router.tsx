@@ -9,6 +9,7 @@ import {
   type RouterHistory,
 } from '@tanstack/react-router';
 import { useEffect, type ReactNode } from 'react';
+import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
 import {
   accountId,
   consumerKey,
@@ -20,12 +21,11 @@ import {
   streamPlace,
   type StreamKey,
 } from '../domain/base/ids';
-import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
+import { useCluster } from '../state/cluster/use-rows';
 import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '../state/flows';
-import { paths, streamTabs, type StreamTab } from '../state/paths';
-import { useOffersStreaming } from '../state/streaming-systems';
-import { useCluster } from '../state/use-rows';
-import { useTenant } from '../state/use-tenant';
+import { useTenant } from '../state/sign-in/use-tenant';
+import { useOffersStreaming } from '../state/stored/streaming-systems';
+import { paths, streamTabs, type StreamTab } from '../text/paths';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
 import { describeLack } from '../widgets/lack-text';

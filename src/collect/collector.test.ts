@@ -21,7 +21,7 @@ import {
 } from '../testing/scripted-server/cluster';
 import { serverInfo, statsz } from '../testing/scripted-server/replies';
 import { Collector } from './collector';
-import { IntakeRecording } from './recording';
+import { IntakeRecording } from './intake/recording';
 
 async function running(
   shape: Partial<ClusterShape> = {},

@@ -2,9 +2,9 @@ import type { Clock } from '../domain/base/clock';
 import type { LocalMs } from '../domain/base/time';
 import type { ConnectionState } from '../domain/replies/observation';
 import type { Transport, Unsubscribe } from '../transport/transport';
-import type { Ingest } from './ingest';
-import { newConnectionMs } from './periods';
-import type { RoundResult } from './round';
+import type { Ingest } from './intake/ingest';
+import { newConnectionMs } from './rounds/periods';
+import type { RoundResult } from './rounds/round';
 
 /** Rounds without any reply before dialling another server. Ours is then frozen, or responds only to PING. */
 const maxEmptyRounds = 2;

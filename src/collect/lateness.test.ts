@@ -8,7 +8,7 @@ import { slowTransport } from '../testing/fakes/slow-link';
 import { Replay } from '../testing/replay';
 import { generateCluster, nodeOf } from '../testing/scripted-server/cluster';
 import { Collector } from './collector';
-import { IntakeRecording } from './recording';
+import { IntakeRecording } from './intake/recording';
 
 async function watching(roundTrips: Record<string, number> = {}) {
   const clock = fakeClock(at(0));

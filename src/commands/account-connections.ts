@@ -1,5 +1,5 @@
-import { isInboxRefused } from '../collect/identity';
-import { requestOwnUser } from '../collect/own-user';
+import { isInboxRefused } from '../collect/access/identity';
+import { requestOwnUser } from '../collect/access/own-user';
 import type { ChangeRequest } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { AccountId, ServerId } from '../domain/base/ids';

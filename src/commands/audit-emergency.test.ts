@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName } from '../domain/base/ids';
-import { Audit } from '../engine/audit';
-import { memoryAuditStore, type AuditStore } from '../engine/audit-store';
+import { Audit } from '../engine/modules/audit/audit';
+import { memoryAuditStore, type AuditStore } from '../engine/storage/audit-store';
 import { commandSession, failing, replyOf } from '../testing/command-session';
 import { nodeOf } from '../testing/scripted-server/cluster';
 import { catchUpPeriod } from './audit-catch-up';

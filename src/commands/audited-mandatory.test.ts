@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { domainName } from '../domain/base/ids';
-import { Audit } from '../engine/audit';
-import { AuditBacklog } from '../engine/audit-backlog';
-import { memoryAuditStore } from '../engine/audit-store';
+import { Audit } from '../engine/modules/audit/audit';
+import { AuditBacklog } from '../engine/storage/audit-backlog';
+import { memoryAuditStore } from '../engine/storage/audit-store';
 import { commandSession } from '../testing/command-session';
 import { createCommands } from './create-commands';
 

@@ -1,4 +1,4 @@
-import type { StreamingSource } from '../collect/streaming-source';
+import type { StreamingSource } from '../collect/streaming/streaming-source';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';

@@ -1,4 +1,4 @@
-import { requestOwnUser } from '../collect/own-user';
+import { requestOwnUser } from '../collect/access/own-user';
 import { noPreflightResult, type Preflight, type PreflightResult } from '../domain/actions/commands/preflight';
 import { serverId, type ServerId } from '../domain/base/ids';
 import type { DurationMs, ServerMs } from '../domain/base/time';

@@ -1,8 +1,8 @@
 import type { RecordedOperation } from '../commands/deps';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { OpHandler, OpHandlers } from './op-server';
 import type { OpName } from './protocol';
-import type { SessionHolder } from './session-holder';
+import type { OpHandler, OpHandlers } from './serving/op-server';
+import type { SessionHolder } from './session/session-holder';
 
 type RecordedOps = Pick<OpHandlers, RecordedOperation & OpName>;
 

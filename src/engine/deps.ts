@@ -8,17 +8,17 @@ import type { AccountId, ServerId } from '../domain/base/ids';
 import type { AccountConnectionInfo } from '../domain/session/access/account-route';
 import type { OpError } from '../domain/session/access/errors';
 import type { AccountSignIn } from '../domain/session/access/identity';
-import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../domain/streaming/move/move';
+import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
-import type { AuditStore } from './audit-store';
-import type { DocumentStore } from './document-store';
-import type { HistoryStore } from './history-store';
-import type { InventoryStore } from './inventory-store';
-import type { KeyStore } from './key-store';
-import type { KnownClusterStore } from './known-cluster-store';
 import type { EngineEntry, FromEngine, ToEngine } from './protocol';
+import type { KeyStore } from './sign-in/key-store';
+import type { AuditStore } from './storage/audit-store';
+import type { DocumentStore } from './storage/document-store';
+import type { HistoryStore } from './storage/history-store';
+import type { InventoryStore } from './storage/inventory-store';
+import type { KnownClusterStore } from './storage/known-cluster-store';
 
 /**
  * What the engine needs from its environment. It does not depend on a worker or a page, and also runs in plain Node.

@@ -5,7 +5,7 @@ import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { placementPeriod } from '../collect/periods';
+import { placementPeriod } from '../collect/rounds/periods';
 import { createCommands } from '../commands/create-commands';
 import type { Command } from '../domain/actions/commands/command';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';

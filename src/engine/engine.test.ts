@@ -1,6 +1,6 @@
 import '../testing/engine/websocket';
 import { describe, expect, test } from 'vitest';
-import { periods } from '../collect/periods';
+import { periods } from '../collect/rounds/periods';
 import { createCommands } from '../commands/create-commands';
 import { cleanUpAfterEach } from '../testing/clean-up';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
@@ -12,8 +12,8 @@ import {
   type ScriptedServer,
   type ScriptedServerOptions,
 } from '../testing/scripted-server/scripted-server';
-import { memoryKnownClusterStore } from './known-cluster-store';
 import type { ClusterRow, ConnectRequest } from './protocol';
+import { memoryKnownClusterStore } from './storage/known-cluster-store';
 
 /** Milliseconds from one ordinary poll of streams or of the meta group to the next. */
 const leisurely = periods.summary;
@@ -286,7 +286,7 @@ describe('the model', () => {
   it('keeps showing an R1 stream on a dead server, even after a reload', async () => {
     const server = await scripted({ r3Share: 0 });
     addStream(server.cluster, 'APP', 'LONELY', ['n5']);
-    const { memoryInventoryStore } = await import('./inventory-store');
+    const { memoryInventoryStore } = await import('./storage/inventory-store');
     const memory = memoryInventoryStore();
     let resolve = () => {};
     const saved = new Promise<void>((done) => (resolve = done));

@@ -1,11 +1,11 @@
-import { Audit } from './audit';
-import type { ClusterStorage } from './cluster-storage';
 import type { EngineDeps } from './deps';
-import type { DiagnosisView } from './diagnosis-view';
 import { Lazy } from './lazy';
-import type { ModelHost } from './model-host';
+import { Audit } from './modules/audit/audit';
+import { clusterKey } from './modules/cluster/cluster-row';
+import type { DiagnosisView } from './modules/diagnosis/module';
+import type { ModelHost } from './session/model-host';
 import type { SessionHistory } from './session-history';
-import { clusterKey } from './topics';
+import type { ClusterStorage } from './storage/cluster-storage';
 
 interface StorageParts {
   readonly engine: EngineDeps;
@@ -26,7 +26,7 @@ export function openStorage(parts: StorageParts): { readonly audit: Audit; reado
   const shared = clusterKey(name);
   const audit = new Audit({ store: engine.audit, shared, onChange, onError });
   const load = async () =>
-    new (await import('./cluster-storage')).ClusterStorage({
+    new (await import('./storage/cluster-storage')).ClusterStorage({
       ...parts,
       shared,
       audit,

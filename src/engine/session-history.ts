@@ -2,14 +2,14 @@ import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { LocalMs } from '../domain/base/time';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
-import { Activity } from './activity';
-import { FailedMessages } from './failed-messages';
-import type { IncidentView } from './incident-view';
-import type { LagView } from './lag-view';
 import { Lazy } from './lazy';
-import { LeadershipView } from './leadership-view';
-import type { EngineView } from './topics';
-import type { TrendView } from './trend-view';
+import { Activity } from './modules/activity/activity';
+import { FailedMessages } from './modules/activity/failed-messages';
+import type { EngineView } from './modules/cluster/cluster-row';
+import type { IncidentView } from './modules/incident-records/module';
+import type { LagView } from './modules/lag/lag-view';
+import { LeadershipView } from './modules/leaderships/module';
+import type { TrendView } from './modules/trends/trend-view';
 
 export interface SessionHistoryDeps {
   /** When the session started. */
@@ -47,9 +47,17 @@ export class SessionHistory {
   constructor({ since, evacuation, trends, onChange, onError }: SessionHistoryDeps) {
     this.since = since;
     this.#ownEvacuation = evacuation;
-    this.lag = new Lazy(async () => new (await import('./lag-view')).LagView(), onChange, onError);
-    this.incidents = new Lazy(async () => new (await import('./incident-view')).IncidentView(), onChange, onError);
-    this.trends = new Lazy(async () => trends ?? new (await import('./trend-view')).TrendView(), onChange, onError);
+    this.lag = new Lazy(async () => new (await import('./modules/lag/lag-view')).LagView(), onChange, onError);
+    this.incidents = new Lazy(
+      async () => new (await import('./modules/incident-records/module')).IncidentView(),
+      onChange,
+      onError,
+    );
+    this.trends = new Lazy(
+      async () => trends ?? new (await import('./modules/trends/trend-view')).TrendView(),
+      onChange,
+      onError,
+    );
   }
 
   get evacuation(): EvacuationRun | null {

@@ -2,9 +2,9 @@ import type { QueryingPage } from '../domain/account/queries/querying-page';
 import { isReadOnlyUser } from '../domain/session/access/rights';
 import { err, ok } from '../lib/result';
 import { auditedOps } from './audited-ops';
-import type { OpHandlers } from './op-server';
-import type { SessionHolder } from './session-holder';
-import type { SignInOp } from './sign-in-ops';
+import type { OpHandlers } from './serving/op-server';
+import type { SessionHolder } from './session/session-holder';
+import type { SignInOp } from './sign-in/sign-in-ops';
 
 const notAvailable = err({ code: 'notAvailable' } as const);
 

@@ -1,10 +1,10 @@
 import type { EngineDeps, WorkerPort } from './deps';
-import { FrameOps } from './frame-ops';
 import { protocolVersion, type FromEngine, type ToEngine } from './protocol';
-import { servePage } from './serve-page';
-import { SessionHolder } from './session-holder';
+import { servePage } from './serving/serve-page';
+import { SessionHolder } from './session/session-holder';
 import { sessionOps } from './session-ops';
-import { signInOps } from './sign-in-ops';
+import { FrameOps } from './sign-in/frame-ops';
+import { signInOps } from './sign-in/sign-in-ops';
 
 /** The host's handle on a running engine. */
 export interface RunningEngine {

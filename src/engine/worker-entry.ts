@@ -1,13 +1,13 @@
 import { frameWorkerName } from '../domain/session/access/frame-key';
 import { connectTransport } from '../transport/connect';
-import { indexedDbAuditStore, memoryAuditStore } from './audit-store';
 import type { EngineDeps, WorkerPort } from './deps';
-import { indexedDbDocumentStore, memoryDocumentStore } from './document-store';
-import { indexedDbInventoryStore, memoryInventoryStore } from './inventory-store';
-import { indexedDbKeyStore } from './key-store';
-import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './known-cluster-store';
 import type { EngineEntry } from './protocol';
+import { indexedDbKeyStore } from './sign-in/key-store';
 import { startEngine } from './start-engine';
+import { indexedDbAuditStore, memoryAuditStore } from './storage/audit-store';
+import { indexedDbDocumentStore, memoryDocumentStore } from './storage/document-store';
+import { indexedDbInventoryStore, memoryInventoryStore } from './storage/inventory-store';
+import { indexedDbKnownClusterStore, memoryKnownClusterStore } from './storage/known-cluster-store';
 import { systemClock } from './system-clock';
 
 /** Injected at build time. A page and an engine from different builds must not communicate. */

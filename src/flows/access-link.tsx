@@ -1,8 +1,8 @@
 import type { AccountId } from '../domain/base/ids';
-import { paths } from '../state/paths';
-import { useAccountNames } from '../state/use-account-names';
+import { useAccountNames } from '../state/account/use-account-names';
+import { useTenant } from '../state/sign-in/use-tenant';
 import { useClusterKey } from '../state/use-page-search';
-import { useTenant } from '../state/use-tenant';
+import { paths } from '../text/paths';
 import { ButtonLink } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { nameInWidth } from '../widgets/text-width';

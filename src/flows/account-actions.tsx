@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from 'react';
 import type { AccountReachability } from '../domain/session/access/account-route';
-import { useAccountCalls } from '../state/use-access';
+import { useAccountCalls } from '../state/account/use-access';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { nameInWidth } from '../widgets/text-width';

@@ -1,8 +1,10 @@
 import { useId, useState, type SubmitEvent } from 'react';
 import type { AccountId } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';
-import { useEngine } from '../state/engine-context';
-import { useAccountCalls } from '../state/use-access';
+import { useAccountCalls } from '../state/account/use-access';
+import { useEngine } from '../state/engine/engine-context';
+import { literal } from '../text/literal';
+import { fullName } from '../text/name-label';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { Select, TextArea, TextField } from '../ui/field';
@@ -15,8 +17,6 @@ import {
   extractUrlCredentials,
 } from '../widgets/credentials/credential-fields';
 import { CredentialInputs } from '../widgets/credentials/credential-inputs';
-import { literal } from '../widgets/literal';
-import { fullName } from '../widgets/name-label';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 
 export interface AccountDialogProps {

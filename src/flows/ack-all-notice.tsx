@@ -1,7 +1,7 @@
 import type { StreamKey } from '../domain/base/ids';
 import { consumersAtRisk } from '../domain/cluster/diagnosis/servers/ack-all-fault';
-import { useServers } from '../state/use-rows';
-import { useConsumers } from '../state/use-streams';
+import { useServers } from '../state/cluster/use-rows';
+import { useConsumers } from '../state/cluster/use-streams';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
 import { nameList } from './name-list';

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent } from 'react';
 import * as v from 'valibot';
 import type { Need } from '../domain/session/access/grants';
-import type { ActionGroup } from '../state/asset-actions';
+import type { ActionGroup } from '../state/actions/asset-actions';
+import { useRights } from '../state/sign-in/use-person';
 import { searchText, usePageSearch } from '../state/use-page-search';
-import { useRights } from '../state/use-person';
 import { ButtonLink } from '../ui/button';
 import { Menu, type MenuItem } from '../ui/menu';
 import { useTranslation } from '../ui/translate';

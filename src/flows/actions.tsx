@@ -1,9 +1,9 @@
 import type { AcceptedLoss } from '../domain/actions/commands/command';
 import type { ConsumerModel, MetaGroup, ServerModel } from '../domain/cluster/model/cluster-model';
 import { isStuck } from '../domain/cluster/raft/leadership';
+import { literal } from '../text/literal';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { literal } from '../widgets/literal';
 import { MaintenanceLink } from './checklists/screens';
 import { ConsumerLinks } from './client/links';
 import { CommandButton } from './command-button';

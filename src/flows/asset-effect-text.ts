@@ -1,11 +1,11 @@
 import type { AssetEffect } from '../domain/actions/commands/asset-commands';
 import type { Command, Effect } from '../domain/actions/commands/command';
 import type { ConfigChange, ConfigProblem } from '../domain/config/schema/compare-config';
-import { formatExact, formatMoment } from '../ui/locale';
+import { formatBytes, formatCount, formatDuration, unknownText } from '../text/format';
+import { literal, shorten } from '../text/literal';
+import { formatExact, formatMoment } from '../text/locale';
+import { fullName } from '../text/name-label';
 import type { Translate } from '../ui/translate';
-import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
-import { literal, shorten } from '../widgets/literal';
-import { fullName } from '../widgets/name-label';
 import type { Consequences } from './consequences';
 import { nameList } from './name-list';
 

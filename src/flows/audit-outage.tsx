@@ -1,6 +1,6 @@
 import type { AuditOutage } from '../domain/actions/commands/command';
 import { mayConfirmEmergency } from '../domain/actions/commands/command-rights';
-import { useRights } from '../state/use-person';
+import { useRights } from '../state/sign-in/use-person';
 import { CheckField } from '../ui/choice-field';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';

@@ -1,5 +1,5 @@
 import type { Command } from '../domain/actions/commands/command';
-import { useMayRun } from '../state/use-person';
+import { useMayRun } from '../state/sign-in/use-person';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';

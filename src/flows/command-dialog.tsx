@@ -1,9 +1,9 @@
 import type { Command } from '../domain/actions/commands/command';
+import { literal } from '../text/literal';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { useTranslation } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
-import { literal } from '../widgets/literal';
 import { AckAllNotice } from './ack-all-notice';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';

@@ -2,13 +2,13 @@ import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/co
 import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
-import { useAccountNames } from '../state/use-account-names';
-import { useStatus } from '../state/use-engine-state';
+import { useAccountNames } from '../state/account/use-account-names';
+import { useStatus } from '../state/engine/use-engine-state';
+import { literal } from '../text/literal';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
-import { literal } from '../widgets/literal';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { nameInWidth } from '../widgets/text-width';
 import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';

@@ -3,10 +3,10 @@ import { subjectOf } from '../domain/actions/commands/subject';
 import { streamPlace } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
+import { literal } from '../text/literal';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
 import { describeOutcome, targetText } from '../widgets/command-text';
-import { literal } from '../widgets/literal';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { losesMessages } from './asset-effect-text';
 

@@ -1,7 +1,7 @@
 import type { Plan } from '../domain/actions/commands/command';
+import { literal } from '../text/literal';
 import { TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
-import { literal } from '../widgets/literal';
 import { AuditOutageNotice } from './audit-outage';
 import { isBlocked } from './blocked';
 import { confirmationText } from './command-text';

@@ -4,9 +4,9 @@ import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
 import type { ConsumerModel } from '../domain/cluster/model/cluster-model';
-import { consumerActionHref, consumerActions, type ConsumerActionId } from '../state/asset-actions';
+import { consumerActionHref, consumerActions, type ConsumerActionId } from '../state/actions/asset-actions';
+import { useServers } from '../state/cluster/use-rows';
 import { useClusterKey } from '../state/use-page-search';
-import { useServers } from '../state/use-rows';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { ActionMenu, type ActionHandler } from './action-menu';

@@ -1,11 +1,11 @@
 import { unloadedAccountsMarker, type Plan } from '../domain/actions/commands/command';
 import { type ServerName } from '../domain/base/ids';
 import { isLeafNode } from '../domain/cluster/model/client-list';
-import { formatList } from '../ui/locale';
+import { formatBytes, formatCount, formatDuration, unknownText } from '../text/format';
+import { literal } from '../text/literal';
+import { formatList } from '../text/locale';
 import type { Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-text';
-import { formatBytes, formatCount, formatDuration, unknownText } from '../widgets/format';
-import { literal } from '../widgets/literal';
 import { describeAssetEffect } from './asset-effect-text';
 import type { Consequences } from './consequences';
 import { nameList } from './name-list';

@@ -1,11 +1,11 @@
 import type { LeaderMove } from '../domain/actions/balance/leaders';
 import type { SequenceStep, SequenceStepState, StopReason } from '../domain/actions/balance/run-steps';
 import type { HealthMark } from '../domain/cluster/model/cluster-model';
+import { formatRateParts, joinValueAndUnit } from '../text/format';
+import { literal } from '../text/literal';
 import { Message } from '../ui/message';
 import { useTranslation, type Translate } from '../ui/translate';
 import { AccountPrefix } from '../widgets/account-prefix';
-import { formatRateParts, joinValueAndUnit } from '../widgets/format';
-import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { Status } from '../widgets/status';

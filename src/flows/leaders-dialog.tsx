@@ -1,13 +1,13 @@
 import type { LeaderLoad, LeaderPlan } from '../domain/actions/balance/leaders';
 import type { ServerName } from '../domain/base/ids';
+import { formatCount, formatRateParts, joinValueAndUnit } from '../text/format';
+import { literal } from '../text/literal';
+import { joinFacts } from '../text/locale';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
-import { joinFacts } from '../ui/locale';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation } from '../ui/translate';
-import { formatCount, formatRateParts, joinValueAndUnit } from '../widgets/format';
-import { literal } from '../widgets/literal';
 import { Name } from '../widgets/name';
 import { GuardedButton } from './guard/guarded-button';
 import { LeaderStepRow } from './leader-step-row';

@@ -7,14 +7,14 @@ import {
   type TriageRequest,
 } from '../domain/cluster/diagnosis/incident';
 import { openLossOf, openQuestionOf } from '../domain/cluster/diagnosis/lasting';
-import { useEngine } from '../state/engine-context';
+import { useEngine } from '../state/engine/engine-context';
+import { describeFinding } from '../text/findings/finding-text';
+import { joinSentences } from '../text/locale';
 import { Button } from '../ui/button';
 import { RadioField } from '../ui/choice-field';
 import { Dialog } from '../ui/dialog';
 import { TextField } from '../ui/field';
-import { joinSentences } from '../ui/locale';
 import { useTranslation } from '../ui/translate';
-import { describeFinding } from '../widgets/findings/finding-text';
 
 /** Says whether the cluster was rebuilt, and after that closes the incident about its loss. Neither changes the cluster. */
 export function LossActions({ incident }: { readonly incident: Incident }) {

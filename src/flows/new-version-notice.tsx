@@ -1,5 +1,5 @@
-import { reloadWithInput } from '../state/kept-input';
-import { useEngineState } from '../state/use-engine-state';
+import { useEngineState } from '../state/engine/use-engine-state';
+import { reloadWithInput } from '../state/stored/kept-input';
 import { UpgradeNotice } from '../widgets/upgrade-notice';
 
 /** For a dialog whose input survives a reload. It covers the banner, and closing it would discard the input. */

@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from 'react';
 import { backupCommands } from '../domain/account/backup/commands';
 import { streamPlace, type StreamKey } from '../domain/base/ids';
+import { literal } from '../text/literal';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
-import { literal } from '../widgets/literal';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';
 import { useCommandRun } from './use-command-run';

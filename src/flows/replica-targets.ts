@@ -1,8 +1,8 @@
 import type { ServerName } from '../domain/base/ids';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { joinFacts } from '../ui/locale';
+import { literal } from '../text/literal';
+import { joinFacts } from '../text/locale';
 import { useTranslation, type Translate } from '../ui/translate';
-import { literal } from '../widgets/literal';
 import type { TargetOption } from './target-choice';
 
 /** A selectable server, labelled with its status. */

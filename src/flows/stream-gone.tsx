@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { StreamKey } from '../domain/base/ids';
-import { paths } from '../state/paths';
+import { useStream } from '../state/cluster/use-streams';
 import { useClusterKey } from '../state/use-page-search';
-import { useStream } from '../state/use-streams';
+import { paths } from '../text/paths';
 import { ButtonLink } from '../ui/button';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';

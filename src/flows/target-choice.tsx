@@ -1,10 +1,10 @@
 import type { Command, LeaderPlacement, PeerTarget, Plan } from '../domain/actions/commands/command';
 import type { ServerName } from '../domain/base/ids';
 import { maxStreamReplicas } from '../domain/cluster/raft/quorum';
+import { literal } from '../text/literal';
 import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-text';
-import { literal } from '../widgets/literal';
 import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice';
 import { nameList } from './name-list';
 import { RescueChecks } from './rescue-checks';

@@ -2,15 +2,15 @@ import { useId, useState, type ReactNode, type SubmitEvent } from 'react';
 import { localMs, type DurationMs } from '../domain/base/time';
 import { maxReasonLength, type Incident, type TriageDecision } from '../domain/cluster/diagnosis/incident';
 import { needsPerson } from '../domain/cluster/diagnosis/lasting';
-import { useEngine } from '../state/engine-context';
+import { useEngine } from '../state/engine/engine-context';
+import { formatDuration } from '../text/format';
+import { formatMoment, joinSentences } from '../text/locale';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { Select, TextField } from '../ui/field';
-import { formatMoment, joinSentences } from '../ui/locale';
 import { Menu } from '../ui/menu';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { formatDuration } from '../widgets/format';
 
 const hour: DurationMs = 3_600_000;
 const day: DurationMs = 24 * hour;

@@ -1,5 +1,5 @@
 import type { Command, Plan } from '../domain/actions/commands/command';
-import { literal } from '../widgets/literal';
+import { literal } from '../text/literal';
 import { confirmationText } from './command-text';
 
 /** The text that the user typed to confirm. */

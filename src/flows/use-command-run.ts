@@ -3,7 +3,7 @@ import type { Command, Outcome, Plan } from '../domain/actions/commands/command'
 import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
-import { useCommand, usePlan } from '../state/use-command';
+import { useCommand, usePlan } from '../state/actions/use-command';
 import { nothingTyped, withAcceptedLoss, type TypedConfirmation } from './typed-confirmation';
 
 type CommandRunPhase =

@@ -5,10 +5,10 @@ import { preferredSince } from '../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../domain/base/ids';
 import { compareVersions, lowestVersion } from '../domain/base/version';
 import type { ServerModel } from '../domain/cluster/model/cluster-model';
-import { useIsAccountReachable } from '../state/use-access';
-import { useCluster, useServers } from '../state/use-rows';
-import { useAllConsumers, useStreams } from '../state/use-streams';
-import { useStreamRates } from '../state/use-trends';
+import { useIsAccountReachable } from '../state/account/use-access';
+import { useCluster, useServers } from '../state/cluster/use-rows';
+import { useAllConsumers, useStreams } from '../state/cluster/use-streams';
+import { useStreamRates } from '../state/cluster/use-trends';
 
 /** The current leader plan and its steps. */
 export interface LeaderSteps {

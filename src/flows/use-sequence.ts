@@ -4,9 +4,9 @@ import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { isNotResponding } from '../domain/cluster/model/presence';
 import type { ClusterRow } from '../engine/protocol';
-import { useCommand } from '../state/use-command';
-import { useCluster, useServers } from '../state/use-rows';
-import { beginWork } from '../state/work-in-progress';
+import { useCommand } from '../state/actions/use-command';
+import { beginWork } from '../state/actions/work-in-progress';
+import { useCluster, useServers } from '../state/cluster/use-rows';
 
 interface SequenceProgress {
   readonly states: readonly SequenceStepState[];

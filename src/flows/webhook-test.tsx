@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { DurationMs } from '../domain/base/time';
-import { requestWebhook } from '../state/use-webhook';
+import { requestWebhook } from '../state/service/use-webhook';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 

@@ -3,7 +3,7 @@ import { openEntry } from '../commands/audit/operation-entry';
 import { entryRuleOf, type RecordedArgs } from '../commands/audit/table';
 import type { DurationMs } from '../domain/base/time';
 import type { Person } from '../domain/session/access/roles';
-import type { SessionHolder } from '../engine/session-holder';
+import type { SessionHolder } from '../engine/session/session-holder';
 
 /** How often an entry looks for the session that it waits for (ms). */
 const sessionCheck: DurationMs = 1000;

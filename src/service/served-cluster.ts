@@ -1,5 +1,5 @@
 import type { ClusterTag } from '../domain/session/installation/served-clusters';
-import type { SessionHolder } from '../engine/session-holder';
+import type { SessionHolder } from '../engine/session/session-holder';
 import type { ServiceFiles } from './files/file-requests';
 import type { TenantGuard } from './guard/tenant-guard';
 import type { Webhook } from './webhook/webhook';

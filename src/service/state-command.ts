@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readList } from '../domain/actions/expected/documents';
 import { streamsIn } from '../domain/cluster/inventory/inventory';
 import { latestCluster } from '../domain/cluster/known-clusters/known-cluster';
-import { listKind } from '../engine/expected-kinds';
+import { listKind } from '../engine/modules/expected/expected-kinds';
 import { err, ok, type Result } from '../lib/result';
 import type { StartFailure } from './failure';
 import { adoptState } from './state/adopt';

@@ -3,18 +3,18 @@ import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { Command, CommandKind } from '../domain/actions/commands/command';
 import { mayRun } from '../domain/actions/commands/command-rights';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
+import type { BucketKind } from '../domain/base/bucket-names';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { Incident } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
-import type { BucketKind } from '../domain/base/bucket-names';
 import type { AccountReachability } from '../domain/session/access/account-route';
 import type { Lack, Need } from '../domain/session/access/grants';
 import { may, type Operation } from '../domain/session/access/roles';
 import type { StreamingSystem } from '../domain/streaming/system/system';
-import { trust } from './trust';
-import { useIsReadOnly } from './use-engine-state';
-import { useLack, useRights } from './use-person';
+import { trust } from './engine/trust';
+import { useIsReadOnly } from './engine/use-engine-state';
+import { useLack, useRights } from './sign-in/use-person';
 
 /** The actions that a document offers. A read-only document offers none, so pages render no controls. */
 export interface Flows {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { EngineClient } from './engine-client';
+import type { EngineClient } from './engine/engine-client';
 import { installationSettings, readInstallation } from './installation';
 
 const reported = vi.fn(() => Promise.resolve());

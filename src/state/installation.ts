@@ -10,7 +10,7 @@ import {
 } from '../domain/session/installation/config';
 import type { ConfigFault } from '../domain/session/installation/config-fault';
 import type { InstallationSettings } from '../engine/protocol';
-import type { EngineClient } from './engine-client';
+import type { EngineClient } from './engine/engine-client';
 
 /** The page does not render without its settings, so it cannot wait long for them (ms). */
 const fetchTimeout: DurationMs = 5000;

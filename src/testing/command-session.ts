@@ -1,5 +1,5 @@
 import { Collector } from '../collect/collector';
-import { IntakeRecording } from '../collect/recording';
+import { IntakeRecording } from '../collect/intake/recording';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Command, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
 import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
@@ -8,7 +8,7 @@ import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { CommandFactory } from '../engine/deps';
-import { exclusiveRunner } from '../engine/exclusive';
+import { exclusiveRunner } from '../engine/modules/actions/exclusive';
 import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem, Reply, Transport, TransportError } from '../transport/transport';
 import { fakeClock } from './fakes/fake-clock';

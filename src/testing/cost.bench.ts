@@ -1,10 +1,9 @@
 import './engine/websocket';
 import { afterEach, expect, test } from 'vitest';
-import { report } from '../../e2e/bench/results';
-import { createIngest } from '../collect/ingest';
-import { IntakeRecording } from '../collect/recording';
-import { configuration, health, liveness, placement, statsz, summary, withExpected } from '../collect/requests';
-import { runRound, type RoundSpec } from '../collect/round';
+import { createIngest } from '../collect/intake/ingest';
+import { IntakeRecording } from '../collect/intake/recording';
+import { configuration, health, liveness, placement, statsz, summary, withExpected } from '../collect/rounds/requests';
+import { runRound, type RoundSpec } from '../collect/rounds/round';
 import { serverName } from '../domain/base/ids';
 import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
 import { emptyFacts } from '../domain/cluster/facts/facts';
@@ -13,6 +12,7 @@ import { emptyInventory } from '../domain/cluster/inventory/inventory';
 import type { Observation } from '../domain/replies/observation';
 import { systemClock } from '../engine/system-clock';
 import { connectTransport } from '../transport/connect';
+import { report } from './bench-results';
 import { generateCluster } from './scripted-server/cluster';
 import { startScriptedServer } from './scripted-server/scripted-server';
 

@@ -1,9 +1,9 @@
 import './engine/websocket';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { report } from '../../e2e/bench/results';
-import { periods } from '../collect/periods';
-import { DiagnosisView } from '../engine/diagnosis-view';
+import { periods } from '../collect/rounds/periods';
+import { DiagnosisView } from '../engine/modules/diagnosis/module';
+import { report } from './bench-results';
 import { startTestPage } from './engine/test-page';
 import { generateCluster, nodeOf } from './scripted-server/cluster';
 import { startScriptedServer } from './scripted-server/scripted-server';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { report } from '../../e2e/bench/results';
 import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
 import { lagBudget, SeriesStore } from '../domain/cluster/lag/store';
+import { report } from './bench-results';
 import { held } from './held-memory';
 
 const servers = ['n1', 'n2', 'n3'].map(serverName);

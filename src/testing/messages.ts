@@ -1,7 +1,7 @@
 import i18next from 'i18next';
-import { english } from '../app/i18n/catalogues';
 import { loadPageMessages, loadStreamingMessages, loadWizardMessages, startI18n } from '../app/i18n/start';
-import { translate, type Translate } from '../ui/translator';
+import { english } from '../text/catalogues/catalogues';
+import { translate, type Translate } from '../text/translator';
 
 /** An English translator, for code that builds text outside a component. */
 export async function englishTranslator(): Promise<Translate> {

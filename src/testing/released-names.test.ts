@@ -26,7 +26,7 @@ import type { Shapes } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
 import type { StreamState } from '../domain/replies/jsz';
-import type { KeptDraft } from '../state/saved-drafts';
+import type { KeptDraft } from '../state/stored/saved-drafts';
 import type { Tone } from '../ui/tone';
 import released from './first-release/names.json';
 

@@ -1,7 +1,7 @@
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterFacts } from '../domain/cluster/facts/facts';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import { LinkSurvey } from '../engine/link-survey';
+import { LinkSurvey } from '../engine/modules/diagnosis/link-survey';
 
 /** What the rules get in tests. Nothing but the model is known unless a test says so. */
 export function sourcesOf(model: ClusterModel, facts: ClusterFacts, given: Partial<RuleSources> = {}): RuleSources {

@@ -4,7 +4,7 @@ import type { Severity } from '../domain/cluster/diagnosis/finding';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../domain/cluster/diagnosis/rules';
 import type { Observation } from '../domain/replies/observation';
-import { describeFinding } from '../widgets/findings/finding-text';
+import { describeFinding } from '../text/findings/finding-text';
 import { TestCluster } from './builders';
 import { englishTranslator } from './messages';
 import { Replay } from './replay';

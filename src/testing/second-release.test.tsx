@@ -2,9 +2,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import type { SealedCredentials } from '../engine/protocol';
-import { unseal } from '../engine/seal';
-import type { EngineClient } from '../state/engine-client';
-import { WallSignIn } from '../state/wall-sign-in';
+import { unseal } from '../engine/sign-in/seal';
+import type { EngineClient } from '../state/engine/engine-client';
+import { WallSignIn } from '../state/sign-in/wall-sign-in';
 import { memoryKeyStore } from './fakes/memory-key-store';
 import database from './second-release/indexed-db.json';
 import stored from './second-release/local-storage.json';

@@ -17,9 +17,9 @@ import type {
 import type { StreamingChannel } from '../domain/streaming/system/channel';
 import type { ChannelList, StreamingSystem } from '../domain/streaming/system/system';
 import { err, ok } from '../lib/result';
-import type { EngineClient } from '../state/engine-client';
-import { EngineProvider } from '../state/engine-context';
-import { queries } from '../state/queries';
+import type { EngineClient } from '../state/engine/engine-client';
+import { EngineProvider } from '../state/engine/engine-context';
+import { queries } from '../state/engine/queries';
 
 const limits = { maxMessages: 0, maxBytes: 0, maxAge: 0, maxSubscriptions: 0, maxInactivity: 0 };
 

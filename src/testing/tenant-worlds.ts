@@ -1,4 +1,4 @@
-import { decodeEvent } from '../collect/decode-event';
+import { decodeEvent } from '../collect/intake/decode-event';
 import { accountId, consumerName, serverId, serverName, streamName } from '../domain/base/ids';
 import type { Observation } from '../domain/replies/observation';
 import { aCluster, aConsumer, at, peerRow, type StreamSpec, type TestCluster } from './builders';

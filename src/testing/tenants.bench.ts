@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { report } from '../../e2e/bench/results';
 import { accountId } from '../domain/base/ids';
-import { ModelHost } from '../engine/model-host';
+import { ModelHost } from '../engine/session/model-host';
 import { tenantOf } from '../engine/tenant/tenants';
+import { report } from './bench-results';
 import { heldSession, recordingPage } from './engine/held-session';
 import { fakeClock } from './fakes/fake-clock';
 import { held } from './held-memory';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { report } from '../../e2e/bench/results';
 import { maxTrendBytes, TrendHistory } from '../domain/cluster/trends/history';
 import { trendOf } from '../domain/cluster/trends/read';
+import { report } from './bench-results';
 import { aCluster, TestCluster } from './builders';
 import { held } from './held-memory';
 import { Replay } from './replay';

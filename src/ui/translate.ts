@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import { useSyncExternalStore } from 'react';
-import { translate, type Translate } from './translator';
+import { translate, type Translate } from '../text/translator';
 
-export { setMessageContext, type MessageKey, type MessageValues, type Translate } from './translator';
+export { setMessageContext, type MessageKey, type MessageValues, type Translate } from '../text/translator';
 
 // All components share one translator. The hook of react-i18next copies the instance for each, which slows down tables.
 const listeners = new Set<() => void>();

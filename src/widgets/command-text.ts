@@ -1,10 +1,10 @@
 import type { Command, Outcome, PeerTarget, VerifiedResult } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
-import { formatList, formatMoment, joinSentences } from '../ui/locale';
+import { formatCount, formatDuration } from '../text/format';
+import { literal } from '../text/literal';
+import { formatList, formatMoment, joinSentences } from '../text/locale';
 import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
-import { formatCount, formatDuration } from './format';
-import { literal } from './literal';
 
 /** Returns a meta group peer's server name, or its ID if it has none. */
 export function targetText(target: PeerTarget): string {

@@ -1,4 +1,4 @@
-import { formatClock, formatDay, formatMoment } from '../ui/locale';
+import { formatClock, formatDay, formatMoment } from '../text/locale';
 import { useNow } from '../ui/use-now';
 
 export const isSameDay = (a: number, b: number) => formatDay(a) === formatDay(b);

@@ -1,6 +1,6 @@
 import type { DurationMs } from '../domain/base/time';
 import { goDuration } from '../domain/config/schema/duration';
-import { formatDuration } from './format';
+import { formatDuration } from '../text/format';
 
 /** Below each length, the smallest unit that `formatDuration` shows. */
 const precisions = [

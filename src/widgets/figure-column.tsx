@@ -1,6 +1,6 @@
 import { add, compare, type Count } from '../domain/base/count';
+import { formatBytesParts, formatTallyParts } from '../text/format';
 import type { Column } from '../ui/data-table/column';
-import { formatBytesParts, formatTallyParts } from './format';
 import { Quantity } from './quantity';
 
 type Unit = 'count' | 'bytes';

@@ -1,8 +1,8 @@
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
-import { formatExact } from '../ui/locale';
+import { formatAge, unknownText } from '../text/format';
+import { formatExact } from '../text/locale';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { formatAge, unknownText } from './format';
 
 /** Whether a stream's values are the last known ones. */
 export function isLastKnown({ source, mark }: StreamModel): boolean {

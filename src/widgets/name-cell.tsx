@@ -1,6 +1,6 @@
+import { unknownText } from '../text/format';
 import type { Column } from '../ui/data-table/column';
 import type { NameKind } from '../ui/names/name-scope';
-import { unknownText } from './format';
 import { Name } from './name';
 
 /** The parts of a column that shows one name in each row. `read` returns `null` if there is none. */

@@ -1,13 +1,13 @@
 import type { AccountId } from '../domain/base/ids';
 import type { LocalMs } from '../domain/base/time';
-import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
 import { isDegraded, type ProblemCount } from '../domain/cluster/diagnosis/incident';
+import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import type { Leadership } from '../domain/cluster/raft/leadership';
-import { formatList, formatNumber, joinSentences, type ListKind } from '../ui/locale';
+import { formatAge, formatShare } from '../text/format';
+import { literal } from '../text/literal';
+import { formatList, formatNumber, joinSentences, type ListKind } from '../text/locale';
 import type { Translate } from '../ui/translate';
-import { formatAge, formatShare } from './format';
-import { literal } from './literal';
 
 /** The overview's first line: what is wrong and what the next failure would cost. */
 export interface OverviewHeadline {

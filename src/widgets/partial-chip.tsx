@@ -1,13 +1,13 @@
 import type { RoundModel } from '../domain/cluster/model/cluster-model';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import type { ConnectionState, RequestKind } from '../domain/replies/observation';
+import { formatShare } from '../text/format';
+import { formatClock, formatList, formatNumber } from '../text/locale';
+import { fullName } from '../text/name-label';
 import { Chip } from '../ui/chip';
 import { MarkExportsPartial } from '../ui/data-table/table-context';
-import { formatClock, formatList, formatNumber } from '../ui/locale';
 import { Tooltip } from '../ui/tooltip';
 import { useTranslation } from '../ui/translate';
-import { formatShare } from './format';
-import { fullName } from './name-label';
 
 export interface PartialChipProps {
   /** `null` before the first model. */

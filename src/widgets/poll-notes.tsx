@@ -1,5 +1,5 @@
 import type { LocalMs } from '../domain/base/time';
-import { joinSentences } from '../ui/locale';
+import { joinSentences } from '../text/locale';
 import { Age } from './age';
 
 /** The foot of a polled list: how to read it, and its age. */

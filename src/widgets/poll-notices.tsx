@@ -1,8 +1,8 @@
 import type { Polled, ServerPoll } from '../domain/cluster/model/server-poll';
-import { formatClock, formatList } from '../ui/locale';
+import { literal } from '../text/literal';
+import { formatClock, formatList } from '../text/locale';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
-import { literal } from './literal';
 
 /** Says that a poll's result is out of date, or which servers it lacks. */
 export function PollNotices({ poll: { value, failure } }: { readonly poll: Polled<ServerPoll> }) {

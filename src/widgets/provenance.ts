@@ -1,6 +1,6 @@
-import { formatClock, formatMoment } from '../ui/locale';
+import { formatClock, formatMoment } from '../text/locale';
+import { fullName } from '../text/name-label';
 import type { Translate } from '../ui/translate';
-import { fullName } from './name-label';
 
 /** The source and time of a value. */
 export interface Provenance {

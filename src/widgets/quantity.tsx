@@ -1,5 +1,5 @@
+import { joinValueAndUnit, type FormattedValue } from '../text/format';
 import { Amount } from '../ui/key-values';
-import { joinValueAndUnit, type FormattedValue } from './format';
 
 interface QuantityProps {
   readonly reading: FormattedValue;

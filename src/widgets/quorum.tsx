@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { Quorum } from '../domain/cluster/raft/quorum';
+import { formatCount } from '../text/format';
 import { Message } from '../ui/message';
-import { formatCount } from './format';
 
 /** How many peers are up, out of how many, and how many the group needs. */
 export function QuorumText({ quorum: { have, need, of } }: { readonly quorum: Quorum }) {

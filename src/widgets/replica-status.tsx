@@ -2,10 +2,10 @@ import type { HealthMark, Presence, ReplicaModel } from '../domain/cluster/model
 import { isInLameDuck } from '../domain/cluster/model/presence';
 import type { ContactStatus, LogStatus } from '../domain/cluster/raft/replica-status';
 import type { CatchUp } from '../domain/cluster/raft/store-status';
-import { formatClock, joinFacts } from '../ui/locale';
+import { formatDuration, formatLastSeen, formatShare, unknownText } from '../text/format';
+import { formatClock, joinFacts } from '../text/locale';
 import { Mark as MarkGlyph } from '../ui/mark';
 import { useTranslation, type Translate } from '../ui/translate';
-import { formatDuration, formatLastSeen, formatShare, unknownText } from './format';
 import { isUnremarkable, PresenceLabel, presenceTextClass } from './presence';
 import { Status } from './status';
 

@@ -1,10 +1,10 @@
 import { Bell, BellOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { MutedServer } from '../domain/cluster/diagnosis/incident';
-import { formatClock, formatMoment } from '../ui/locale';
+import { literal } from '../text/literal';
+import { formatClock, formatMoment } from '../text/locale';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
-import { literal } from './literal';
 
 interface ServerMuteProps {
   readonly mute: MutedServer;

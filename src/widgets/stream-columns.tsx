@@ -3,13 +3,13 @@ import type { HealthMark, StreamModel } from '../domain/cluster/model/cluster-mo
 import { conditionOf } from '../domain/cluster/model/health';
 import { compareStreams } from '../domain/cluster/model/stream-order';
 import { compareNames } from '../lib/compare-names';
+import { formatCount, formatTallyParts, unknownText, type FormattedValue } from '../text/format';
+import { formatMoment } from '../text/locale';
 import type { Column, RowTone } from '../ui/data-table/column';
-import { formatMoment } from '../ui/locale';
 import { useTranslation, type Translate } from '../ui/translate';
 import { Age } from './age';
 import { leaderOf } from './data-attributes';
 import { exportedTime } from './exported';
-import { formatCount, formatTallyParts, unknownText, type FormattedValue } from './format';
 import { byMessageTime, isLastKnown, messageTime, MessageTime, type StreamEnd } from './message-time';
 import { Name } from './name';
 import { nameCell } from './name-cell';

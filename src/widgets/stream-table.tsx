@@ -4,12 +4,12 @@ import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { compareStreams } from '../domain/cluster/model/stream-order';
 import type { RowTrend } from '../domain/cluster/trends/trend';
 import { isRecord } from '../lib/is-record';
+import { formatBytesParts, unknownText } from '../text/format';
 import type { Sort } from '../ui/data-table/column';
 import { DataTable } from '../ui/data-table/data-table';
 import type { RowChoice } from '../ui/data-table/use-row-choice';
 import { useTranslation, type Translate } from '../ui/translate';
 import { leaderOf, streamAttributes } from './data-attributes';
-import { formatBytesParts, unknownText } from './format';
 import {
   commonColumns,
   consumersOf,

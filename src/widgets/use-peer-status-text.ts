@@ -1,8 +1,8 @@
 import type { MetaPeer } from '../domain/cluster/model/cluster-model';
 import { isInLameDuck } from '../domain/cluster/model/presence';
+import { formatAge, formatLastSeen } from '../text/format';
 import { useTranslation, type Translate } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { formatAge, formatLastSeen } from './format';
 import { isUnremarkable, presenceKey, presenceSince } from './presence';
 
 export interface PeerStatusText {

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { askApp, askAs } from '../../support/account';
+import { askApp, askAs } from '../../../src/testing/account-api';
 import { demoAddress, openHealthy, serverRow, streamRow, waitForHealthy } from '../../support/console';
 import { proceedTo, verdict } from '../../support/maintenance';
 import { expect, test } from '../../support/test';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
+import { createStream } from '../../../src/testing/account-api';
 import { holderOf, sampleServers } from '../../../src/testing/monitoring';
-import { createStream } from '../../support/account';
 import { actionsButton } from '../../support/action-menu';
 import { openHealthy } from '../../support/console';
 import { catchUpSlowly, publishAll, storedOn } from '../../support/held-back';

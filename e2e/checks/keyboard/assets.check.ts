@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
+import { askApp } from '../../../src/testing/account-api';
 import { sampleServers } from '../../../src/testing/monitoring';
-import { askApp } from '../../support/account';
 import { streamRow } from '../../support/console';
 import { journey, patient } from './journey';
 import type { Keys } from './keys';

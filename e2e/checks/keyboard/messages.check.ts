@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { askApp } from '../../support/account';
+import { askApp } from '../../../src/testing/account-api';
 import type { World } from '../../support/world';
 import { journey } from './journey';
 import type { Keys } from './keys';

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
+import { askApp } from '../../../src/testing/account-api';
 import { holderOf, sampleServers } from '../../../src/testing/monitoring';
-import { askApp } from '../../support/account';
 import { proceedTo, verdict } from '../../support/maintenance';
 import type { World } from '../../support/world';
 import { journey, patient } from './journey';

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { askApp, createStream, publishAsApp } from '../../support/account';
+import { askApp, createStream, publishAsApp } from '../../../src/testing/account-api';
 import { actionsButton } from '../../support/action-menu';
 import type { World } from '../../support/world';
 import { patient } from './journey';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { createStream, publishAsApp } from '../../support/account';
+import { createStream, publishAsApp } from '../../../src/testing/account-api';
 import { goTo } from '../../support/console';
 import { journey, test } from './journey';
 

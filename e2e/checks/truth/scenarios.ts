@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test';
 import { connectAs } from '../../../scripts/demo/client.mjs';
+import { askApp, askAs, createStream } from '../../../src/testing/account-api';
 import { holderOf } from '../../../src/testing/monitoring';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import { askApp, askAs, createStream } from '../../support/account';
 import { streamRow } from '../../support/console';
 import { heal, type World, type WorldOptions } from '../../support/world';
 import type { Facts } from './facts';

@@ -1,13 +1,13 @@
 import { clsx } from 'clsx';
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { useServedCluster } from '../../state/served-cluster';
-import { useClusterList } from '../../state/use-cluster-list';
-import { leaveFor } from '../../state/work-in-progress';
-import { joinFacts } from '../../ui/locale';
+import { leaveFor } from '../../state/actions/work-in-progress';
+import { useServedCluster } from '../../state/service/served-cluster';
+import { useClusterList } from '../../state/service/use-cluster-list';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { useRouteInfo } from '../shell/route-info';
 import { stateWord } from './cluster-state';
 import { switchTarget } from './switch-target';

@@ -1,8 +1,8 @@
 import type { ListedCluster } from '../../domain/session/installation/served-clusters';
 import { Siblings } from '../../lib/names/siblings';
-import { withLabel } from '../../ui/locale';
+import { withLabel } from '../../text/locale';
+import type { Translate } from '../../text/translator';
 import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translator';
 import { nameInWidth } from '../../widgets/text-width';
 
 /** A cluster's state in a word. */

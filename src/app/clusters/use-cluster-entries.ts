@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { labelledName } from '../../domain/session/installation/served-clusters';
-import { useServedCluster } from '../../state/served-cluster';
-import { useClusterList } from '../../state/use-cluster-list';
-import { joinFacts } from '../../ui/locale';
+import { useServedCluster } from '../../state/service/served-cluster';
+import { useClusterList } from '../../state/service/use-cluster-list';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import type { PaletteEntry } from '../shell/palette-entries';
 import { useRouteInfo } from '../shell/route-info';
 import { stateWord } from './cluster-state';

@@ -1,9 +1,9 @@
-import { useTranslation } from '../../ui/translate';
-import { useEngine } from '../../state/engine-context';
-import { useConnect } from '../../state/use-connect';
+import { useEngine } from '../../state/engine/engine-context';
+import { useConnect } from '../../state/sign-in/use-connect';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
 import type { DemoCluster } from './demo';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 

@@ -1,5 +1,5 @@
 import type { ConnectRequest } from '../../engine/protocol';
-import type { EngineClient } from '../../state/engine-client';
+import type { EngineClient } from '../../state/engine/engine-client';
 import { installationSettings } from '../../state/installation';
 import type { DemoCluster } from './demo';
 

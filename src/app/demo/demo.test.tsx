@@ -4,8 +4,8 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ToEngine } from '../../engine/protocol';
 import { ok } from '../../lib/result';
-import { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
+import { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
 import { startI18n } from '../i18n/start';
 import { prepareDemo } from './demo';
 

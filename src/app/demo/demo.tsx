@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
 import { streamingEntry } from '../../domain/session/installation/streaming-setting.mjs';
-import type { WantedUser } from '../../pages/connect/connect-page';
-import type { EngineClient } from '../../state/engine-client';
 import { tabStorage } from '../../lib/storage';
+import type { WantedUser } from '../../pages/connect/connect-page';
+import type { EngineClient } from '../../state/engine/engine-client';
 import { DemoFailed, DemoOffer } from './demo-offer';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 

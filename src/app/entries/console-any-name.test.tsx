@@ -3,10 +3,10 @@ import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
 import { accountId, domainName, streamName } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
 import { openConsole, until } from '../../testing/console';
 import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
-import { literal } from '../../widgets/literal';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { writing } from './flows';
 
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };

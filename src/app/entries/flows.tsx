@@ -59,7 +59,7 @@ const WallsScreen = wizard(async () => {
 const StreamingMove = wizard(async () => {
   const [{ StreamingMove: Screen }, { moveMessages }] = await Promise.all([
     import('../../flows/streaming-move/streaming-move'),
-    import('../i18n/move-messages'),
+    import('../../text/catalogues/move-messages'),
   ]);
   addMessages('en', moveMessages);
   return Screen;

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { EngineStatus } from '../../engine/protocol';
 import { err } from '../../lib/result';
-import { EngineClient } from '../../state/engine-client';
+import { EngineClient } from '../../state/engine/engine-client';
 import { auditCopier } from './audit-copies';
 import type { Send } from './host-link';
 

@@ -1,8 +1,8 @@
 import { subjectOf } from '../../domain/actions/commands/subject';
 import { randomId } from '../../lib/random-id';
 import type { AuditEvent } from '../../sdk/protocol';
-import type { EngineClient } from '../../state/engine-client';
-import type { ActionWatcher } from '../../state/own-actions';
+import type { ActionWatcher } from '../../state/actions/own-actions';
+import type { EngineClient } from '../../state/engine/engine-client';
 import { currentTime } from '../../ui/use-now';
 import type { Send } from './host-link';
 

@@ -1,7 +1,7 @@
 import { mayHideAudit } from '../../domain/session/installation/config';
+import { useEngineState, useStaleness } from '../../state/engine/use-engine-state';
 import { useFrame } from '../../state/frame';
 import { useInstallation } from '../../state/installation';
-import { useEngineState, useStaleness } from '../../state/use-engine-state';
 import { useTranslation } from '../../ui/translate';
 import { Banner } from '../shell/banner';
 import { NewVersionBanner } from '../shell/new-version-banner';

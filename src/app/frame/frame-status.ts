@@ -1,8 +1,8 @@
 import { worstState } from '../../domain/cluster/diagnosis/worst-state';
 import type { ClusterRow } from '../../engine/protocol';
 import type { Status } from '../../sdk/protocol';
-import type { EngineState } from '../../state/engine-client';
-import { stalenessOf } from '../../state/use-engine-state';
+import type { EngineState } from '../../state/engine/engine-client';
+import { stalenessOf } from '../../state/engine/use-engine-state';
 import type { Send } from './host-link';
 import { connectionProblems, type TokenState } from './token-keeper';
 

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
 import { useTranslation } from '../../ui/translate';
 import { ProblemBadge } from '../shell/navigation';
 import { useRouteInfo } from '../shell/route-info';

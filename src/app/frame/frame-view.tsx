@@ -4,8 +4,8 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { invariant } from '../../lib/invariant';
 import type { EmbedError } from '../../sdk/protocol';
+import { translate } from '../../text/translator';
 import { keepFocus } from '../../ui/keep-focus';
-import { translate } from '../../ui/translator';
 import { FrameRoot, type FrameRootProps } from './frame-root';
 import { errorOf, type ProblemCode, type ProblemSource } from './problems';
 

@@ -1,5 +1,5 @@
 import type { Locale } from '../../sdk/protocol';
-import { setHour12, setTimeZone } from '../../ui/locale';
+import { setHour12, setTimeZone } from '../../text/locale';
 import { preferredLanguage } from '../i18n/language';
 import { showLanguage } from '../i18n/start';
 

@@ -1,7 +1,7 @@
 import type { DurationMs } from '../../domain/base/time';
-import type { EngineClient } from '../../state/engine-client';
-import { reloadWithInput } from '../../state/kept-input';
-import { workInProgress } from '../../state/work-in-progress';
+import { workInProgress } from '../../state/actions/work-in-progress';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { reloadWithInput } from '../../state/stored/kept-input';
 
 const checkInterval: DurationMs = 1000;
 /** A cache that keeps serving the old page must not cause a loop of reloads (ms). */

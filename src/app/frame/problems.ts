@@ -1,7 +1,7 @@
 import type { EmbedError, ErrorCode } from '../../sdk/protocol';
-import { joinSentences } from '../../ui/locale';
+import { literal } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { minWidth } from './frame-layout';
 
 /** The others are for when this code does not run. */

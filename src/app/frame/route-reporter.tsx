@@ -1,8 +1,8 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { useTenant } from '../../state/use-tenant';
-import { joinFacts } from '../../ui/locale';
-import { literal } from '../../widgets/literal';
+import { useTenant } from '../../state/sign-in/use-tenant';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { crumbsOf, useRouteInfo } from '../shell/route-info';
 import { useScreens } from '../shell/use-screens';
 

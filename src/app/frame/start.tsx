@@ -1,12 +1,12 @@
-import { confineStorage } from '../../lib/storage';
 import { err, ok, type Result } from '../../lib/result';
+import { confineStorage } from '../../lib/storage';
 import type { EmbedConfig } from '../../sdk/protocol';
-import { engineHome } from '../../state/engine-home';
+import { engineHome } from '../../state/engine/engine-home';
 import type { Flows } from '../../state/flows';
 import { readFrameOrigins } from '../../state/frame-origins';
-import type { TokenSignIn } from '../../state/token-sign-in';
+import type { TokenSignIn } from '../../state/sign-in/token-sign-in';
+import { embedMessages } from '../../text/catalogues/embed-messages';
 import { setMessageContext } from '../../ui/translate';
-import { embedMessages } from '../i18n/embed-messages';
 import { preferredLanguage } from '../i18n/language';
 import { addMessages, showLanguage, startI18n } from '../i18n/start';
 import { focusEdge, reportFocusExit, reportHeight, watchWidth } from './frame-layout';
@@ -122,7 +122,7 @@ async function loadEngine(
     }
     const [{ engineUrl, flows }, { workerTokenSignIn }] = await Promise.all([
       code,
-      import('../../state/worker-token-sign-in'),
+      import('../../state/sign-in/worker-token-sign-in'),
     ]);
     const signIn = await workerTokenSignIn(engineUrl, __BUILD__, servers);
     if (signIn.ok) return ok({ signIn: signIn.value, flows });

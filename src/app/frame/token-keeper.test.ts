@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { err, ok, type Result } from '../../lib/result';
-import type { TokenRefusal } from '../../state/token-sign-in';
+import type { TokenRefusal } from '../../state/sign-in/token-sign-in';
 import { TokenKeeper, type TokenState } from './token-keeper';
 
 const [second, minute] = [1000, 60_000];

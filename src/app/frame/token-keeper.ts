@@ -1,6 +1,6 @@
 import type { DurationMs } from '../../domain/base/time';
 import type { Token, TokenError, TokenRequest } from '../../sdk/protocol';
-import type { TokenRefusal, TokenSignIn } from '../../state/token-sign-in';
+import type { TokenRefusal, TokenSignIn } from '../../state/sign-in/token-sign-in';
 import type { ProblemCode } from './problems';
 
 /** How long a host may take to hand over a token (ms). */

@@ -1,5 +1,5 @@
 import { preferences } from '../../lib/storage';
-import { languages, type Language } from '../../ui/locale';
+import { languages, type Language } from '../../text/locale';
 
 const storageKey = 'conclave.language';
 

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
-import { useEngineState } from '../../state/use-engine-state';
+import { useEngineState } from '../../state/engine/use-engine-state';
+import { formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import { Button } from '../../ui/button';
-import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatDuration } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { Banner } from '../shell/banner';
 import { NewVersionBanner } from '../shell/new-version-banner';
 import { useDataAge } from '../shell/use-data-age';

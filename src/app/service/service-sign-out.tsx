@@ -1,7 +1,7 @@
 import { LogOut } from 'lucide-react';
 import { useState } from 'react';
-import { signOutOfService } from '../../state/service-access';
-import { confirmInterrupt } from '../../state/work-in-progress';
+import { confirmInterrupt } from '../../state/actions/work-in-progress';
+import { signOutOfService } from '../../state/sign-in/service-access';
 import { IconButton } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type SubmitEvent } from 'react';
-import { signInToService, type SignInFault } from '../../state/service-access';
+import { signInToService, type SignInFault } from '../../state/sign-in/service-access';
 import { Button } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';

@@ -1,12 +1,12 @@
 import { useState, type ReactNode } from 'react';
-import type { AccessDenial } from '../../state/service-access';
-import { useSignInOffer, type SignInOffer } from '../../state/sign-in-offer';
+import type { AccessDenial } from '../../state/sign-in/service-access';
+import { useSignInOffer, type SignInOffer } from '../../state/sign-in/sign-in-offer';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { CodeBlock } from '../../ui/code-block';
 import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { SignInForm } from './sign-in-form';
 
 type PersonDenial = Exclude<AccessDenial, 'revoked'>;

@@ -1,5 +1,5 @@
-import { FrameAccess } from '../../state/frame-access';
-import type { TokenRefusal, TokenSignIn } from '../../state/token-sign-in';
+import { FrameAccess } from '../../state/sign-in/frame-access';
+import type { TokenRefusal, TokenSignIn } from '../../state/sign-in/token-sign-in';
 import { joinService } from './start';
 
 /** Joins the service's session as a frame. No socket opens before the first token. */

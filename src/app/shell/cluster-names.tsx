@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { AccountModel, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useCluster, useServers } from '../../state/use-rows';
+import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { OneAccountContext } from '../../widgets/one-account';
 

@@ -1,9 +1,9 @@
 import { faultsThatMayHideAudit } from '../../domain/session/installation/config';
 import type { ConfigFault } from '../../domain/session/installation/config-fault';
 import { useInstallation } from '../../state/installation';
-import { joinSentences } from '../../ui/locale';
+import { literal } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { Banner } from './banner';
 
 /** Maximum number of errors shown at once. The rest appear once these are fixed and the file is read again. */

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useCallback, useRef, useState } from 'react';
-import { useStreamingLookout } from '../../state/streaming-systems';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useStreamingLookout } from '../../state/stored/streaming-systems';
 import { useTranslation } from '../../ui/translate';
 import { loadPageMessages } from '../i18n/start';
 import { Banners } from './banners';

@@ -1,8 +1,8 @@
 import { useSearch } from '@tanstack/react-router';
 import { clsx } from 'clsx';
 import { Fragment } from 'react';
-import { useClusterLabel } from '../../state/served-cluster';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useClusterLabel } from '../../state/service/served-cluster';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 import { useHasOneAccount } from '../../widgets/one-account';

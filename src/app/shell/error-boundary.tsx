@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react';
-import { reloadWithInput } from '../../state/kept-input';
+import { reloadWithInput } from '../../state/stored/kept-input';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';

@@ -1,10 +1,10 @@
-import { useStaleness, useStatus } from '../../state/use-engine-state';
-import { useLastResponseAt } from '../../state/use-last-response';
-import { formatExact } from '../../ui/locale';
+import { useStaleness, useStatus } from '../../state/engine/use-engine-state';
+import { useLastResponseAt } from '../../state/engine/use-last-response';
+import { formatAge } from '../../text/format';
+import { formatExact } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { formatAge } from '../../widgets/format';
 
 /** Shows the connection state and the age of the data. Never shows as live without a model of known age. */
 export function Freshness() {

@@ -1,5 +1,5 @@
 import { IncidentBanner } from '../../pages/overview/incidents/incident-banner';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
 import { concernOf } from './concern-of';
 import { useRouteInfo } from './route-info';
 

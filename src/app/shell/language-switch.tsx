@@ -1,6 +1,6 @@
 import { Languages } from 'lucide-react';
 import { useState } from 'react';
-import { currentLanguage, languageName, languages, type Language } from '../../ui/locale';
+import { currentLanguage, languageName, languages, type Language } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
 import { rememberLanguage } from '../i18n/language';
 import { showLanguage } from '../i18n/start';

@@ -1,8 +1,8 @@
-import type { InterruptPrompt } from '../../state/work-in-progress';
+import type { InterruptPrompt } from '../../state/actions/work-in-progress';
+import { fullName } from '../../text/name-label';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { useTranslation } from '../../ui/translate';
-import { fullName } from '../../widgets/name-label';
 
 /** Lists the tasks that would be interrupted and what happens to each. */
 export function LeavingDialog({ works, answer }: InterruptPrompt) {

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useEffect } from 'react';
-import { useEngine } from '../../state/engine-context';
-import { useEngineState } from '../../state/use-engine-state';
-import { useEvacuationRun } from '../../state/use-rows';
-import { beginWork, useWorkInProgress, workInProgress } from '../../state/work-in-progress';
+import { beginWork, useWorkInProgress, workInProgress } from '../../state/actions/work-in-progress';
+import { useEvacuationRun } from '../../state/cluster/use-rows';
+import { useEngine } from '../../state/engine/engine-context';
+import { useEngineState } from '../../state/engine/use-engine-state';
 import { loadPageMessages } from '../i18n/start';
 import { ErrorBoundary } from './error-boundary';
 

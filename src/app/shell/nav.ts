@@ -18,8 +18,8 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import type { ClusterRow } from '../../engine/protocol';
-import { paths } from '../../state/paths';
-import { formatCount } from '../../widgets/format';
+import { formatCount } from '../../text/format';
+import { paths } from '../../text/paths';
 
 export type Screen =
   | 'overview'

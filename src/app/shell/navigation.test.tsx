@@ -3,8 +3,8 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { cleanup, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
+import { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
 import { loadEnglishMessages } from '../../testing/messages';
 import { navGroups, navItems } from './nav';
 import { NavList } from './navigation';

@@ -1,4 +1,4 @@
-import { reloadWithInput } from '../../state/kept-input';
+import { reloadWithInput } from '../../state/stored/kept-input';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Banner } from './banner';

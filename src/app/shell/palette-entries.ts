@@ -2,10 +2,10 @@ import { bucketOf, type BucketKind } from '../../domain/base/bucket-names';
 import { streamPlace } from '../../domain/base/ids';
 import type { AccountModel, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import { paths } from '../../state/paths';
-import { joinFacts } from '../../ui/locale';
-import type { Translate } from '../../ui/translator';
-import { literal } from '../../widgets/literal';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
+import { paths } from '../../text/paths';
+import type { Translate } from '../../text/translator';
 import type { OfferedScreens } from './use-screens';
 
 export interface PaletteEntry {

@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { useId, useMemo, useState, type KeyboardEvent } from 'react';
-import { leaveFor } from '../../state/work-in-progress';
+import { leaveFor } from '../../state/actions/work-in-progress';
+import { joinSentences } from '../../text/locale';
 import { Dialog } from '../../ui/dialog';
 import { Kbd } from '../../ui/kbd';
-import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import type { PaletteEntry } from './palette-entries';
 import { searchPalette } from './palette-search';

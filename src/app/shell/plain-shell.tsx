@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useClusterLabel } from '../../state/served-cluster';
+import { useClusterLabel } from '../../state/service/served-cluster';
 import { Name } from '../../widgets/name';
 import { Banners } from './banners';
 import { Content } from './content';

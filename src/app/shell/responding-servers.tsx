@@ -1,13 +1,13 @@
 import type { RoundModel } from '../../domain/cluster/model/cluster-model';
 import type { Undecodable } from '../../domain/replies/observation';
-import { useStaleness } from '../../state/use-engine-state';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useStaleness } from '../../state/engine/use-engine-state';
+import { formatCount } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { Chip } from '../../ui/chip';
-import { formatList } from '../../ui/locale';
 import { Tooltip } from '../../ui/tooltip';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { recentUndecodable } from './undecodable-replies';
 

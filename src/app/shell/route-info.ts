@@ -1,6 +1,6 @@
 import { useLocation } from '@tanstack/react-router';
 import { accountId, consumerName, domainName, serverName, streamName } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
+import { paths } from '../../text/paths';
 import type { NameKind } from '../../ui/names/name-scope';
 import { navItems, type Screen } from './nav';
 

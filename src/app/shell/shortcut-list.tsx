@@ -1,7 +1,7 @@
-import { withLabel } from '../../ui/locale';
-import { useTranslation } from '../../ui/translate';
+import { withLabel } from '../../text/locale';
 import { Dialog } from '../../ui/dialog';
 import { Kbd } from '../../ui/kbd';
+import { useTranslation } from '../../ui/translate';
 import { useScreens } from './use-screens';
 
 /** Lists the keyboard shortcuts. */

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
+import { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
 import { loadEnglishMessages } from '../../testing/messages';
 import { Banners } from './banners';
 

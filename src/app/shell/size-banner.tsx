@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Banner } from './banner';

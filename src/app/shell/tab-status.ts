@@ -1,12 +1,12 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { useContextLabel } from '../../state/served-cluster';
+import { useContextLabel } from '../../state/service/served-cluster';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { isByKey } from '../../ui/keep-focus';
-import { joinFacts } from '../../ui/locale';
 import { offerFocus } from '../../ui/offer-focus';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { useHasOneAccount } from '../../widgets/one-account';
 import { crumbsOf, useRouteInfo } from './route-info';
 import { useScreens } from './use-screens';

@@ -1,4 +1,4 @@
-import { useContextLabel } from '../../state/served-cluster';
+import { useContextLabel } from '../../state/service/served-cluster';
 import { Kbd } from '../../ui/kbd';
 import { useTranslation } from '../../ui/translate';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';

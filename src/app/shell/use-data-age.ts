@@ -1,6 +1,6 @@
-import { useLastResponseAt } from '../../state/use-last-response';
+import { useLastResponseAt } from '../../state/engine/use-last-response';
+import { formatAge } from '../../text/format';
 import { useNow } from '../../ui/use-now';
-import { formatAge } from '../../widgets/format';
 
 /** The age of the data on screen, as text. `null`: there is none. */
 export function useDataAge(): string | null {

@@ -3,17 +3,22 @@ import { streamPlace } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { naturalKey } from '../../domain/cluster/placement/natural-key';
 import { invariant } from '../../lib/invariant';
-import { consumerActionHref, consumerActions, streamActionHref, streamActions } from '../../state/asset-actions';
+import {
+  consumerActionHref,
+  consumerActions,
+  streamActionHref,
+  streamActions,
+} from '../../state/actions/asset-actions';
+import { useCluster, useServers } from '../../state/cluster/use-rows';
+import { useStreams } from '../../state/cluster/use-streams';
+import { useConsumerList } from '../../state/cluster/use-trends';
 import { useFlows, type Flows } from '../../state/flows';
-import { paths } from '../../state/paths';
-import { useSavedViews, viewHref } from '../../state/saved-views';
-import { useRights } from '../../state/use-person';
-import { useCluster, useServers } from '../../state/use-rows';
-import { useStreams } from '../../state/use-streams';
-import { useConsumerList } from '../../state/use-trends';
+import { useRights } from '../../state/sign-in/use-person';
+import { useSavedViews, viewHref } from '../../state/stored/saved-views';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
+import type { Translate } from '../../text/translator';
 import { useTranslation } from '../../ui/translate';
-import type { Translate } from '../../ui/translator';
-import { literal } from '../../widgets/literal';
 import { useHasOneAccount } from '../../widgets/one-account';
 import { useClusterEntries } from '../clusters/use-cluster-entries';
 import {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useFrame } from '../../state/frame';
-import { useHasStreaming, useOffersStreaming } from '../../state/streaming-systems';
-import { useTenant } from '../../state/use-tenant';
+import { useTenant } from '../../state/sign-in/use-tenant';
+import { useHasStreaming, useOffersStreaming } from '../../state/stored/streaming-systems';
 import { useTranslation } from '../../ui/translate';
 import { destinations, navGroups, phoneTabsOf, type Destination, type NavItem, type PhoneTab } from './nav';
 import type { ScreenName } from './route-info';

@@ -1,4 +1,4 @@
-import type { EngineClient } from '../../state/engine-client';
+import type { EngineClient } from '../../state/engine/engine-client';
 import { scriptUrl, type RunningPreview } from './preview-document';
 
 /** Without it, a blank frame is laid out in quirks mode. */

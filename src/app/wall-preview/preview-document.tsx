@@ -1,8 +1,8 @@
 import { createRoot } from 'react-dom/client';
 import { Wall } from '../../pages/wall/wall';
-import type { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
-import { setTimeZone } from '../../ui/locale';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
+import { setTimeZone } from '../../text/locale';
 import { setMessageContext, useTranslation } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
 import type { WallSettings } from '../../widgets/wall/wall-settings';

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { useEngine } from '../../state/engine-context';
+import { useEngine } from '../../state/engine/engine-context';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';

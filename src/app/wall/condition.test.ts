@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { periods } from '../../collect/periods';
+import { periods } from '../../collect/rounds/periods';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { EngineStatus } from '../../engine/protocol';
 import { interruptionOf, lateAfter, staleAfter, type Circumstances, type Interruption } from './condition';

@@ -1,7 +1,7 @@
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { EngineState } from '../../state/engine-client';
-import type { EngineHome } from '../../state/engine-home';
+import type { EngineState } from '../../state/engine/engine-client';
+import type { EngineHome } from '../../state/engine/engine-home';
 
 /** How often the engine asks every server whether it responds (ms). */
 const pollPeriod: DurationMs = 2000;

@@ -1,8 +1,8 @@
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import { Wall } from '../../pages/wall/wall';
-import { useAccessDenial } from '../../state/service-access';
-import { useCluster } from '../../state/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useAccessDenial } from '../../state/sign-in/service-access';
 import { useTranslation } from '../../ui/translate';
 import type { ParameterFault, WallSettings } from '../../widgets/wall/wall-settings';
 import { ClusterNames } from '../shell/cluster-names';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useWallSignIn, type WallSignIn } from '../../state/wall-sign-in';
+import { useWallSignIn, type WallSignIn } from '../../state/sign-in/wall-sign-in';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { Connect } from '../connect';

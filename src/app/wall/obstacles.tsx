@@ -1,12 +1,12 @@
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import { WallMessage } from '../../pages/wall/wall-message';
-import { useEngine } from '../../state/engine-context';
-import type { AccessDenial } from '../../state/service-access';
-import { ownWall } from '../../state/service-request';
-import { useStatus } from '../../state/use-engine-state';
-import { formatMoment, joinSentences } from '../../ui/locale';
+import { useEngine } from '../../state/engine/engine-context';
+import { useStatus } from '../../state/engine/use-engine-state';
+import { ownWall } from '../../state/service/service-request';
+import type { AccessDenial } from '../../state/sign-in/service-access';
+import { literal } from '../../text/literal';
+import { formatMoment, joinSentences } from '../../text/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import type { Interruption } from './condition';
 import type { WallCondition } from './use-condition';
 

@@ -1,5 +1,5 @@
-import { workerUrl } from '../../state/worker-url';
-import { currentLanguage } from '../../ui/locale';
+import { workerUrl } from '../../state/engine/worker-url';
+import { currentLanguage } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 
 /** Installs `wall-offline.js` for this document alone. An insecure context has no service workers. */

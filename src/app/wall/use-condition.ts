@@ -1,10 +1,10 @@
 import { useCallback, useState, useSyncExternalStore } from 'react';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
-import { useEngine } from '../../state/engine-context';
-import { useIsClusterGone } from '../../state/service-access';
-import { useEngineState } from '../../state/use-engine-state';
-import { useMeasuredAge, type MeasuredAge } from '../../state/use-measured-age';
+import { useMeasuredAge, type MeasuredAge } from '../../state/cluster/use-measured-age';
+import { useEngine } from '../../state/engine/engine-context';
+import { useEngineState } from '../../state/engine/use-engine-state';
+import { useIsClusterGone } from '../../state/sign-in/service-access';
 import { interruptionOf, type Interruption, type ServiceProbe } from './condition';
 import { useRepeated } from './use-repeated';
 

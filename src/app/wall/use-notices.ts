@@ -1,13 +1,13 @@
 import type { DurationMs } from '../../domain/base/time';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isObserverSafe } from '../../domain/session/access/observer-safety';
-import { useEngine } from '../../state/engine-context';
-import { useEngineState } from '../../state/use-engine-state';
-import { useServers } from '../../state/use-rows';
-import { formatList } from '../../ui/locale';
+import { useServers } from '../../state/cluster/use-rows';
+import { useEngine } from '../../state/engine/engine-context';
+import { useEngineState } from '../../state/engine/use-engine-state';
+import { formatDuration } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatDuration } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import type { ParameterFault } from '../../widgets/wall/wall-settings';
 
 /** A smaller difference between the clocks is corrected without mention (ms). */

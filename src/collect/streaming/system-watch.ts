@@ -8,11 +8,11 @@ import type { StreamingFacts } from '../../domain/streaming/system/facts';
 import type { MonitorFailure, StreamingSystem } from '../../domain/streaming/system/system';
 import { err, ok, type Result } from '../../lib/result';
 import type { Transport } from '../../transport/transport';
-import type { StreamingSource } from '../streaming-source';
 import { MonitorPoll } from './monitor-poll';
 import { ProcessPoll } from './process-poll';
 import { Pulse } from './pulse';
 import { StreamingLink, type StreamingLinkDeps } from './streaming-link';
+import type { StreamingSource } from './streaming-source';
 
 export interface SystemWatchDeps extends Pick<StreamingLinkDeps, 'dial' | 'onError'> {
   readonly address: StreamingAddress;

@@ -1,4 +1,4 @@
-import type { StreamingSource } from '../../collect/streaming-source';
+import type { StreamingSource } from '../../collect/streaming/streaming-source';
 import type { Command, Outcome } from '../../domain/actions/commands/command';
 import type { MoveChoices, MovePlan, MoveRefusal, MoveTrouble } from '../../domain/streaming/move/move';
 import type { Result } from '../../lib/result';

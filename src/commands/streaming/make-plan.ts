@@ -1,4 +1,4 @@
-import type { StreamingSource } from '../../collect/streaming-source';
+import type { StreamingSource } from '../../collect/streaming/streaming-source';
 import { caveatsOf } from '../../domain/streaming/move/caveats';
 import type { MoveChoices, MovedChannel, MovePlan, MoveRefusal, MoveReport } from '../../domain/streaming/move/move';
 import { isPrefix } from '../../domain/streaming/move/names';

@@ -1,4 +1,4 @@
-import type { StreamingSource } from '../../collect/streaming-source';
+import type { StreamingSource } from '../../collect/streaming/streaming-source';
 import { accountOf } from '../../domain/actions/commands/account-of';
 import type { Command, CommandPort, Outcome } from '../../domain/actions/commands/command';
 import { stopsCopy, unswitched } from '../../domain/streaming/move/hindrances';

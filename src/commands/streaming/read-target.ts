@@ -1,4 +1,4 @@
-import { requestOwnUser } from '../../collect/own-user';
+import { requestOwnUser } from '../../collect/access/own-user';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamKey, streamName } from '../../domain/base/ids';
 import { placementContext } from '../../domain/cluster/placement/constraints';

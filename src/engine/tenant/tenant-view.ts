@@ -7,14 +7,14 @@ import type { Inventory } from '../../domain/cluster/inventory/inventory';
 import { tenantInventory } from '../../domain/cluster/inventory/tenant-inventory';
 import type { LagHistory } from '../../domain/cluster/lag/history';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { IncidentView } from '../incident-view';
-import { LagView } from '../lag-view';
+import { TenantActivity } from '../modules/activity/tenant-activity';
+import { tenantAudit } from '../modules/audit/tenant-audit';
+import { clusterRow, type EngineView } from '../modules/cluster/cluster-row';
+import { TenantDiagnosis } from '../modules/diagnosis/tenant-diagnosis';
+import { IncidentView } from '../modules/incident-records/module';
+import { LagView } from '../modules/lag/lag-view';
+import { TenantTrends } from '../modules/trends/tenant-trends';
 import type { ClusterRow } from '../protocol';
-import { clusterRow, type EngineView } from '../topics';
-import { TenantActivity } from './tenant-activity';
-import { tenantAudit } from './tenant-audit';
-import { TenantDiagnosis } from './tenant-diagnosis';
-import { TenantTrends } from './tenant-trends';
 
 /** What the view of the whole cluster was made from. `null`: its code is not loaded yet. */
 export interface ViewSources {

@@ -1,11 +1,11 @@
 import { streamPlace, type AccountId } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { EngineView } from '../modules/cluster/cluster-row';
 import type { EngineStatus, FromEngine } from '../protocol';
-import type { PageSource } from '../serve-page';
-import type { Audience, SessionHolder } from '../session-holder';
-import { SharedPolls } from '../shared-polls';
-import type { EngineView } from '../topics';
-import type { WatchedData } from '../watch-board';
+import type { PageSource } from '../serving/serve-page';
+import { SharedPolls } from '../serving/shared-polls';
+import type { WatchedData } from '../serving/watch-board';
+import type { Audience, SessionHolder } from '../session/session-holder';
 import { tenantStatus } from './tenant-status';
 import { TenantView } from './tenant-view';
 

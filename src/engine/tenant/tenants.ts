@@ -1,5 +1,5 @@
 import type { AccountId } from '../../domain/base/ids';
-import type { SessionHolder } from '../session-holder';
+import type { SessionHolder } from '../session/session-holder';
 import { Tenant } from './tenant';
 
 /** Accounts of one cluster that may have a model of their own at the same time. */

@@ -5,11 +5,11 @@ import type { ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../../domain/cluster/model/presence';
 import { compareStreams } from '../../domain/cluster/model/stream-order';
-import { useRights } from '../../state/use-person';
+import { useRights } from '../../state/sign-in/use-person';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { Menu } from '../../ui/menu';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import type { BulkDialogProps } from './bulk-dialog';
 
 const BulkDialog = lazy(async () => ({ default: (await import('./bulk-dialog')).BulkDialog }));

@@ -1,10 +1,10 @@
 import { bulkTotals, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { Plan } from '../../domain/actions/commands/command';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { formatList } from '../../ui/locale';
+import { formatBytes, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { formatBytes, formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 
 const maxNamed = 10;
 

@@ -5,7 +5,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
-import { useCommand } from '../../state/use-command';
+import { useCommand } from '../../state/actions/use-command';
 
 /** A new object is planned anew. */
 export interface BulkOrder {

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { useEngine } from '../../state/engine-context';
+import { useEngine } from '../../state/engine/engine-context';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 
 /** Withdraws the mute of a server's maintenance. */
 export function CancelMute({ server }: { readonly server: ServerName }) {

@@ -6,11 +6,11 @@ import type {
 } from '../../domain/actions/checklists/checklist';
 import type { ServerName } from '../../domain/base/ids';
 import type { LameDuck, Presence, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { withLabel } from '../../ui/locale';
+import { formatAge } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { withLabel } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
-import { formatAge } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { describeRemaining } from '../evacuation/evacuation-text';
 import { nameList } from '../name-list';
 

@@ -1,8 +1,8 @@
 import type { ComparedFigure } from '../../domain/actions/checklists/comparison';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import type { MaintenanceState } from './use-maintenance';
 
 const order: readonly ComparedFigure[] = [

@@ -1,11 +1,11 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
+import { describeFinding } from '../../text/findings/finding-text';
+import { literal } from '../../text/literal';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { describeFinding } from '../../widgets/findings/finding-text';
-import { literal } from '../../widgets/literal';
 import { HostStep } from './host-step';
 import { StepControls } from './step-controls';
 import type { MaintenanceState } from './use-maintenance';

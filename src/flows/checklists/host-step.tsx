@@ -1,10 +1,10 @@
 import type { MaintenanceMode } from '../../domain/actions/checklists/maintenance';
 import type { ServerName } from '../../domain/base/ids';
+import { hostCommand } from '../../text/findings/guides/host-commands';
+import { literal } from '../../text/literal';
 import { CodeBlock } from '../../ui/code-block';
 import { useTranslation } from '../../ui/translate';
 import { HostChoice, useHostKind } from '../../widgets/findings/guides/host-choice';
-import { hostCommand } from '../../widgets/findings/guides/host-commands';
-import { literal } from '../../widgets/literal';
 
 interface HostStepProps {
   readonly task: 'drain' | 'start';

@@ -1,12 +1,12 @@
 import type { RestartState } from '../../domain/actions/checklists/checklist';
 import type { ServerName } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { unknownText } from '../../text/format';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { CheckField } from '../../ui/choice-field';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { unknownText } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import type { MaintenanceState } from './use-maintenance';

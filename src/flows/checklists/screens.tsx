@@ -1,7 +1,7 @@
 import { lazy } from 'react';
 import type { ServerName } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { lazyComponent } from '../../ui/lazy-component';
 import { useTranslation } from '../../ui/translate';

@@ -1,4 +1,4 @@
-import { literal } from '../../widgets/literal';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { AccessLink } from '../access-link';

@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { Bell, BellOff, Check, Minus } from 'lucide-react';
 import type { ServerName } from '../../domain/base/ids';
-import { formatMoment } from '../../ui/locale';
+import { literal } from '../../text/literal';
+import { formatMoment } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { describeStepCount } from './step-count';
 import type { MaintenanceState } from './use-maintenance';
 

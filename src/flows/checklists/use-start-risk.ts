@@ -1,6 +1,6 @@
 import type { ServerName } from '../../domain/base/ids';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
-import { useIncidents } from '../../state/use-incidents';
+import { useIncidents } from '../../state/cluster/use-incidents';
 
 /**
  * The finding, muted or not, because of which this server may not start again. It locks no step, because older servers

@@ -1,8 +1,8 @@
 import type { StopImpact } from '../../domain/actions/checklists/stop-impact';
+import { formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
-import { formatDuration } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { nameList } from '../name-list';
 import { describeChecklistStep, stepTone, type StepContext } from './checklist-step-text';
 import type { MaintenanceState } from './use-maintenance';

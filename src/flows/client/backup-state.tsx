@@ -2,19 +2,19 @@ import type { BackupReport } from '../../domain/account/backup/backup';
 import { unpackCommand } from '../../domain/account/backup/commands';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { JobControl } from '../../state/use-job';
+import type { JobControl } from '../../state/actions/use-job';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
 import { CodeBlock } from '../../ui/code-block';
-import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { savedName } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
-import { useSaveOnce, type SavedOnce } from './use-save-once';
-import { formatBytes } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { describeBackupFault, describeQueryFailure } from './failure-text';
+import { useSaveOnce, type SavedOnce } from './use-save-once';
 
 interface BackupStateProps {
   readonly stream: StreamKey;

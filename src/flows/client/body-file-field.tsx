@@ -1,10 +1,10 @@
 import { maxBodyBytes, type BodyFile } from '../../domain/account/queries/body-file';
 import { err, ok } from '../../lib/result';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { FileField } from '../../ui/field';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 
 interface BodyFileFieldProps {
   readonly label: string;

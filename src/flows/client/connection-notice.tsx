@@ -1,13 +1,13 @@
 import type { AccountId } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
-import type { OwnConnectionState } from '../../state/use-access';
+import type { OwnConnectionState } from '../../state/account/use-access';
+import { useMay } from '../../state/sign-in/use-person';
+import { useTenant } from '../../state/sign-in/use-tenant';
 import { useClusterKey } from '../../state/use-page-search';
-import { useMay } from '../../state/use-person';
-import { useTenant } from '../../state/use-tenant';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 
 export interface ConnectionNoticeProps {
   readonly account: AccountId;

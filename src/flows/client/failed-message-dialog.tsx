@@ -1,11 +1,11 @@
 import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import { count } from '../../domain/base/count';
 import { consumerPlace } from '../../domain/base/ids';
-import { useAccountQuery } from '../../state/use-account-query';
+import { useAccountQuery } from '../../state/account/use-account-query';
+import { formatCount } from '../../text/format';
 import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
 import { MessageContent } from '../stream-content/message-reader';
 import { RepublishLink } from './republish-link';
 

@@ -1,10 +1,10 @@
 import { maxBackupBytes, type BackupFault } from '../../domain/account/backup/backup';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
-import { joinSentences } from '../../ui/locale';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
 
 /** Error codes that get a plain explanation in addition to the server's message. */

@@ -3,12 +3,12 @@ import { fetchLimits, maxFetchBatch, maxFetchWaitSeconds } from '../../domain/ac
 import type { DurationMs } from '../../domain/base/time';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import type { HostQuestion } from '../../state/frame';
+import { literal } from '../../text/literal';
+import { formatNumber, joinSentences, withUnit } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
-import { formatNumber, joinSentences, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useSharedFocus } from '../../ui/use-shared-focus';
-import { literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 
 export interface FetchParams {

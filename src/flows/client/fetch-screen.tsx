@@ -1,10 +1,10 @@
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { nameInWidth } from '../../widgets/text-width';
 import { ConsumerFetch } from './consumer-fetch';
 

@@ -1,8 +1,8 @@
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { fullName } from '../../text/name-label';
 import { useTranslation } from '../../ui/translate';
-import { fullName } from '../../widgets/name-label';
 import { AckAllNotice } from '../ack-all-notice';
 import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';

@@ -3,8 +3,8 @@ import { cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
+import { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
 import { loadEnglishMessages } from '../../testing/messages';
 import { KeyWriteDialog } from './key-write-dialog';
 

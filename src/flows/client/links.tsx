@@ -1,8 +1,8 @@
 import { streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { useFlows } from '../../state/flows';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { unknownText } from '../../widgets/format';
+import { unknownText } from '../../text/format';
 import { formatModified } from './modified-text';
 
 it('shows the same time whichever time zone the client wrote', () => {

@@ -1,5 +1,5 @@
-import { formatMoment } from '../../ui/locale';
-import { unknownText } from '../../widgets/format';
+import { unknownText } from '../../text/format';
+import { formatMoment } from '../../text/locale';
 
 /** An object's modification time in the local time zone. Clients set it, so it can be missing or invalid. */
 export function formatModified(modified: string): string {

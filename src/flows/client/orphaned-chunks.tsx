@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import type { StreamKey } from '../../domain/base/ids';
-import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
-import { useJob } from '../../state/use-job';
-import { useMay } from '../../state/use-person';
+import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
+import { useJob } from '../../state/actions/use-job';
+import { useMay } from '../../state/sign-in/use-person';
+import { formatBytes } from '../../text/format';
+import { joinSentences } from '../../text/locale';
 import { Button } from '../../ui/button';
-import { joinSentences } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
 import { useQuestion } from '../guard/questions';
 import { ConfirmDialog } from './confirm-dialog';
 

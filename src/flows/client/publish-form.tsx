@@ -4,13 +4,13 @@ import { maxPublishCount } from '../../domain/account/queries/publish';
 import { firstSubject, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
 import { subjectRefusal } from '../../domain/account/queries/publish-subject';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { formatBytes } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { Button, IconButton } from '../../ui/button';
 import { TextArea, TextField } from '../../ui/field';
-import { formatList } from '../../ui/locale';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { BodyFileField } from './body-file-field';
 
 export interface PublishFormProps {

@@ -1,13 +1,13 @@
+import type { JobControl } from '../../state/actions/use-job';
 import type { HostQuestion } from '../../state/frame';
-import type { JobControl } from '../../state/use-job';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { useSharedFocus } from '../../ui/use-shared-focus';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 import { describeQueryFailure } from './failure-text';
 

@@ -1,17 +1,17 @@
 import type { Publication, PublishAck } from '../../domain/account/queries/publish';
 import { sameParts } from '../../domain/account/queries/republish';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
-import type { AccountQueryResult, RunAccountQuery } from '../../state/use-account-query';
+import type { AccountQueryResult, RunAccountQuery } from '../../state/account/use-account-query';
+import { useMay } from '../../state/sign-in/use-person';
 import { useClusterKey } from '../../state/use-page-search';
-import { useMay } from '../../state/use-person';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { describeQueryFailure } from './failure-text';
 
 type ReadBack = 'same' | 'different' | 'gone' | 'unknown' | 'duplicate';

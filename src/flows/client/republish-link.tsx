@@ -1,8 +1,8 @@
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useFlows } from '../../state/flows';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 

@@ -4,14 +4,14 @@ import type { PublishDraft } from '../../domain/account/queries/publish-draft';
 import { matchesStreamSubjects } from '../../domain/account/queries/publish-subject';
 import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '../../domain/account/queries/republish';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { useConsumers, useStream } from '../../state/use-streams';
+import { useConsumers, useStream } from '../../state/cluster/use-streams';
+import { formatCount } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { KeyValues } from '../../ui/key-values';
-import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 
 interface RepublishPanelProps {
   readonly stream: StreamKey;

@@ -1,15 +1,15 @@
 import type { TransferReport } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
-import { failureOf, type JobView } from '../../state/follow-job';
-import { useJob, type JobControl } from '../../state/use-job';
+import { failureOf, type JobView } from '../../state/actions/follow-job';
+import { useJob, type JobControl } from '../../state/actions/use-job';
+import { formatBytes } from '../../text/format';
+import { fullName } from '../../text/name-label';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
-import { fullName } from '../../widgets/name-label';
-import { useSaveOnce } from './use-save-once';
-import { formatBytes } from '../../widgets/format';
 import { describeQueryFailure } from './failure-text';
+import { useSaveOnce } from './use-save-once';
 
 /** Shows an object store's running uploads and downloads and the outcome of the last ones. */
 export function Transfers({ stream }: { readonly stream: StreamKey }) {

@@ -4,7 +4,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { compare } from '../../domain/base/count';
 import type { ConsumerKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { currentTime } from '../../ui/use-now';
 import type { FetchParams } from './fetch-form';
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { emptyDraft, type PublishDraft } from '../../domain/account/queries/publish-draft';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { onHolderChange } from '../../lib/storage';
-import { keepInput, keptInput } from '../../state/kept-input';
+import { keepInput, keptInput } from '../../state/stored/kept-input';
 import { keptFile } from './kept-file';
 
 /** Drafts survive navigation. */

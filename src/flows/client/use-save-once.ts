@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { DownloadLink, FinishedFile } from '../../domain/base/files';
-import { askService, canFollowLinks } from '../../state/service-request';
+import { askService, canFollowLinks } from '../../state/service/service-request';
 import { saveFile, saveFromLink } from '../../ui/save-file';
 
 /** Whether each file could be saved, so that returning to a screen does not save it again. */

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { lazy, Suspense } from 'react';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { useEvacuationRun } from '../../state/cluster/use-rows';
 import { searchChoice, usePageSearch } from '../../state/use-page-search';
-import { useEvacuationRun } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 

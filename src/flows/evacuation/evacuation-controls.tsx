@@ -4,7 +4,7 @@ import type {
   EvacuationRequest,
   EvacuationRun,
 } from '../../domain/actions/evacuation/evacuation';
-import { useAccountNames } from '../../state/use-account-names';
+import { useAccountNames } from '../../state/account/use-account-names';
 import { Button } from '../../ui/button';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { alarmBeforeStart, countByPhase, describeEvacuationAlarm } from './evacuation-text';

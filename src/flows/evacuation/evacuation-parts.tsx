@@ -8,13 +8,13 @@ import { maxConcurrentMoves } from '../../domain/actions/evacuation/next-step';
 import { evacuateSince } from '../../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../../domain/base/ids';
 import { isAtLeast } from '../../domain/base/version';
-import { useAccountNames } from '../../state/use-account-names';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { literal } from '../../text/literal';
 import { Bar } from '../../ui/bar';
 import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { countByPhase, describeEvacuationAlarm, describeRemaining } from './evacuation-text';
 
 interface KnownProps {

@@ -7,13 +7,13 @@ import type {
 } from '../../domain/actions/evacuation/evacuation';
 import { alarmIn } from '../../domain/actions/evacuation/next-step';
 import { streamPlace, type DomainName, type StreamKey } from '../../domain/base/ids';
-import type { EvacuationAnswer } from '../../state/use-evacuation';
-import { formatList, joinFacts, joinSentences } from '../../ui/locale';
+import type { EvacuationAnswer } from '../../state/actions/use-evacuation';
+import { formatDuration, formatShare } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList, joinFacts, joinSentences } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { describeOutcome } from '../../widgets/command-text';
-import { formatDuration, formatShare } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 
 /** Returns the tone and text for a stream's evacuation phase. */
 export function describeEvacuationPhase(

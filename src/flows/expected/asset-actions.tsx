@@ -4,14 +4,14 @@ import { createConsumerAgain, createStreamAgain, startSettings } from '../../dom
 import type { ExpectedAsset, SavedAsset } from '../../domain/actions/expected/rows';
 import { streamPlace, type ConsumerName, type StreamKey } from '../../domain/base/ids';
 import type { ReportedStreamConfig } from '../../domain/replies/jsz';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { literal } from '../../text/literal';
+import { formatMoment } from '../../text/locale';
+import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { RadioField } from '../../ui/choice-field';
-import { formatMoment } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { useOpenCommand } from '../command-host';
 import { useListEdit } from './use-list-edit';
 

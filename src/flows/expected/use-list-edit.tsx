@@ -1,9 +1,9 @@
 import { useState, type ReactNode } from 'react';
 import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
-import { useEditExpected } from '../../state/use-expected';
+import { useEditExpected } from '../../state/cluster/use-expected';
+import { literal } from '../../text/literal';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 
 interface ListEditing {
   /** Resolves with whether the list was changed. */

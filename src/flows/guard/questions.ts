@@ -1,11 +1,11 @@
 import type { Plan } from '../../domain/actions/commands/command';
 import { bucketOf } from '../../domain/base/bucket-names';
 import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
+import { useAccountNames } from '../../state/account/use-account-names';
 import type { HostQuestion } from '../../state/frame';
-import { useAccountNames } from '../../state/use-account-names';
+import { literal, shorten } from '../../text/literal';
 import { useTranslation, type MessageKey, type MessageValues, type Translate } from '../../ui/translate';
 import { commandMessageKey, commandTargetPath } from '../../widgets/command-text';
-import { literal, shorten } from '../../widgets/literal';
 import { commandTargetName } from '../command-text';
 
 /** Makes a name fit into a sentence for the host. */

@@ -1,10 +1,10 @@
 import { useId, useState, type DragEvent } from 'react';
 import { maxBackupBytes, type BackupFault, type ChosenFile } from '../../domain/account/backup/backup';
+import { formatBytes } from '../../text/format';
+import { formatList, formatNumber } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import { droppedFiles, namedFiles } from '../../ui/dropped-files';
-import { formatList, formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
-import { fullName } from '../../widgets/name-label';
 
 /** Maximum files in a dropped folder. Enough for the backups of an account with a few thousand streams. */
 const maxFiles = 20_000;

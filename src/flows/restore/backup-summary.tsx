@@ -1,11 +1,11 @@
 import type { BackupFacts } from '../../domain/account/backup/backup';
+import { formatBytes, formatCount } from '../../text/format';
+import { formatExact, formatList, formatNumber, joinFacts } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import { KeyValues } from '../../ui/key-values';
-import { formatExact, formatList, formatNumber, joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes, formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
-import { fullName } from '../../widgets/name-label';
 
 /** Maximum subjects listed; the rest are counted. */
 const maxSubjectsShown = 8;

@@ -8,15 +8,15 @@ import type {
 } from '../../domain/account/backup/backup';
 import { isBackupOf, type RestoreCommand } from '../../domain/account/backup/restore-draft';
 import type { AccountId, DomainName } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { literal } from '../../text/literal';
+import { fullName } from '../../text/name-label';
 import { Button } from '../../ui/button';
 import { Select } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
-import { fullName } from '../../widgets/name-label';
 import { describeBackupFault } from '../client/failure-text';
 import { BackupFiles } from './backup-files';
 import { RestoreForm } from './restore-form';

@@ -10,10 +10,10 @@ import { accountId, domainName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { err, ok } from '../../lib/result';
-import type { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
-import { keepInput } from '../../state/kept-input';
-import { queries } from '../../state/queries';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
+import { queries } from '../../state/engine/queries';
+import { keepInput } from '../../state/stored/kept-input';
 import { loadEnglishMessages } from '../../testing/messages';
 import { RestoreScreen } from './restore-screen';
 

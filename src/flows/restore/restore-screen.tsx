@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { restoredStream, unfinishedRestores } from '../../domain/account/backup/restore-leftovers';
 import { accountId, domainName } from '../../domain/base/ids';
-import { useOwnConnection } from '../../state/use-access';
-import { useJob } from '../../state/use-job';
-import { useAudit, useCluster } from '../../state/use-rows';
+import { useOwnConnection } from '../../state/account/use-access';
+import { useJob } from '../../state/actions/use-job';
+import { useAudit, useCluster } from '../../state/cluster/use-rows';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';

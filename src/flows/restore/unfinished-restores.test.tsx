@@ -11,9 +11,9 @@ import { accountId, domainName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import type { OpError } from '../../domain/session/access/errors';
 import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
-import { queries } from '../../state/queries';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
+import { queries } from '../../state/engine/queries';
 import { UnfinishedRestores } from './unfinished-restores';
 
 const basis = { leader: null, members: [] };

@@ -1,14 +1,14 @@
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
-import { paths } from '../../state/paths';
-import { noLeader } from '../../state/use-account-query';
+import { noLeader } from '../../state/account/use-account-query';
 import { useClusterKey } from '../../state/use-page-search';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
 import { AccessLink } from '../access-link';
 

@@ -1,7 +1,7 @@
 import type { MessageListItem } from '../../domain/account/queries/messages';
+import { literalContent } from '../../text/literal';
 import { Chip } from '../../ui/chip';
 import { useTranslation } from '../../ui/translate';
-import { literalContent } from '../../widgets/literal';
 
 const oneLine = (text: string) => literalContent(text.replace(/\s+/g, ' '));
 

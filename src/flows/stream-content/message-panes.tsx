@@ -1,8 +1,8 @@
 import { useEffect, useRef, type ReactNode, type UIEvent } from 'react';
 import type { StreamFacts } from '../../domain/account/queries/messages';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import { offerFocus } from '../../ui/offer-focus';
 import { MessageReader } from './message-reader';
 import type { MessageListRow } from './message-rows';

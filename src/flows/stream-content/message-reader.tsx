@@ -3,11 +3,17 @@ import { useCallback, useEffect, useRef, type Ref } from 'react';
 import type { StreamMessage as StoredMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { invalidateAccountQuery, useAccountQuery, type AccountQueryResult } from '../../state/use-account-query';
+import {
+  invalidateAccountQuery,
+  useAccountQuery,
+  type AccountQueryResult,
+} from '../../state/account/use-account-query';
+import { formatBytes, formatBytesParts, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatExact, joinFacts } from '../../text/locale';
 import { Button, IconButton } from '../../ui/button';
 import { KeyValues } from '../../ui/key-values';
 import { isTyping } from '../../ui/keys';
-import { formatExact, joinFacts } from '../../ui/locale';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
@@ -17,8 +23,6 @@ import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { BodyView } from '../../widgets/body/body-view';
 import { HexView } from '../../widgets/body/hex-view';
-import { formatBytes, formatBytesParts, formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { RepublishLink } from '../client/republish-link';
 import { CommandButton } from '../command-button';

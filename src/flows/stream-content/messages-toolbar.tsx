@@ -1,13 +1,13 @@
 import { List, RefreshCw, Search } from 'lucide-react';
 import { useRef, useState, type SubmitEvent, type SyntheticEvent } from 'react';
 import { unescaped } from '../../lib/typed-text';
+import { literal } from '../../text/literal';
 import { Button, IconButton } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
 import { useFilterKey } from '../../ui/use-filter-key';
 import { currentTime } from '../../ui/use-now';
-import { literal } from '../../widgets/literal';
 import type { MessagesSearch } from './messages-search-params';
 import { positionOf } from './position';
 

@@ -3,10 +3,10 @@ import { lengthOf } from '../../domain/account/queries/deleted';
 import type { DeletedMap, StreamFacts } from '../../domain/account/queries/messages';
 import { add, approximate, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { useAccountQuery } from '../../state/use-account-query';
+import { useAccountQuery } from '../../state/account/use-account-query';
+import { formatBytes, formatCount } from '../../text/format';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes, formatCount } from '../../widgets/format';
 import { RangeStrip } from '../../widgets/range-strip';
 
 interface RangePanelProps {

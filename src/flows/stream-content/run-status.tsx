@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import { sequencesBefore, type RangeArgs } from '../../domain/account/queries/message-search';
 import { add, compare, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
+import { formatBytes, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import { Bar } from '../../ui/bar';
 import { Button } from '../../ui/button';
-import { joinSentences } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { useSharedFocus } from '../../ui/use-shared-focus';
-import { formatBytes, formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { AccountQueryErrorNotice } from './account-query-error';
 import type { RangeControl } from './use-range-run';
 

@@ -8,12 +8,12 @@ import {
 } from '../../domain/account/queries/message-lines';
 import type { LinesStep, RangeArgs } from '../../domain/account/queries/message-search';
 import { streamPlace } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/use-account-query';
-import { beginWork } from '../../state/work-in-progress';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { beginWork } from '../../state/actions/work-in-progress';
+import { formatBytes } from '../../text/format';
 import { Button } from '../../ui/button';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
-import { formatBytes } from '../../widgets/format';
 import { RunStatus } from './run-status';
 import { useRangeRun } from './use-range-run';
 

@@ -2,7 +2,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { StreamConfig } from '../../domain/config/stream/fields';
 import { streamRequest } from '../../domain/config/stream/wire';
-import { useAccountQueryWithLast } from '../../state/use-account-query';
+import { useAccountQueryWithLast } from '../../state/account/use-account-query';
 import { Dialog } from '../../ui/dialog';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';

@@ -6,9 +6,9 @@ import { createStore, useStore } from 'zustand';
 import type { StreamFacts } from '../../domain/account/queries/messages';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { err, ok } from '../../lib/result';
-import type { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
-import { queries } from '../../state/queries';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
+import { queries } from '../../state/engine/queries';
 import { loadEnglishMessages } from '../../testing/messages';
 import { SearchForm } from './search-form';
 

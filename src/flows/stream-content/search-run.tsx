@@ -7,10 +7,10 @@ import {
   type SearchFindings,
   type SearchStep,
 } from '../../domain/account/queries/message-search';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { literal, shorten } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
 import { toMessageRows, type MessageListRow } from './message-rows';
 import { RunStatus } from './run-status';
 import type { SaveRequest } from './save-run';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { streamPlace } from '../../domain/base/ids';
-import { useAccountQueryWithLast } from '../../state/use-account-query';
+import { useAccountQueryWithLast } from '../../state/account/use-account-query';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { AccountQueryErrorNotice } from './account-query-error';

@@ -5,8 +5,8 @@ import type { SubjectsResult } from '../../domain/account/queries/subjects';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { ok } from '../../lib/result';
-import type { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
 import { loadEnglishMessages } from '../../testing/messages';
 import { SubjectsStatus } from './subjects-status';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { maxSubjects, type SubjectsResult } from '../../domain/account/queries/subjects';
 import type { AccountId } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';

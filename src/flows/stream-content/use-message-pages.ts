@@ -2,7 +2,7 @@ import { useCallback, useMemo } from 'react';
 import type { MessagePage, Order } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { toMessageRows, type MessageListRow } from './message-rows';
 import { usePaged, type PageLoadError } from './use-paged';
 

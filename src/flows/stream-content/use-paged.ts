@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
-import { isRetryableFailure, transientRetryDelay } from '../../state/use-account-query';
+import { isRetryableFailure, transientRetryDelay } from '../../state/account/use-account-query';
 
 export type PageLoadError = AccountQueryFailure | OpError;
 

@@ -5,7 +5,7 @@ import { compare, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
 import { ok, type Result } from '../../lib/result';
-import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/use-account-query';
+import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
 import { currentTime } from '../../ui/use-now';
 import { positionOf, type Position, type RangeSide } from './position';
 import type { PageLoadError } from './use-paged';

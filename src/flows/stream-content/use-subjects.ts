@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import type { SubjectRow, SubjectsRequest, SubjectsResult } from '../../domain/account/queries/subjects';
-import { useRunAccountQuery } from '../../state/use-account-query';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { usePaged, type PageLoadError } from './use-paged';
 
 const pageSize = 500;

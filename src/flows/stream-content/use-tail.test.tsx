@@ -5,8 +5,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { StreamKey } from '../../domain/base/ids';
 import { err, ok, type Result } from '../../lib/result';
-import type { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
+import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
 import { useTail } from './use-tail';
 
 /** The sequences stored in the stream. */

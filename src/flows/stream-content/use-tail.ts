@@ -4,7 +4,11 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, approximate, compare, max, subtract, type Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
-import { useRunAccountQuery, type AccountQueryResult, type RunAccountQuery } from '../../state/use-account-query';
+import {
+  useRunAccountQuery,
+  type AccountQueryResult,
+  type RunAccountQuery,
+} from '../../state/account/use-account-query';
 import { toMessageRows, type MessageListRow } from './message-rows';
 
 /** Time between fetches, in ms. After a full batch, the shorter interval applies. */

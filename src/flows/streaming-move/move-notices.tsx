@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MoveFailure } from '../../state/use-move';
+import type { MoveFailure } from '../../state/actions/use-move';
 import { Notice } from '../../ui/notice';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';

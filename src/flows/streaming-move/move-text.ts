@@ -6,12 +6,12 @@ import type {
   SwitchHindrance,
 } from '../../domain/streaming/move/move';
 import type { ChannelLimits } from '../../domain/streaming/system/channel';
-import type { MoveFailure } from '../../state/use-move';
-import { joinFacts, joinSentences } from '../../ui/locale';
+import type { MoveFailure } from '../../state/actions/use-move';
+import { formatBytes, formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinFacts, joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 import { describeOutcome } from '../../widgets/command-text';
-import { formatBytes, formatDuration } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { describeQueryFailure } from '../client/failure-text';
 import { nameList } from '../name-list';
 

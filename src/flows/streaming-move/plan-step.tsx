@@ -1,6 +1,6 @@
 import type { MoveChoices, MovePlan } from '../../domain/streaming/move/move';
 import type { ClusterRow } from '../../engine/protocol';
-import type { PolledPlan } from '../../state/use-move';
+import type { PolledPlan } from '../../state/actions/use-move';
 import { Button } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';

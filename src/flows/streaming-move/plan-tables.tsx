@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import type { ChannelPlan, ConsumerPlan, MovePlan } from '../../domain/streaming/move/move';
+import { formatCount, formatDuration } from '../../text/format';
+import { joinFacts } from '../../text/locale';
 import type { Column } from '../../ui/data-table/column';
-import { joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { figureColumn } from '../../widgets/figure-column';
-import { formatCount, formatDuration } from '../../widgets/format';
 import { Status } from '../../widgets/status';
 import { channelColumns, channelKey, channelText, durableColumns, durableKey, durableText } from './columns';
 import { describeLimits } from './move-text';

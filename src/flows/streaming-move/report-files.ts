@@ -1,8 +1,8 @@
 import type { MovedChannel, MovedDurable, MoveReport } from '../../domain/streaming/move/move';
 import { printable } from '../../lib/plain-json';
-import { formatList, formatNumber, joinFacts, withLabel } from '../../ui/locale';
+import { literal } from '../../text/literal';
+import { formatList, formatNumber, joinFacts, withLabel } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { sumOf } from './columns';
 import { describeOwner } from './move-text';
 

@@ -1,5 +1,7 @@
 import type { MovePlan, MoveReport } from '../../domain/streaming/move/move';
-import { useAccountNames } from '../../state/use-account-names';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { StatRow } from '../../ui/key-values';
 import { Notice } from '../../ui/notice';
@@ -7,8 +9,6 @@ import { Panel } from '../../ui/panel';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { currentTime } from '../../ui/use-now';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { nameList } from '../name-list';
 import { sumOf } from './columns';
 import { maxNamesShown } from './move-notices';

@@ -1,17 +1,17 @@
 // @vitest-environment jsdom
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { moveMessages } from '../../app/i18n/move-messages';
 import { addMessages } from '../../app/i18n/start';
 import { accountId } from '../../domain/base/ids';
 import { readConsumerMark, readStreamMark } from '../../domain/streaming/move/marks';
 import type { MovedDurable } from '../../domain/streaming/move/move';
-import { queries } from '../../state/queries';
+import { queries } from '../../state/engine/queries';
 import { loadEnglishMessages } from '../../testing/messages';
 import stored from '../../testing/second-release/local-storage.json';
 import released from '../../testing/second-release/streaming-move.json';
 import { showMove } from '../../testing/streaming-move';
 import { stubWindowSize } from '../../testing/window-size';
+import { moveMessages } from '../../text/catalogues/move-messages';
 import { reportJson } from './report-files';
 import { StreamingMove } from './streaming-move';
 

@@ -1,14 +1,14 @@
 import { stopsCopy } from '../../domain/streaming/move/hindrances';
 import type { ChannelPlan, MovePlan } from '../../domain/streaming/move/move';
-import { useAccountNames } from '../../state/use-account-names';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import { Button } from '../../ui/button';
-import { joinSentences } from '../../ui/locale';
 import { Message } from '../../ui/message';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { formatBytes } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { GuardedButton } from '../guard/guarded-button';
 import { sumOf } from './columns';
 import { FailureNotice } from './move-notices';

@@ -3,9 +3,8 @@ import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { addMessages } from '../../app/i18n/start';
-import { moveMessages } from '../../app/i18n/move-messages';
-import { queries } from '../../state/queries';
-import { workInProgress } from '../../state/work-in-progress';
+import { workInProgress } from '../../state/actions/work-in-progress';
+import { queries } from '../../state/engine/queries';
 import { loadEnglishMessages } from '../../testing/messages';
 import {
   choices,
@@ -18,6 +17,7 @@ import {
   type FakeMove,
 } from '../../testing/streaming-move';
 import { stubWindowSize } from '../../testing/window-size';
+import { moveMessages } from '../../text/catalogues/move-messages';
 import { StreamingMove } from './streaming-move';
 
 beforeAll(async () => {

@@ -1,9 +1,9 @@
 import type { MoveRun } from '../../domain/streaming/move/move';
 import type { ChannelList } from '../../domain/streaming/system/system';
+import { formatAge } from '../../text/format';
 import { Mark } from '../../ui/mark';
 import type { Translate } from '../../ui/translate';
 import { useTranslation } from '../../ui/translate';
-import { formatAge } from '../../widgets/format';
 import { nameList } from '../name-list';
 import { ChannelNotices, maxNamesShown } from './move-notices';
 import { describeObstacle } from './move-text';

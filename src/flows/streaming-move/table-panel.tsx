@@ -1,9 +1,9 @@
 import { useState, type ReactNode } from 'react';
+import { formatNumber } from '../../text/locale';
 import type { Sort } from '../../ui/data-table/column';
 import { DataTable, type DataTableProps } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { TextField } from '../../ui/field';
-import { formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 

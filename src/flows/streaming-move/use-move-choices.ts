@@ -4,7 +4,7 @@ import { accountId, domainName } from '../../domain/base/ids';
 import type { MoveChoices } from '../../domain/streaming/move/move';
 import type { ClusterRow } from '../../engine/protocol';
 import { preferences } from '../../lib/storage';
-import { useAccountAccess } from '../../state/use-access';
+import { useAccountAccess } from '../../state/account/use-access';
 
 const stored = v.pipe(
   v.string(),

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { MoveRequest } from '../../domain/streaming/move/move';
-import { useControlMove, type MoveFailure } from '../../state/use-move';
+import { useControlMove, type MoveFailure } from '../../state/actions/use-move';
 import { useTranslation } from '../../ui/translate';
 
 interface MoveRequestState {

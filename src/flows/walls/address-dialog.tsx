@@ -1,14 +1,14 @@
 import { Download } from 'lucide-react';
 import { shellArgument } from '../../domain/base/shell';
 import { wallAddress, wallCodeLifetime, type ChangedWall } from '../../domain/session/access/walls';
-import { wallChanges } from '../../state/use-walls';
+import { wallChanges } from '../../state/service/use-walls';
+import { literal } from '../../text/literal';
+import { currentLanguage } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { CodeBlock } from '../../ui/code-block';
 import { Dialog } from '../../ui/dialog';
-import { currentLanguage } from '../../ui/locale';
 import { savedName, saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { LoopbackNotice } from './loopback-notice';
 import { tokenFile } from './token-file';
 import { useWallChange } from './use-wall-change';

@@ -1,10 +1,10 @@
 import { useState, type ComponentType } from 'react';
 import { wallLimits, type ChangedWall, type ListedWall } from '../../domain/session/access/walls';
-import { wallChanges } from '../../state/use-walls';
+import { wallChanges } from '../../state/service/use-walls';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { TextField } from '../../ui/field';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { defaultWallSettings, readWallSettings, wallQuery } from '../../widgets/wall/wall-settings';
 import { AddressDialog } from './address-dialog';
 import { useWallChange } from './use-wall-change';

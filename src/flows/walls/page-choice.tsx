@@ -1,7 +1,7 @@
 import { ArrowUp } from 'lucide-react';
 import { useState } from 'react';
+import { withLabel } from '../../text/locale';
 import { IconButton } from '../../ui/button';
-import { withLabel } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { wallPages, type WallPage, type WallSettings } from '../../widgets/wall/wall-settings';
 

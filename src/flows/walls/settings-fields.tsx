@@ -1,9 +1,9 @@
 import { useState } from 'react';
+import { formatShare } from '../../text/format';
+import { formatNumber, languageName, languages, withUnit } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { Select, TextField } from '../../ui/field';
-import { formatNumber, languageName, languages, withUnit } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatShare } from '../../widgets/format';
 import { scaleRange, suggestedScale, type WallSettings } from '../../widgets/wall/wall-settings';
 
 interface SettingsFieldsProps {

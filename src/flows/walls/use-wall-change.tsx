@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { wallLimits, type ChangedWall } from '../../domain/session/access/walls';
-import type { WallChange, WallsFailure } from '../../state/use-walls';
+import type { WallChange, WallsFailure } from '../../state/service/use-walls';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 

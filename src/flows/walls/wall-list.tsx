@@ -1,9 +1,10 @@
 import { useState } from 'react';
 import { provisionedWall, type ChangedWall, type ListedWall } from '../../domain/session/access/walls';
-import { useWalls, wallChanges } from '../../state/use-walls';
+import { useWalls, wallChanges } from '../../state/service/use-walls';
+import { literal } from '../../text/literal';
+import { formatMoment, joinFacts } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
-import { formatMoment, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
@@ -11,7 +12,6 @@ import { Panel } from '../../ui/panel';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { useWallChange } from './use-wall-change';
 

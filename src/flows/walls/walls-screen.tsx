@@ -1,7 +1,7 @@
 import { useState, type ComponentType } from 'react';
 import { wallAddress } from '../../domain/session/access/walls';
-import { engineHome } from '../../state/engine-home';
-import { useMay } from '../../state/use-person';
+import { engineHome } from '../../state/engine/engine-home';
+import { useMay } from '../../state/sign-in/use-person';
 import { CodeBlock } from '../../ui/code-block';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';

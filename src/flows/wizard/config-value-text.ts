@@ -2,10 +2,10 @@ import { deepEqual } from '../../domain/base/equality';
 import { isInteger } from '../../domain/config/schema/config';
 import type { Shape } from '../../domain/config/schema/field';
 import { isRecord } from '../../lib/is-record';
-import { formatList, joinFacts, withLabel } from '../../ui/locale';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList, joinFacts, withLabel } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import type { FormTexts } from './form/form-texts';
 import { describeBytes, describeDuration } from './form/read-back';
 

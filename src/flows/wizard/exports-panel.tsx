@@ -2,12 +2,12 @@ import { useState } from 'react';
 import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
 import { withDomainOption } from '../../domain/base/shell';
-import { useAccountNames } from '../../state/use-account-names';
-import { usePlan } from '../../state/use-command';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { usePlan } from '../../state/actions/use-command';
+import { literal } from '../../text/literal';
 import { CodeBlock } from '../../ui/code-block';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 
 const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
 export type ExportForm = (typeof forms)[number];

@@ -1,7 +1,7 @@
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
+import { literal, shorten } from '../../text/literal';
 import type { Translate } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
 
 /** Why a request failed, as a complete sentence. */

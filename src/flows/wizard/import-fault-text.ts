@@ -1,8 +1,8 @@
 import type { Asset, ImportFault } from '../../domain/config/form/import-config';
 import type { InvalidField } from '../../domain/config/schema/read';
-import { formatList, formatNumber, joinSentences } from '../../ui/locale';
+import { literal, shorten } from '../../text/literal';
+import { formatList, formatNumber, joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
 
 /** The CLI command that prints an asset's configuration as JSON. */
 export const infoCommand: Readonly<Record<Asset, string>> = {

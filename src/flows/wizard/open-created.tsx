@@ -1,8 +1,8 @@
 import { useRouter, type RouterHistory } from '@tanstack/react-router';
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import type { ConsumerName, StreamKey } from '../../domain/base/ids';
+import { useConsumers, useStream } from '../../state/cluster/use-streams';
 import { useTellNextScreen } from '../../state/next-screen';
-import { useConsumers, useStream } from '../../state/use-streams';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 

@@ -10,14 +10,14 @@ import {
 import { maxConfigTextLength } from '../../domain/config/schema/json-text';
 import { err, ok, type Result } from '../../lib/result';
 import { unicodeText } from '../../lib/unicode-text';
-import { useKeptState } from '../../state/kept-input';
+import { useKeptState } from '../../state/stored/kept-input';
+import { fullName } from '../../text/name-label';
 import { Button } from '../../ui/button';
 import { CheckField } from '../../ui/choice-field';
 import { TextArea } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { fullName } from '../../widgets/name-label';
 import { describeImportFault, infoCommand, pathsText } from './import-fault-text';
 
 interface PastePanelProps<What extends Asset> {

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { deepEqual } from '../../domain/base/equality';
-import { forgetDraft, saveDraft, type KeptDraft } from '../../state/saved-drafts';
+import { forgetDraft, saveDraft, type KeptDraft } from '../../state/stored/saved-drafts';
 import { currentTime } from '../../ui/use-now';
 
 /**

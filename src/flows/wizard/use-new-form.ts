@@ -5,7 +5,7 @@ import { draftsOf, readDrafts, restoreDrafts, type Drafts } from '../../domain/c
 import type { ConfigFields } from '../../domain/config/schema/field';
 import type { UnknownField } from '../../domain/config/schema/read';
 import { isRecord } from '../../lib/is-record';
-import { forgetDraft, loadSavedDraft, type DraftKeys, type KeptDraft } from '../../state/saved-drafts';
+import { forgetDraft, loadSavedDraft, type DraftKeys, type KeptDraft } from '../../state/stored/saved-drafts';
 import { currentTime } from '../../ui/use-now';
 import { useDraftPersistence } from './use-draft-persistence';
 import type { InitialConfig, WizardForm } from './wizard-form';

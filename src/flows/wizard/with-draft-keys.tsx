@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
-import type { DraftKeys } from '../../state/saved-drafts';
-import { useDraftKeys } from '../../state/use-draft-keys';
+import type { DraftKeys } from '../../state/stored/saved-drafts';
+import { useDraftKeys } from '../../state/stored/use-draft-keys';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';

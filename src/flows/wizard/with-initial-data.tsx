@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
 import type { AccountId } from '../../domain/base/ids';
-import { useAccountQuery } from '../../state/use-account-query';
+import { useAccountQuery } from '../../state/account/use-account-query';
 import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';

@@ -1,7 +1,7 @@
 import { createContext, use, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
+import { withLabel } from '../../text/locale';
 import { Button, ButtonLink } from '../../ui/button';
-import { withLabel } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import type { WizardStep } from './steps';

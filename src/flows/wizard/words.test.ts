@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { english } from '../../app/i18n/catalogues';
 import { clusterName, domainName } from '../../domain/base/ids';
 import { placementContext } from '../../domain/cluster/placement/constraints';
 import { consumerFields } from '../../domain/config/consumer/fields';
@@ -20,6 +19,7 @@ import { brokenStream } from '../../testing/asset-config/random-stream';
 import { streamBreakages } from '../../testing/asset-config/stream-breakages';
 import { contextOf, testbedLimits } from '../../testing/asset-config/stream-world';
 import { englishTranslator } from '../../testing/messages';
+import { english } from '../../text/catalogues/catalogues';
 import type { Translate } from '../../ui/translate';
 import { consumerFormTexts, consumerOptions } from './consumer/consumer-form-text';
 import { partFields } from './form/part-fields';

@@ -7,18 +7,18 @@ import {
   type AccountReachability,
 } from '../../domain/session/access/account-route';
 import { accessSnippet, disableAnonymousSnippet, type AccessPart } from '../../domain/session/access/snippet';
+import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
+import { useStatus } from '../../state/engine/use-engine-state';
 import { useFlows } from '../../state/flows';
-import { useAdvisoryCoverage } from '../../state/use-activity';
-import { useStatus } from '../../state/use-engine-state';
-import { useMissingRole } from '../../state/use-person';
+import { useMissingRole } from '../../state/sign-in/use-person';
+import { unknownText } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatMoment } from '../../text/locale';
 import { CodeBlock } from '../../ui/code-block';
 import { KeyValues } from '../../ui/key-values';
-import { formatMoment } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { unknownText } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import { RouteStatus } from './route-status';

@@ -1,11 +1,11 @@
 import type { SubjectPermissions } from '../../domain/replies/servers';
 import { isReadOnlyUser } from '../../domain/session/access/rights';
-import { useStatus } from '../../state/use-engine-state';
+import { useStatus } from '../../state/engine/use-engine-state';
+import { unknownText } from '../../text/format';
+import { literal } from '../../text/literal';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { unknownText } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 
 /** Shows the signed-in user and its permissions, as reported by the cluster. */

@@ -12,12 +12,12 @@ import {
 } from '../../domain/cluster/model/account-usage';
 import type { AccountTraffic } from '../../domain/replies/accounts';
 import { compareNames } from '../../lib/compare-names';
+import { formatShare } from '../../text/format';
+import { literal } from '../../text/literal';
 import type { Column } from '../../ui/data-table/column';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Figure, figureColumn } from '../../widgets/figure-column';
-import { formatShare } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 import { formatAmount, GaugeBar, inkOf, limitText, type Unit } from './gauge';
 

@@ -7,10 +7,10 @@ import {
   type AccountUsage,
 } from '../../domain/cluster/model/account-usage';
 import { compareNames } from '../../lib/compare-names';
-import { accountHrefs, paths } from '../../state/paths';
+import { useRowTrends } from '../../state/cluster/use-trends';
+import { useAccountUsage } from '../../state/cluster/use-usage';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useRowTrends } from '../../state/use-trends';
-import { useAccountUsage } from '../../state/use-usage';
+import { accountHrefs, paths } from '../../text/paths';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { TableButtons } from '../../ui/data-table/table-tools';

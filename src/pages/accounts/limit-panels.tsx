@@ -7,13 +7,13 @@ import {
   type Gauge,
   type Quota,
 } from '../../domain/cluster/model/account-usage';
+import { formatBytes, formatShare } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatClock, joinFacts, joinSentences } from '../../text/locale';
 import { KeyValues } from '../../ui/key-values';
-import { formatClock, joinFacts, joinSentences } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { Figure } from '../../widgets/figure-column';
-import { formatBytes, formatShare } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { GaugeBar, inkOf, limitText, type Unit } from './gauge';
 
 interface QuotaPanelProps {

@@ -1,11 +1,11 @@
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
 import { auditLines, type AuditEntry } from '../../domain/actions/audit/entry';
-import { useAccountNames } from '../../state/use-account-names';
-import { useStatus } from '../../state/use-engine-state';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { useAudit, useIsRecognised } from '../../state/cluster/use-rows';
+import { useStatus } from '../../state/engine/use-engine-state';
+import { useMay } from '../../state/sign-in/use-person';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useMay } from '../../state/use-person';
-import { useAudit, useIsRecognised } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { filterRows } from '../../ui/data-table/column';
 import { Page } from '../../ui/page';

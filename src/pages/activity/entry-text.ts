@@ -1,11 +1,11 @@
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { auditedSubject, isOperation, type OperationTally } from '../../domain/actions/audit/operation';
 import type { Outcome } from '../../domain/actions/commands/command';
-import { formatMoment, joinFacts } from '../../ui/locale';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatMoment, joinFacts } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 import { commandMessageKey, describeOutcome } from '../../widgets/command-text';
-import { formatBytes } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 
 type Described = ReturnType<typeof describeOutcome>;
 

@@ -1,15 +1,15 @@
 import { isRoutine, type ActivityRow } from '../../domain/actions/audit/activity';
 import { accountOfEntry } from '../../domain/actions/audit/activity-filter';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { unknownText } from '../../text/format';
+import { formatExact, formatNumber, joinFacts } from '../../text/locale';
+import { paths } from '../../text/paths';
 import type { Column } from '../../ui/data-table/column';
-import { formatExact, formatNumber, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { clientName, detailTexts, eventText, eventTone } from '../../widgets/activity/activity-text';
 import { When } from '../../widgets/activity/when';
 import { exportedTime } from '../../widgets/exported';
-import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { nameCell } from '../../widgets/name-cell';
 import { LeaderChange } from './leader-change';

@@ -1,10 +1,10 @@
 import type { ActivityRow } from '../../domain/actions/audit/activity';
+import { literal } from '../../text/literal';
+import { formatExact, formatNumber } from '../../text/locale';
 import { Dialog } from '../../ui/dialog';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
-import { formatExact, formatNumber } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
 import { clientName, detailTexts, eventText } from '../../widgets/activity/activity-text';
-import { literal } from '../../widgets/literal';
 import { Target } from './event-columns';
 
 /** All of one entry, which a row may cut off or have no room for. */

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { activityGroups } from '../../domain/actions/audit/activity';
+import { useCluster } from '../../state/cluster/use-rows';
 import { usePageSearch } from '../../state/use-page-search';
-import { useCluster } from '../../state/use-rows';
 import { Button } from '../../ui/button';
 import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';

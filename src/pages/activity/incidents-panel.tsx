@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { paths } from '../../state/paths';
+import { useIncidentRecords } from '../../state/cluster/use-periods';
 import { useClusterKey } from '../../state/use-page-search';
-import { useIncidentRecords } from '../../state/use-periods';
+import { formatNumber } from '../../text/locale';
+import { paths } from '../../text/paths';
 import { Button } from '../../ui/button';
-import { formatNumber } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { IncidentList } from '../../widgets/incidents/incident-list';

@@ -3,10 +3,10 @@ import { approximate, compare, type Count, type Limit } from '../../domain/base/
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isNearlyFull } from '../../domain/cluster/model/storage';
 import type { ReportedStreamConfig } from '../../domain/replies/jsz';
+import { formatBytes, formatBytesParts, formatCount, formatShare, unknownText } from '../../text/format';
 import { Bar } from '../../ui/bar';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { formatExactDuration } from '../../widgets/exact-duration';
-import { formatBytes, formatBytesParts, formatCount, formatShare, unknownText } from '../../widgets/format';
 import {
   commonColumns,
   countColumn,

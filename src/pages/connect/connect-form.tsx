@@ -1,8 +1,8 @@
 import { useState, type SubmitEvent } from 'react';
 import type { ConnectRequest, InstallationSettings } from '../../engine/protocol';
-import { rememberedUrls, rememberUrls } from '../../state/remembered-urls';
-import { useConnect } from '../../state/use-connect';
-import { useStatus } from '../../state/use-engine-state';
+import { useStatus } from '../../state/engine/use-engine-state';
+import { useConnect } from '../../state/sign-in/use-connect';
+import { rememberedUrls, rememberUrls } from '../../state/stored/remembered-urls';
 import { Button } from '../../ui/button';
 import { Select, TextArea, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';

@@ -5,10 +5,10 @@ import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startI18n } from '../../app/i18n/start';
 import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
 import type { ToEngine } from '../../engine/protocol';
-import { idleStatus } from '../../engine/session-holder';
-import { EngineClient } from '../../state/engine-client';
-import { EngineProvider } from '../../state/engine-context';
-import { rememberedUrls } from '../../state/remembered-urls';
+import { idleStatus } from '../../engine/session/session-holder';
+import { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
+import { rememberedUrls } from '../../state/stored/remembered-urls';
 import { credentialsFile } from '../../testing/user-credentials';
 import { ConnectPage } from './connect-page';
 

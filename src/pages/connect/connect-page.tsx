@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { InstallationSettings } from '../../engine/protocol';
+import { literal, shorten } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../../widgets/literal';
 import { ConnectForm, type ConnectFormProps } from './connect-form';
 import { ConnectFrame, type ConnectFrameProps } from './connect-frame';
 import type { KnownServer } from './known-urls';

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { forgetUrl, rememberedUrls } from '../../state/remembered-urls';
+import { forgetUrl, rememberedUrls } from '../../state/stored/remembered-urls';
 import { Button, IconButton } from '../../ui/button';
 import { NameScope } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';

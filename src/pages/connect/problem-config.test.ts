@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import catalogue from '../../app/i18n/en/problems';
 import type { ConnectProblemCode } from '../../domain/session/access/errors';
+import catalogue from '../../text/catalogues/en/problems';
 import { problemConfig, type PageFacts } from './problem-config';
 
 const problems = catalogue.connect;

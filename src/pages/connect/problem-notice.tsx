@@ -1,8 +1,8 @@
 import type { ConnectProblem } from '../../domain/session/access/errors';
+import { literal } from '../../text/literal';
 import { Message } from '../../ui/message';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { problemConfig, type PageFacts } from './problem-config';
 
 /** Explains a failed connection: what happened, why and what to do. With `page`, also the configuration that fixes it. */

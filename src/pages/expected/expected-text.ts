@@ -3,9 +3,9 @@ import { bucketOf } from '../../domain/base/bucket-names';
 import { streamPlace } from '../../domain/base/ids';
 import type { Disappearance } from '../../domain/cluster/diagnosis/expected/deviation';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { formatList, formatMoment } from '../../ui/locale';
+import { literal } from '../../text/literal';
+import { formatList, formatMoment } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 
 export const stateMarks: Readonly<Record<ExpectedState, HealthMark>> = {
   missing: 'crit',

@@ -12,13 +12,13 @@ import type {
   StreamModel,
 } from '../../domain/cluster/model/cluster-model';
 import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
-import { paths } from '../../state/paths';
+import { useConsumers } from '../../state/cluster/use-streams';
 import { useClusterKey } from '../../state/use-page-search';
-import { useConsumers } from '../../state/use-streams';
+import { joinFacts } from '../../text/locale';
+import { paths } from '../../text/paths';
 import type { NamedColumn } from '../../ui/data-table/column';
 import { TableTools } from '../../ui/data-table/table-tools';
 import { EmptyState } from '../../ui/empty-state';
-import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';

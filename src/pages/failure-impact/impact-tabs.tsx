@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import type { RowImpacts } from '../../domain/cluster/failure-impact/failure-impact';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { paths } from '../../state/paths';
+import { useRowTrends } from '../../state/cluster/use-trends';
 import { useClusterKey } from '../../state/use-page-search';
-import { useRowTrends } from '../../state/use-trends';
+import { formatCount } from '../../text/format';
+import { paths } from '../../text/paths';
 import { EmptyState } from '../../ui/empty-state';
 import { Tabs } from '../../ui/tabs';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
 import { StreamTable } from '../../widgets/stream-table';
 
 const streamLists = ['stops', 'unreachable', 'moves', 'without', 'notKnown'] as const;

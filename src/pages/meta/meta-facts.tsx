@@ -1,12 +1,12 @@
 import { isAtLeast } from '../../domain/base/version';
 import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
+import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '../../text/format';
+import { formatMoment, joinFacts } from '../../text/locale';
 import { KeyValues } from '../../ui/key-values';
-import { formatMoment, joinFacts } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../../widgets/days';
-import { formatAge, formatBytes, formatCount, formatDuration, unknownText } from '../../widgets/format';
 import { MetaQuorum } from '../../widgets/meta/quorum';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';

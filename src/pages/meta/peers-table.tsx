@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { peerKey } from '../../domain/cluster/meta/arrange';
 import type { MetaGroup, MetaPeer, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { Mark } from '../../ui/mark';

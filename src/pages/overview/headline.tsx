@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { localMs } from '../../domain/base/time';
 import type { ClusterRow } from '../../engine/protocol';
-import { paths } from '../../state/paths';
-import { useStaleness } from '../../state/use-engine-state';
+import { useStaleness } from '../../state/engine/use-engine-state';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';

@@ -1,5 +1,5 @@
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { paths } from '../../text/paths';
 import { useTranslation } from '../../ui/translate';
 import { IncidentHeadline } from '../../widgets/incidents/incident-list';
 import { TrendChart, type TrendChartProps } from '../../widgets/trends/trend-chart';

@@ -1,19 +1,19 @@
 import type { LeaderSpan } from '../../domain/cluster/meta/leader-history';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
-import { paths } from '../../state/paths';
+import { useLeaderships } from '../../state/cluster/use-periods';
+import { useCluster } from '../../state/cluster/use-rows';
 import { useClusterKey } from '../../state/use-page-search';
-import { useLeaderships } from '../../state/use-periods';
-import { useCluster } from '../../state/use-rows';
+import { formatDuration } from '../../text/format';
+import { fullName } from '../../text/name-label';
+import { paths } from '../../text/paths';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../../widgets/days';
-import { formatDuration } from '../../widgets/format';
 import { MetaLeader } from '../../widgets/meta/leader';
 import { MetaDiagram } from '../../widgets/meta/meta-diagram';
 import { MetaTimeline } from '../../widgets/meta/timeline';
 import { Name } from '../../widgets/name';
-import { fullName } from '../../widgets/name-label';
 
 interface MetaPanelProps {
   readonly meta: MetaGroup;

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { isDegraded } from '../../domain/cluster/diagnosis/incident';
 import type { ClusterRow } from '../../engine/protocol';
+import { useIncidents } from '../../state/cluster/use-incidents';
+import { useCluster, useServers } from '../../state/cluster/use-rows';
+import { useTrendCharts } from '../../state/cluster/use-trend-charts';
 import { useFlows } from '../../state/flows';
-import { useIncidents } from '../../state/use-incidents';
+import { useMay } from '../../state/sign-in/use-person';
 import { usePageSearch } from '../../state/use-page-search';
-import { useMay } from '../../state/use-person';
-import { useCluster, useServers } from '../../state/use-rows';
-import { useTrendCharts } from '../../state/use-trend-charts';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';

@@ -4,11 +4,7 @@ import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { unavailableStreams } from '../../domain/cluster/model/summary';
 import type { Trend, TrendLine } from '../../domain/cluster/trends/trend';
 import type { ClusterRow } from '../../engine/protocol';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { highest } from '../../ui/time-chart/geometry';
-import { Sparkline } from '../../ui/time-chart/sparkline';
-import { useTranslation } from '../../ui/translate';
 import {
   formatBytes,
   formatBytesParts,
@@ -17,7 +13,11 @@ import {
   formatRateParts,
   joinValueAndUnit,
   unknownText,
-} from '../../widgets/format';
+} from '../../text/format';
+import { paths } from '../../text/paths';
+import { highest } from '../../ui/time-chart/geometry';
+import { Sparkline } from '../../ui/time-chart/sparkline';
+import { useTranslation } from '../../ui/translate';
 import { forecastBasis, forecastText } from '../../widgets/trends/forecast-text';
 
 interface TilesProps {

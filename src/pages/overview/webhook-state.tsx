@@ -1,14 +1,14 @@
 import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
 import { useDocumentFlows } from '../../state/flows';
-import { useMay } from '../../state/use-person';
-import { useWebhook } from '../../state/use-webhook';
-import { joinFacts, withLabel } from '../../ui/locale';
+import { useWebhook } from '../../state/service/use-webhook';
+import { useMay } from '../../state/sign-in/use-person';
+import { describeDeliveryFailure } from '../../text/delivery-failure';
+import { formatAge } from '../../text/format';
+import { joinFacts, withLabel } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { describeDeliveryFailure } from '../../widgets/delivery-failure';
-import { formatAge } from '../../widgets/format';
 
 /** For the top of the page, where it is seen. Empty unless deliveries fail. */
 export function WebhookWarning() {

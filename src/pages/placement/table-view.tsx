@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { arrange } from '../../domain/cluster/placement/arrange';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { formatCount } from '../../text/format';
+import { paths } from '../../text/paths';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
 import { PlacementTable } from '../../widgets/placement/placement-table';
 import { NoRows } from './no-rows';
 import type { ViewProps } from './view-props';

@@ -10,9 +10,9 @@ import {
 import { placementContext, type PlacementContext } from '../../domain/cluster/placement/constraints';
 import type { RateOf } from '../../domain/cluster/placement/heat';
 import { PlacementRowCache, type PlacementRow } from '../../domain/cluster/placement/row';
-import { useServers } from '../../state/use-rows';
-import { useStreams } from '../../state/use-streams';
-import { useStreamRates } from '../../state/use-trends';
+import { useServers } from '../../state/cluster/use-rows';
+import { useStreams } from '../../state/cluster/use-streams';
+import { useStreamRates } from '../../state/cluster/use-trends';
 import { useSteps } from '../../ui/use-steps';
 import { useThrottled } from '../../ui/use-throttled';
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { useMutedServers } from '../../state/cluster/use-muted-servers';
 import { useFlows } from '../../state/flows';
-import { useMutedServers } from '../../state/use-muted-servers';
 import { useTranslation } from '../../ui/translate';
 import type { ServerColumn } from '../../widgets/server-columns/number-column';
 import { ServerMuteCell, ServerMuteNotice } from '../../widgets/server-mute';

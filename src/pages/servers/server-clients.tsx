@@ -1,10 +1,10 @@
 import type { ServerName } from '../../domain/base/ids';
 import { allOpenConnections } from '../../domain/cluster/model/client-list';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { useClients } from '../../state/cluster/use-usage';
 import { useFlows } from '../../state/flows';
-import { paths } from '../../state/paths';
-import { useAccountNames } from '../../state/use-account-names';
 import { useClusterKey } from '../../state/use-page-search';
-import { useClients } from '../../state/use-usage';
+import { paths } from '../../text/paths';
 import { ClientsPanel } from '../../widgets/clients/clients-panel';
 
 /** Lists a server's clients and leaf nodes. */

@@ -1,12 +1,12 @@
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import type { HealthError } from '../../domain/replies/servers';
-import { paths } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
+import { unknownText } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { paths } from '../../text/paths';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { unknownText } from '../../widgets/format';
-import { literal, shorten } from '../../widgets/literal';
 import { Status } from '../../widgets/status';
 
 /** Shows a server's self-reported health and when it was reported. */

@@ -1,8 +1,8 @@
 import { useState, type SubmitEvent } from 'react';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import type { StreamingSystems } from '../../state/streaming-systems';
-import { confirmLeaving, useStreamingCalls } from '../../state/use-streaming';
+import { confirmLeaving, useStreamingCalls } from '../../state/cluster/use-streaming';
+import type { StreamingSystems } from '../../state/stored/streaming-systems';
 import { Button } from '../../ui/button';
 import { Select, TextArea, TextField } from '../../ui/field';
 import { Segmented } from '../../ui/segmented';

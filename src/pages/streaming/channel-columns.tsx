@@ -1,8 +1,8 @@
 import type { StreamingChannel } from '../../domain/streaming/system/channel';
+import { formatCount } from '../../text/format';
+import type { Translate } from '../../text/translator';
 import type { Column } from '../../ui/data-table/column';
-import type { Translate } from '../../ui/translator';
 import { figureColumn } from '../../widgets/figure-column';
-import { formatCount } from '../../widgets/format';
 import { Status } from '../../widgets/status';
 import { textColumn } from './text-column';
 

@@ -1,8 +1,8 @@
 import type { ConnectProblem, ConnectProblemCode } from '../../domain/session/access/errors';
-import { useEngine } from '../../state/engine-context';
+import { useEngine } from '../../state/engine/engine-context';
+import { literal } from '../../text/literal';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 
 /** The advice for the other problems is about the system account, or ends in a sample of configuration. */
 const withAdvice: readonly ConnectProblemCode[] = ['invalidUrl', 'mixedContent', 'blockedByPolicy', 'badCredentials'];

@@ -1,5 +1,5 @@
 import type { FoundSystem } from '../../domain/streaming/system/system';
-import { useAccountNames } from '../../state/use-account-names';
+import { useAccountNames } from '../../state/account/use-account-names';
 import { useTranslation } from '../../ui/translate';
 import { nameText } from './names';
 

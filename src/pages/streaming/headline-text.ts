@@ -1,7 +1,7 @@
 import { overlapsOf, unservedClaims } from '../../domain/streaming/system/patterns';
 import type { StreamingMember, StreamingSystem, UnservedReason } from '../../domain/streaming/system/system';
+import type { Translate } from '../../text/translator';
 import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translator';
 import { formatWhen } from '../../widgets/days';
 import { nameList, nameText } from './names';
 

@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import { useMemo } from 'react';
 import type { StreamingSystem } from '../../domain/streaming/system/system';
-import { joinSentences } from '../../ui/locale';
+import { joinSentences } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { toneText, toneTint } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';

@@ -1,7 +1,7 @@
 import type { ChannelLimits } from '../../domain/streaming/system/channel';
-import type { Translate } from '../../ui/translator';
+import { formatBytes, formatCount } from '../../text/format';
+import type { Translate } from '../../text/translator';
 import { formatExactDuration } from '../../widgets/exact-duration';
-import { formatBytes, formatCount } from '../../widgets/format';
 
 /** Each limit with its name in exports. */
 export const limitFields = [

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import type { ChannelLimits } from '../../domain/streaming/system/channel';
 import type { StreamingMember } from '../../domain/streaming/system/system';
+import { formatCount } from '../../text/format';
+import type { Translate } from '../../text/translator';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import type { Translate } from '../../ui/translator';
-import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { limitFields, limitText } from './limit-text';
 import { textColumn } from './text-column';

@@ -1,12 +1,12 @@
 import type { StreamingMember } from '../../domain/streaming/system/system';
+import { unknownText } from '../../text/format';
+import { formatMoment } from '../../text/locale';
+import type { Translate } from '../../text/translator';
 import type { Column } from '../../ui/data-table/column';
-import { formatMoment } from '../../ui/locale';
 import type { Tone } from '../../ui/tone';
-import type { Translate } from '../../ui/translator';
 import { Age } from '../../widgets/age';
 import { exportedTime } from '../../widgets/exported';
 import { Figure } from '../../widgets/figure-column';
-import { unknownText } from '../../widgets/format';
 import { Status } from '../../widgets/status';
 import { textColumn } from './text-column';
 

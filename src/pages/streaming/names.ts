@@ -1,5 +1,5 @@
-import { formatList, formatNumber } from '../../ui/locale';
-import { fullName } from '../../widgets/name-label';
+import { formatList, formatNumber } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 
 const maxNamesShown = 6;
 

@@ -8,13 +8,13 @@ import {
 } from '../../domain/streaming/system/patterns';
 import type { StreamingSystem } from '../../domain/streaming/system/system';
 import { compareNames } from '../../lib/compare-names';
+import type { Translate } from '../../text/translator';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import type { Translate } from '../../ui/translator';
 import { PollNotes } from '../../widgets/poll-notes';
 import { Status } from '../../widgets/status';
 import { ChannelLookup } from './channel-lookup';

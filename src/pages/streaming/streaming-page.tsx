@@ -1,19 +1,24 @@
 import { useState, type ReactNode } from 'react';
 import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import { useEngine } from '../../state/engine-context';
-import { useStreamingSystems, type StreamingSystems } from '../../state/streaming-systems';
+import {
+  confirmLeaving,
+  useStreamingCalls,
+  useStreamingSearch,
+  useStreamingSystem,
+} from '../../state/cluster/use-streaming';
+import { useEngine } from '../../state/engine/engine-context';
+import { useStreamingSystems, type StreamingSystems } from '../../state/stored/streaming-systems';
 import { usePageSearch } from '../../state/use-page-search';
-import { confirmLeaving, useStreamingCalls, useStreamingSearch, useStreamingSystem } from '../../state/use-streaming';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { EmptyState } from '../../ui/empty-state';
 import { Select } from '../../ui/field';
-import { joinFacts } from '../../ui/locale';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../../widgets/literal';
 import { AddressForm } from './address-form';
 import { streamingSearch } from './search';
 import { ServiceSetup } from './service-setup';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
 import { useInstallation } from '../../state/installation';
-import { rememberedUrls } from '../../state/remembered-urls';
-import type { StreamingSystems } from '../../state/streaming-systems';
+import { rememberedUrls } from '../../state/stored/remembered-urls';
+import type { StreamingSystems } from '../../state/stored/streaming-systems';
 import { lastAddress } from './address-input';
 
 /** Addresses to fill the form with: those of `config.json`, the one used last, then what is found in this cluster. */

@@ -2,13 +2,13 @@ import { useMemo } from 'react';
 import type { ConsumerKey } from '../../domain/base/ids';
 import type { PriorityGroup } from '../../domain/config/consumer/info';
 import { useFlows, type Flows } from '../../state/flows';
+import { unknownText } from '../../text/format';
+import { formatMoment } from '../../text/locale';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
-import { formatMoment } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime } from '../../widgets/exported';
-import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { nameCell } from '../../widgets/name-cell';
 

@@ -1,13 +1,13 @@
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerFacts } from '../../domain/config/consumer/info';
 import type { ConsumerPosition } from '../../domain/replies/jsz';
+import { formatAge, formatCount, formatDuration, unknownText } from '../../text/format';
+import { formatExact, formatMoment } from '../../text/locale';
 import { KeyValues, StatRow, type KeyValue } from '../../ui/key-values';
-import { formatExact, formatMoment } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { formatAge, formatCount, formatDuration, unknownText } from '../../widgets/format';
 
 /** Shows when the pause ends and the time left, counted down from the leader's last report. */
 export function ConsumerPaused({ facts }: { readonly facts: ConsumerFacts | null }) {

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { deletionOf } from '../../domain/actions/audit/activity-filter';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import { paths } from '../../state/paths';
+import { useActivity } from '../../state/cluster/use-rows';
 import { useClusterKey } from '../../state/use-page-search';
-import { useActivity } from '../../state/use-rows';
+import { paths } from '../../text/paths';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { deletionText } from '../../widgets/activity/activity-text';

@@ -2,21 +2,21 @@ import { useMemo, useState } from 'react';
 import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
 import { maxFailedMessages, type FailedMessage } from '../../domain/actions/audit/failed-message';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
+import { useAccessHref } from '../../state/account/use-access-href';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { useAdvisoryCoverage, useFailedMessages } from '../../state/cluster/use-activity';
 import { useFlows } from '../../state/flows';
-import { useAccessHref } from '../../state/use-access-href';
-import { useAccountNames } from '../../state/use-account-names';
-import { useAdvisoryCoverage, useFailedMessages } from '../../state/use-activity';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatMoment, formatNumber, joinFacts } from '../../text/locale';
 import { Button } from '../../ui/button';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
-import { exportedTime } from '../../widgets/exported';
-import { formatMoment, formatNumber, joinFacts } from '../../ui/locale';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { CoverageNotice } from '../../widgets/activity/coverage-notice';
 import { When } from '../../widgets/activity/when';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
+import { exportedTime } from '../../widgets/exported';
 
 const rowKey = ({ sequence }: FailedMessage) => sequence;
 const rowData = ({ sequence, event }: FailedMessage) => ({

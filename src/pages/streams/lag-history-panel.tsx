@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { paths } from '../../state/paths';
-import { useLagBoard, useLagHistory } from '../../state/use-lag';
+import { useLagBoard, useLagHistory } from '../../state/cluster/use-lag';
+import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { useCluster, useServers } from '../../state/use-rows';
+import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';

@@ -3,9 +3,9 @@ import { useMemo } from 'react';
 import { jsonText } from '../../domain/config/schema/json-text';
 import { otherSettings, type OtherSetting } from '../../domain/config/stream/other-settings';
 import type { ReportedStreamConfig } from '../../domain/replies/jsz';
+import { literal, shorten } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
 import { formatExactDuration } from '../../widgets/exact-duration';
-import { literal, shorten } from '../../widgets/literal';
 import { Name } from '../../widgets/name';
 
 /** The rest are counted: a stream may have thousands of sources. */

@@ -1,12 +1,12 @@
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import { useRaftLog } from '../../state/use-lag';
+import { useRaftLog } from '../../state/cluster/use-lag';
+import { formatCount } from '../../text/format';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { summariseRaftLog } from '../../widgets/raft-log/lane-text';
 import { Lanes } from '../../widgets/raft-log/lanes';

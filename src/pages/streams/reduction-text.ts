@@ -1,8 +1,8 @@
 import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../../domain/cluster/model/presence';
-import { formatList, joinSentences } from '../../ui/locale';
-import type { Translate } from '../../ui/translator';
-import { fullName } from '../../widgets/name-label';
+import { formatList, joinSentences } from '../../text/locale';
+import { fullName } from '../../text/name-label';
+import type { Translate } from '../../text/translator';
 
 const causes = ['down', 'leaving', 'cutOff'] as const;
 

@@ -1,12 +1,12 @@
 import { clsx } from 'clsx';
 import type { ServerMs } from '../../domain/base/time';
 import type { ReplicaModel, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { paths } from '../../state/paths';
-import { formatClock } from '../../ui/locale';
+import { unknownText } from '../../text/format';
+import { formatClock } from '../../text/locale';
+import { paths } from '../../text/paths';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { Crown } from '../../widgets/crown';
-import { unknownText } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import { presenceTextClass } from '../../widgets/presence';
 

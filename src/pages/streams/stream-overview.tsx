@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useTrendCharts } from '../../state/cluster/use-trend-charts';
 import { useFlows } from '../../state/flows';
 import { useClusterKey } from '../../state/use-page-search';
-import { useTrendCharts } from '../../state/use-trend-charts';
 import { Deferred } from '../../ui/deferred';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';

@@ -1,5 +1,5 @@
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { useMay } from '../../state/use-person';
+import { useMay } from '../../state/sign-in/use-person';
 import { Deferred } from '../../ui/deferred';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useAccountQuery } from '../../state/account/use-account-query';
 import { useFlows } from '../../state/flows';
-import { useAccountQuery } from '../../state/use-account-query';
+import { formatBytes, formatBytesParts, formatCount, unknownText } from '../../text/format';
 import { StatRow } from '../../ui/key-values';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatBytes, formatBytesParts, formatCount, unknownText } from '../../widgets/format';
 import { MessageTime } from '../../widgets/message-time';
 import { Quantity } from '../../widgets/quantity';
 

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { useStream } from '../../state/cluster/use-streams';
 import { useFlows } from '../../state/flows';
-import { paths, streamTabs, type StreamTab } from '../../state/paths';
 import { useClusterKey } from '../../state/use-page-search';
-import { useStream } from '../../state/use-streams';
+import { formatCount } from '../../text/format';
+import { paths, streamTabs, type StreamTab } from '../../text/paths';
 import { TableHostContext, useTableHost } from '../../ui/data-table/table-context';
 import { LinkTabs } from '../../ui/link-tabs';
 import { useTranslation } from '../../ui/translate';
 import { ActivityLink } from '../../widgets/activity/activity-link';
-import { formatCount } from '../../widgets/format';
 import { consumersOf } from '../../widgets/stream-columns';
 
 interface StreamTabsProps {

@@ -2,13 +2,13 @@ import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster
 import { worstMark } from '../../domain/cluster/model/marks';
 import { isUp, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
 import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/topology-model';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList, joinSentences } from '../../text/locale';
 import { StatRow } from '../../ui/key-values';
-import { formatList, joinSentences } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../../widgets/format';
-import { literal } from '../../widgets/literal';
 import { formatRtt } from '../../widgets/topology/link-text';
 
 /** Summarises whether all expected links are up, in one sentence and as counts. */

@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import { joinFacts } from '../../ui/locale';
+import { joinFacts } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
 import { incidentTone } from '../../widgets/findings/incident-text';
 import { WallHeadline } from './wall-headline';

@@ -1,4 +1,4 @@
-import { joinFacts } from '../../ui/locale';
+import { joinFacts } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../../widgets/days';

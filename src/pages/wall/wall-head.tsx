@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
-import { useClusterLabel } from '../../state/served-cluster';
-import { formatClock } from '../../ui/locale';
+import { useClusterLabel } from '../../state/service/served-cluster';
+import { formatAge } from '../../text/format';
+import { formatClock } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { formatAge } from '../../widgets/format';
 import { Name } from '../../widgets/name';
 import type { Liveness } from '../../widgets/wall/liveness';
 import { WallMark } from './wall-mark';

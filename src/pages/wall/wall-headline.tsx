@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import { findingHeadline } from '../../text/findings/finding-text';
 import type { NameReaders } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
-import { findingHeadline } from '../../widgets/findings/finding-text';
 import { withPhase } from '../../widgets/findings/incident-text';
 import { Name } from '../../widgets/name';
 

@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { formatClock } from '../../ui/locale';
+import { formatClock } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import { useNow } from '../../ui/use-now';
 import { WallMark } from './wall-mark';

@@ -1,8 +1,8 @@
 import { useState, type ComponentType } from 'react';
 import { localMs } from '../../domain/base/time';
 import type { ClusterRow } from '../../engine/protocol';
-import { useIncidents } from '../../state/use-incidents';
-import { useCluster, useServers } from '../../state/use-rows';
+import { useIncidents } from '../../state/cluster/use-incidents';
+import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { NameScope } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';

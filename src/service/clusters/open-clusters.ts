@@ -1,4 +1,4 @@
-import { FaultReporter } from '../../engine/fault';
+import { FaultReporter } from '../../engine/session/fault';
 import { invariant } from '../../lib/invariant';
 import { ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';

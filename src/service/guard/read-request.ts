@@ -15,7 +15,7 @@ import type { AccountSignIn } from '../../domain/session/access/identity';
 import type { Operation } from '../../domain/session/access/roles';
 import type { MoveChoices, MoveRequest } from '../../domain/streaming/move/move';
 import type { OpName, Ops } from '../../engine/protocol';
-import type { SignInOp } from '../../engine/sign-in-ops';
+import type { SignInOp } from '../../engine/sign-in/sign-in-ops';
 import { isRecord } from '../../lib/is-record';
 import { command, confirmedPlan } from './command-reader';
 import { account, byKind, domain, localTime, named, server, shape, stream, text, upTo } from './fields';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { accountId, type StreamKey } from '../../domain/base/ids';
 import { allOpenConnections, conclaveClientName } from '../../domain/cluster/model/client-list';
 import type { Rights } from '../../domain/session/access/roles';
-import type { OpHandlers } from '../../engine/op-server';
+import type { OpHandlers } from '../../engine/serving/op-server';
 import { ok } from '../../lib/result';
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import { tenantLimits } from './limits';

@@ -3,7 +3,7 @@ import type { DownloadSource } from '../../domain/account/queries/querying-page'
 import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
 import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
-import { servePage, type ServedPage } from '../../engine/serve-page';
+import { servePage, type ServedPage } from '../../engine/serving/serve-page';
 import { sessionOps } from '../../engine/session-ops';
 import type { Tenant } from '../../engine/tenant/tenant';
 import { tenantOf } from '../../engine/tenant/tenants';

@@ -1,8 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { maxIncidents } from '../../domain/cluster/incidents/log';
-import type { DocumentStore } from '../../engine/document-store';
-import { listKind, tracesKind } from '../../engine/expected-kinds';
+import { listKind, tracesKind } from '../../engine/modules/expected/expected-kinds';
+import type { DocumentStore } from '../../engine/storage/document-store';
 import { unlessMissing } from './files';
 import { HistoryFiles } from './history-files';
 import { activityPart, incidentsPart } from './history-parts';

@@ -2,7 +2,7 @@ import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { auditIdsToEvict, maxAuditEntries, type AuditEntry } from '../../domain/actions/audit/entry';
 import type { Clock } from '../../domain/base/clock';
-import type { AuditStore } from '../../engine/audit-store';
+import type { AuditStore } from '../../engine/storage/audit-store';
 import { appendEntry, readEntries, removeLinesBefore } from './audit-file';
 import { causeOf, unlessMissing } from './files';
 import { safeName } from './safe-name';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { DocumentKind, DocumentStore } from '../../engine/document-store';
+import type { DocumentKind, DocumentStore } from '../../engine/storage/document-store';
 import { readJsonFile } from './json-file';
 import { replaceOrHold } from './replace-file';
 import { safeName } from './safe-name';

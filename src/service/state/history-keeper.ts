@@ -2,8 +2,8 @@ import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { IncidentLog } from '../../domain/cluster/incidents/log';
 import { saveLag } from '../../domain/cluster/lag/saved';
-import type { HistoryKeeper } from '../../engine/history-store';
 import type { SessionHistory } from '../../engine/session-history';
+import type { HistoryKeeper } from '../../engine/storage/history-store';
 import type { HistoryFiles } from './history-files';
 import type { HistoryPart } from './history-format';
 import {

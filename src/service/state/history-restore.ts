@@ -3,10 +3,10 @@ import { localMs, type LocalMs } from '../../domain/base/time';
 import { resumeIncidents } from '../../domain/cluster/incidents/resume';
 import { restoreLag } from '../../domain/cluster/lag/saved';
 import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
-import type { IncidentView } from '../../engine/incident-view';
-import type { LagView } from '../../engine/lag-view';
+import type { IncidentView } from '../../engine/modules/incident-records/module';
+import type { LagView } from '../../engine/modules/lag/lag-view';
+import type { TrendView } from '../../engine/modules/trends/trend-view';
 import type { SessionHistory } from '../../engine/session-history';
-import type { TrendView } from '../../engine/trend-view';
 import type { HistoryFiles } from './history-files';
 import {
   activityPart,

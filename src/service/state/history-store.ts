@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { HistoryStore } from '../../engine/history-store';
+import type { HistoryStore } from '../../engine/storage/history-store';
 import { HistoryFiles } from './history-files';
 import { FileHistoryKeeper } from './history-keeper';
 

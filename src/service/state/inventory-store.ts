@@ -5,7 +5,7 @@ import type { StreamName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { BlockKey, Inventory, RememberedStream } from '../../domain/cluster/inventory/inventory';
 import { restoreInventory, storedInventory, storeInventory } from '../../domain/cluster/inventory/stored';
-import type { InventoryStore } from '../../engine/inventory-store';
+import type { InventoryStore } from '../../engine/storage/inventory-store';
 import { causeOf } from './files';
 import { readJsonFile } from './json-file';
 import { replaceFile } from './replace-file';

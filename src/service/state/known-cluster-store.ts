@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { clusterName, serverId } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import type { KnownClusterStore } from '../../engine/known-cluster-store';
+import type { KnownClusterStore } from '../../engine/storage/known-cluster-store';
 import { readJsonFile } from './json-file';
 import { replaceOrHold } from './replace-file';
 import { Serial } from './serial';

@@ -1,6 +1,6 @@
 import type { Finding, FindingSubject } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import type { EngineView } from '../../engine/topics';
+import type { EngineView } from '../../engine/modules/cluster/cluster-row';
 
 /** Findings with the same id or the same code are about the same kind of trouble: either may change while it lasts. */
 export interface TroubleKind {

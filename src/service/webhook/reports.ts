@@ -3,8 +3,11 @@ import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incid
 import type { ClusterTag } from '../../domain/session/installation/served-clusters';
 import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
 import type { ClusterRow } from '../../engine/protocol';
+import { describeDeliveryFailure } from '../../text/delivery-failure';
+import { englishTranslator } from '../../text/english';
+import { describeFinding, subjectText } from '../../text/findings/finding-text';
+import { paths } from '../../text/paths';
 import type { StartFailure } from '../failure';
-import { describeDeliveryFailure, describeFinding, englishTranslator, paths, subjectText } from './english';
 import { isoTime, type Report } from './message';
 import type { Addition } from './untold';
 

@@ -1,12 +1,12 @@
 import { vi } from 'vitest';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { Codec } from '../../engine/codec';
-import { memoryDocumentStore } from '../../engine/document-store';
-import { memoryInventoryStore } from '../../engine/inventory-store';
-import { memoryKnownClusterStore } from '../../engine/known-cluster-store';
 import type { FromEngine, TopicFilter, TopicName, Topics } from '../../engine/protocol';
-import { servePage, type PageSource } from '../../engine/serve-page';
-import { SessionHolder } from '../../engine/session-holder';
+import { servePage, type PageSource } from '../../engine/serving/serve-page';
+import { SessionHolder } from '../../engine/session/session-holder';
+import { memoryDocumentStore } from '../../engine/storage/document-store';
+import { memoryInventoryStore } from '../../engine/storage/inventory-store';
+import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
 import { ok } from '../../lib/result';
 import type { FakeClock } from '../fakes/fake-clock';
 import { fakeTransport } from '../fakes/fake-transport';

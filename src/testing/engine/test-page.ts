@@ -1,10 +1,6 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { OpError } from '../../domain/session/access/errors';
-import { memoryAuditStore } from '../../engine/audit-store';
 import type { EngineDeps, WorkerPort } from '../../engine/deps';
-import { memoryDocumentStore } from '../../engine/document-store';
-import { memoryInventoryStore } from '../../engine/inventory-store';
-import { memoryKnownClusterStore } from '../../engine/known-cluster-store';
 import type {
   ClusterRow,
   FromEngine,
@@ -16,6 +12,10 @@ import type {
   Topics,
 } from '../../engine/protocol';
 import { startEngine } from '../../engine/start-engine';
+import { memoryAuditStore } from '../../engine/storage/audit-store';
+import { memoryDocumentStore } from '../../engine/storage/document-store';
+import { memoryInventoryStore } from '../../engine/storage/inventory-store';
+import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
 import { systemClock } from '../../engine/system-clock';
 import type { Result } from '../../lib/result';
 import { connectTransport } from '../../transport/connect';

@@ -1,4 +1,4 @@
-import type { KeyStore } from '../../engine/key-store';
+import type { KeyStore } from '../../engine/sign-in/key-store';
 
 export function memoryKeyStore(): KeyStore {
   const kept = new Map<string, CryptoKey>();

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { askApp, createStream } from '../../../e2e/support/account';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { request } from '../../../scripts/cluster/request.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
@@ -9,6 +8,7 @@ import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { createCommands } from '../../commands/create-commands';
 import type { ExpectedAsset } from '../../domain/actions/expected/rows';
 import { startupGracePeriod } from '../../domain/cluster/assembly/forget';
+import { askApp, createStream } from '../account-api';
 import { watchFindings } from './prove';
 
 /** A read-only engine cannot save a list. */

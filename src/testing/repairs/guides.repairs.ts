@@ -1,6 +1,6 @@
 import '../engine/websocket';
 // Loaded now, so that no rehearsal has to wait for the rules to be compiled.
-import '../../engine/diagnosis-view';
+import '../../engine/modules/diagnosis/module';
 import { afterAll, it, vi } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
 import { rescueAfter } from '../../domain/actions/rules/meta-rescue';

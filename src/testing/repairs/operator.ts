@@ -5,7 +5,7 @@ import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { EngineDeps } from '../../engine/deps';
-import { guides } from '../../widgets/findings/guides/guides';
+import { guides } from '../../text/findings/guides/guides';
 import { operate } from '../engine/operate';
 import { watchFindings } from '../findings/prove';
 import type { Stage } from './stage';

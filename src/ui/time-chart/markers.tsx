@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import { formatClock, formatNumber } from '../locale';
+import { formatClock, formatNumber } from '../../text/locale';
 import { Mark } from '../mark';
 import { percent, shareOf, type Marker, type TimeAxis } from './chart';
 import type { MarkerGroup } from './marker-groups';

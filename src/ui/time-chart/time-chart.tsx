@@ -1,6 +1,6 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { formatClock, formatMinute, joinFacts, withLabel } from '../locale';
+import { formatClock, formatMinute, joinFacts, withLabel } from '../../text/locale';
 import { useWidth } from '../use-width';
 import { percent, shareOf, type Lane, type Marker, type Period, type TimeAxis } from './chart';
 import { timeTicks } from './geometry';

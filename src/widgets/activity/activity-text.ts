@@ -1,11 +1,11 @@
 import { floodPause, type ActivityRow, type ChangedField } from '../../domain/actions/audit/activity';
 import type { EventClient } from '../../domain/replies/client-event';
-import { formatClock, formatList } from '../../ui/locale';
+import { formatCount, formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatClock, formatList } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { formatWhen } from '../days';
-import { formatCount, formatDuration } from '../format';
-import { literal } from '../literal';
 
 /** What happened, in two or three words. */
 export function eventText(t: Translate, row: ActivityRow): string {

@@ -1,8 +1,8 @@
+import { literal, shorten } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { ButtonLink } from '../../ui/button';
-import { formatList } from '../../ui/locale';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { literal, shorten } from '../literal';
 import { nameInWidth } from '../text-width';
 
 /** The rest are one click away, on the page that each button leads to. */

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { formatClock, formatExact, formatMoment } from '../../ui/locale';
+import { formatClock, formatExact, formatMoment } from '../../text/locale';
 import { useNow } from '../../ui/use-now';
 import { isSameDay } from '../days';
 

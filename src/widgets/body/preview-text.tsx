@@ -1,6 +1,6 @@
 import type { Preview } from '../../domain/account/bodies/preview';
+import { literalContent } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
-import { literalContent } from '../literal';
 
 /** The start of a body, on one line. */
 export function PreviewText({ preview }: { readonly preview: Preview }) {

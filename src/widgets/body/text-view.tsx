@@ -2,10 +2,10 @@ import { useMemo, useRef } from 'react';
 import { maxTextBytes } from '../../domain/account/bodies/body-format';
 import { wrapText } from '../../domain/account/bodies/text-lines';
 import { textOf } from '../../domain/account/bodies/utf8';
+import { literalContent } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
 import { useWidth } from '../../ui/use-width';
 import { VirtualLines } from '../../ui/virtual-lines';
-import { literalContent } from '../literal';
 
 /** The character width of `type-mono`, in px. */
 const characterWidth = 7.2;

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { isLeafNode, type Client } from '../../domain/cluster/model/client-list';
+import { formatCount, unknownText } from '../../text/format';
 import { Mark } from '../../ui/mark';
 import type { NameKind } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
-import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
 import { isApplication, type ClientRow, type ClientView } from './client-rows';
 

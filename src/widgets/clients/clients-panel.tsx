@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Client } from '../../domain/cluster/model/client-list';
+import { formatCount } from '../../text/format';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../format';
 import { PollNotices } from '../poll-notices';
 import { ClientNotes } from './client-notes';
 import { ClientTable, type ClientTableProps } from './client-table';

@@ -7,11 +7,11 @@ import {
 } from '../../domain/session/access/read-credentials';
 import { userClaims, userKeys } from '../../domain/session/access/user-keys';
 import { decodeText } from '../../lib/unicode-text';
+import { formatBytes, unknownText } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
 import { TextField } from '../../ui/field';
 import { Message } from '../../ui/message';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatBytes, unknownText } from '../format';
-import { literal, shorten } from '../literal';
 
 /**
  * Accepts a pasted, dropped or chosen credentials file. It is read locally and never uploaded; only its user and

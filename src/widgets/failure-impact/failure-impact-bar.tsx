@@ -1,8 +1,8 @@
 import type { ServerName } from '../../domain/base/ids';
 import { selectionText } from '../../domain/cluster/failure-impact/selection';
 import type { MetaGroup, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { joinFacts } from '../../text/locale';
 import { Button, ButtonLink } from '../../ui/button';
-import { joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';

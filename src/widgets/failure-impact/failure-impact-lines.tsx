@@ -1,13 +1,13 @@
+import type { ReactNode } from 'react';
 import { storedTotals, type FailureImpact, type MetaImpact } from '../../domain/cluster/failure-impact/failure-impact';
 import type { HealthMark as MarkValue, StreamModel } from '../../domain/cluster/model/cluster-model';
-import { joinFacts } from '../../ui/locale';
+import { formatBytes, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatBytes, formatCount } from '../format';
-import { literal } from '../literal';
 import { QuorumText } from '../quorum';
-import type { ReactNode } from 'react';
 
 interface ImpactLine {
   readonly id: string;

@@ -1,8 +1,8 @@
 import type { ZoneResilience } from '../../domain/cluster/model/resilience';
 import type { Summary } from '../../domain/cluster/model/summary';
-import { formatList } from '../../ui/locale';
+import { literal } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { literal } from '../literal';
 
 type FaultToleranceInput = Pick<Summary, 'resilience' | 'servers' | 'uncertain' | 'nextLoss' | 'metaNextLoss'>;
 

@@ -1,11 +1,11 @@
 import type { ServerName } from '../../domain/base/ids';
 import type { CriticalSet, CriticalSets } from '../../domain/cluster/failure-impact/critical-sets';
 import type { Siblings } from '../../lib/names/siblings';
+import { formatList, joinFacts, joinSentences } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import { EmptyState } from '../../ui/empty-state';
-import { formatList, joinFacts, joinSentences } from '../../ui/locale';
 import { useSiblings } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
-import { fullName } from '../name-label';
 import { nameInWidth } from '../text-width';
 
 interface StoppingSetListProps {

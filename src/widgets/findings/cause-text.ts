@@ -1,7 +1,7 @@
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { RouteFate } from '../../domain/cluster/diagnosis/servers/route-evidence';
-import type { Translate } from '../../ui/translator';
-import { describeFinding } from './finding-text';
+import { describeFinding } from '../../text/findings/finding-text';
+import type { Translate } from '../../text/translator';
 
 export interface CauseText {
   /** `null`: the finding is its own explanation. */

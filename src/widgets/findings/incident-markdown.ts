@@ -1,11 +1,11 @@
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import { formatExact, formatList, joinFacts, joinSentences, withLabel } from '../../ui/locale';
-import type { Translate } from '../../ui/translator';
-import { formatAge, formatCount } from '../format';
-import { literal } from '../literal';
+import { describeFinding } from '../../text/findings/finding-text';
+import { formatAge, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatExact, formatList, joinFacts, joinSentences, withLabel } from '../../text/locale';
+import type { Translate } from '../../text/translator';
 import { describeCause } from './cause-text';
-import { describeFinding } from './finding-text';
 import { triageText, withPhase } from './incident-text';
 import { recoveryChecks } from './recovery-checks';
 

@@ -1,10 +1,10 @@
 import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident, type Triage } from '../../domain/cluster/diagnosis/incident';
-import { formatMoment, joinFacts } from '../../ui/locale';
+import { describeFinding, findingHeadline } from '../../text/findings/finding-text';
+import { literal } from '../../text/literal';
+import { formatMoment, joinFacts } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
-import { literal } from '../literal';
-import { describeFinding, findingHeadline } from './finding-text';
 
 const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
 

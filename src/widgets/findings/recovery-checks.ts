@@ -2,10 +2,10 @@ import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import { isLossCode } from '../../domain/cluster/losses/loss';
-import { formatList } from '../../ui/locale';
-import type { Translate } from '../../ui/translator';
-import { literal } from '../literal';
-import { describeFinding } from './finding-text';
+import { describeFinding } from '../../text/findings/finding-text';
+import { literal } from '../../text/literal';
+import { formatList } from '../../text/locale';
+import type { Translate } from '../../text/translator';
 
 export interface RecoveryCheck {
   readonly label: string;

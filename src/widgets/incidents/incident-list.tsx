@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import { isOutage, type AffectedStreams, type IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import { formatExact, formatList, joinFacts } from '../../ui/locale';
+import { formatExact, formatList, joinFacts } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';

@@ -1,10 +1,10 @@
 import { isOutage, type IncidentRecord, type IncidentTime } from '../../domain/cluster/incidents/incident';
-import { joinSentences } from '../../ui/locale';
+import { formatAge, formatDuration } from '../../text/format';
+import { joinSentences } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { formatWhen } from '../days';
-import { formatAge, formatDuration } from '../format';
-import { fullName } from '../name-label';
 
 export function incidentTone(incident: IncidentRecord): Tone {
   return isOutage(incident) ? 'crit' : 'warn';

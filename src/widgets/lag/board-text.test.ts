@@ -5,7 +5,7 @@ import type { LagBoard } from '../../domain/cluster/lag/lag-model';
 import { aCluster, at, peerRow, type TestCluster } from '../../testing/builders';
 import { englishTranslator } from '../../testing/messages';
 import { Replay } from '../../testing/replay';
-import { formatMoment } from '../../ui/locale';
+import { formatMoment } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 import { describeLagBoard, historyNote, lagRowAttributes } from './board-text';
 

@@ -1,9 +1,9 @@
 import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { formatMoment, joinSentences } from '../../ui/locale';
+import { formatMoment, joinSentences } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import type { Translate } from '../../ui/translate';
 import type { DataAttributes } from '../data-attributes';
-import { fullName } from '../name-label';
 
 /** Summarises the board in one sentence: how many replicas lag, which lags most, and how many are unknown. */
 export function describeLagBoard(t: Translate, board: LagBoard): { readonly mark: HealthMark; readonly text: string } {

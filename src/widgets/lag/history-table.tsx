@@ -1,10 +1,10 @@
 import type { SampleStep, SampleWindow } from '../../domain/cluster/lag/sample';
+import { formatCount } from '../../text/format';
+import { formatClock } from '../../text/locale';
 import type { NamedColumn } from '../../ui/data-table/column';
 import { TableTools } from '../../ui/data-table/table-tools';
-import { formatClock } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime } from '../exported';
-import { formatCount } from '../format';
 
 export interface HistoryTableProps {
   readonly caption: string;

@@ -1,8 +1,8 @@
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
 import type { SampleWindow } from '../../domain/cluster/lag/sample';
-import { formatClock, formatMinute } from '../../ui/locale';
+import { formatCount, formatCountParts, joinValueAndUnit } from '../../text/format';
+import { formatClock, formatMinute } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
 import type { ChartRow } from './chart-rows';
 import { chartHeight, plot } from './chart-size';
 import type { SeriesStyle } from './series-style';

@@ -1,6 +1,6 @@
+import { formatCount } from '../../text/format';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../format';
 import { Name } from '../name';
 import { spread } from './chart-rows';
 import { chartHeight, heightOf, plot } from './chart-size';

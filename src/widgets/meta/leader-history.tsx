@@ -1,13 +1,13 @@
 import { Crown } from 'lucide-react';
 import { Fragment } from 'react';
 import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
-import { formatClock, formatExact } from '../../ui/locale';
+import { formatAge, formatDuration } from '../../text/format';
+import { formatClock, formatExact } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { DayRow } from '../days';
-import { formatAge, formatDuration } from '../format';
 import { Name } from '../name';
 
 interface MetaLeaderHistoryProps {

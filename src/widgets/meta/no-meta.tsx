@@ -1,8 +1,8 @@
 import type { Summary } from '../../domain/cluster/model/summary';
+import { literal } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { EmptyState } from '../../ui/empty-state';
-import { formatList } from '../../ui/locale';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../literal';
 
 /** Shown when there is no meta group. A standalone server needs none. */
 export function NoMeta({ alone }: Pick<Summary, 'alone'>) {

@@ -1,7 +1,7 @@
 import type { NonPeerServer } from '../../domain/cluster/meta/arrange';
+import { literal } from '../../text/literal';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../literal';
 import { Name } from '../name';
 import type { MetaDiagramContext } from './diagram-context';
 

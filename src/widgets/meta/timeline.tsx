@@ -2,10 +2,10 @@ import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import { localMs } from '../../domain/base/time';
 import type { LeaderHistory, LeaderSpan } from '../../domain/cluster/meta/leader-history';
+import { formatDuration } from '../../text/format';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../days';
-import { formatDuration } from '../format';
 import { Name } from '../name';
 
 /** Spans that cover at least this percentage of the timeline are labelled. */

@@ -1,10 +1,10 @@
 import { clsx } from 'clsx';
 import type { ServerName } from '../../domain/base/ids';
 import { respondingIn, type MetaZone } from '../../domain/cluster/meta/arrange';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';
-import { formatCount } from '../format';
-import { literal } from '../literal';
 import { Name } from '../name';
 import type { MetaDiagramContext } from './diagram-context';
 

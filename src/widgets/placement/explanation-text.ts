@@ -7,10 +7,10 @@ import {
   type PlacementObstacle,
 } from '../../domain/cluster/placement/constraints';
 import type { PlacementExplanation } from '../../domain/cluster/placement/explain';
-import { formatList, joinFacts, withLabel } from '../../ui/locale';
+import { formatBytes, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList, joinFacts, withLabel } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { formatBytes, formatCount } from '../format';
-import { literal } from '../literal';
 
 /** Maximum names that fit in a sentence. */
 const maxNamesShown = 4;

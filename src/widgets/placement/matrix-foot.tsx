@@ -1,9 +1,9 @@
 import { clsx } from 'clsx';
 import { memo } from 'react';
 import { measured, skewOf, type ColumnTotals, type Measure } from '../../domain/cluster/placement/totals';
-import { formatDecimal, joinFacts } from '../../ui/locale';
+import { formatBytesParts, formatCount, joinValueAndUnit } from '../../text/format';
+import { formatDecimal, joinFacts } from '../../text/locale';
 import { useTranslation } from '../../ui/translate';
-import { formatBytesParts, formatCount, joinValueAndUnit } from '../format';
 import { minTextColumnWidth, type Geometry } from './matrix-geometry';
 
 export interface MatrixFootProps {

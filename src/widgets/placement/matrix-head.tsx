@@ -2,7 +2,7 @@ import { clsx } from 'clsx';
 import { memo } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import type { PlacementColumn } from '../../domain/cluster/placement/columns';
-import { joinFacts } from '../../ui/locale';
+import { joinFacts } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { Crown } from '../crown';

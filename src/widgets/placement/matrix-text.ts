@@ -2,7 +2,7 @@ import type { RowGroup } from '../../domain/cluster/placement/arrange';
 import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import type { FaultTolerance, PlacementRow } from '../../domain/cluster/placement/row';
 import type { Siblings } from '../../lib/names/siblings';
-import { formatCount, formatCountParts, joinValueAndUnit } from '../format';
+import { formatCount, formatCountParts, joinValueAndUnit } from '../../text/format';
 import { CanvasTextWriter } from './canvas-text';
 import { stateOf } from './matrix-codes';
 import { headsWithin, lineAt, textRow, type MatrixLine } from './matrix-lines';

@@ -14,9 +14,9 @@ import type { Grouping, RowGroup } from '../../domain/cluster/placement/arrange'
 import type { PlacementColumn } from '../../domain/cluster/placement/columns';
 import type { Heat, RateOf } from '../../domain/cluster/placement/heat';
 import type { ColumnTotals, Measure } from '../../domain/cluster/placement/totals';
+import { literal } from '../../text/literal';
 import { useListEntry } from '../../ui/data-table/use-list-entry';
 import { useTranslation } from '../../ui/translate';
-import { literal } from '../literal';
 import { widthInCharacters } from '../text-width';
 import { cellRefOn, isAt, isSameCell, type HoverStore, type MatrixCellRef } from './cell-ref';
 import { MatrixAriaGrid } from './matrix-aria-grid';

@@ -4,10 +4,10 @@ import { sizeSteps, type Grouping, type RowGroup } from '../../domain/cluster/pl
 import type { PlacementCell } from '../../domain/cluster/placement/cell';
 import { heatOf, type Heat, type RateOf } from '../../domain/cluster/placement/heat';
 import type { FaultTolerance } from '../../domain/cluster/placement/row';
+import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinValueAndUnit } from '../../text/format';
+import { fullName } from '../../text/name-label';
 import { useSiblings } from '../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatBytes, formatBytesParts, formatCountParts, formatRateParts, joinValueAndUnit } from '../format';
-import { fullName } from '../name-label';
 import { useHasOneAccount } from '../one-account';
 import type { MatrixLabels } from './matrix-text';
 

@@ -1,4 +1,4 @@
-import { formatCount } from '../format';
+import { formatCount } from '../../text/format';
 import { leaderPlace, type LaneScale } from './lane-scale';
 
 const percent = (share: number) => `${String(share * 100)}%`;

@@ -1,11 +1,11 @@
 import type { Count } from '../../domain/base/count';
 import type { RaftLog, RaftLogLane } from '../../domain/cluster/raft-log/raft-log';
+import { formatCount, unknownText } from '../../text/format';
+import { formatClock, formatList } from '../../text/locale';
 import type { Column } from '../../ui/data-table/column';
 import { TableTools } from '../../ui/data-table/table-tools';
-import { formatClock, formatList } from '../../ui/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { exportedTime, peerFields } from '../exported';
-import { formatCount, unknownText } from '../format';
 import { Name } from '../name';
 import { PresenceLabel } from '../presence';
 import {

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { at, peerOf } from '../../testing/builders';
 import { aLane, aPosition, aRaftLog, type LaneSpec } from '../../testing/lanes';
 import { englishTranslator } from '../../testing/messages';
-import { formatClock } from '../../ui/locale';
+import { formatClock } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 import { laneAttributes } from './lane-attributes';
 import {

@@ -6,10 +6,10 @@ import type {
   RaftLogLane,
   RaftPosition,
 } from '../../domain/cluster/raft-log/raft-log';
-import { formatClock, joinSentences } from '../../ui/locale';
+import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '../../text/format';
+import { formatClock, joinSentences } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import type { Translate } from '../../ui/translate';
-import { formatCount, formatDuration, formatRateParts, formatShare, joinValueAndUnit } from '../format';
-import { fullName } from '../name-label';
 
 /** Describes lag in Raft log entries, never messages. Zero is shown as "in sync", and only for a responding replica. */
 export function describeEntriesLag(t: Translate, entries: EntriesBehind): string {

@@ -1,8 +1,8 @@
 import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
+import { formatCount } from '../../text/format';
 import { useTranslation } from '../../ui/translate';
-import { formatCount } from '../format';
 import { Lane, laneGrid } from './lane';
 import { LaneAxis } from './lane-axis';
 import { entriesGap, messagesGap, scaleOf, widestGap } from './lane-scale';

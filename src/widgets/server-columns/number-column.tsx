@@ -3,10 +3,10 @@ import type { LocalMs } from '../../domain/base/time';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
 import { sumOverServers } from '../../domain/cluster/model/server-sum';
+import { formatTallyParts, type FormattedValue } from '../../text/format';
+import { joinFacts } from '../../text/locale';
 import type { Column } from '../../ui/data-table/column';
-import { joinFacts } from '../../ui/locale';
 import type { Translate } from '../../ui/translate';
-import { formatTallyParts, type FormattedValue } from '../format';
 import { provenanceLabel } from '../provenance';
 import { Quantity } from '../quantity';
 

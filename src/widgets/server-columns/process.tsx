@@ -2,10 +2,6 @@ import { approximate, type Count } from '../../domain/base/count';
 import type { MessageRate, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
 import type { ServerLoad } from '../../domain/replies/statsz';
-import { withUnit } from '../../ui/locale';
-import type { Translate } from '../../ui/translate';
-import { Age } from '../age';
-import { exportedTime } from '../exported';
 import {
   formatBytesParts,
   formatCount,
@@ -13,8 +9,12 @@ import {
   formatRateParts,
   unknownText,
   type FormattedValue,
-} from '../format';
-import { literal, shorten } from '../literal';
+} from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { withUnit } from '../../text/locale';
+import type { Translate } from '../../ui/translate';
+import { Age } from '../age';
+import { exportedTime } from '../exported';
 import { provenanceLabel } from '../provenance';
 import { Status } from '../status';
 import { numberColumn, type NumberColumn, type ServerColumn } from './number-column';

@@ -1,8 +1,8 @@
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
 import type { RowTrend, TrendRange } from '../../domain/cluster/trends/trend';
+import { formatRateParts, joinValueAndUnit } from '../../text/format';
 import type { Translate } from '../../ui/translate';
-import { formatRateParts, joinValueAndUnit } from '../format';
 import { rateColumn, sparkColumn } from '../trends/trend-columns';
 import type { ServerColumn } from './number-column';
 

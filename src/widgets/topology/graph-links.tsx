@@ -1,7 +1,7 @@
 import { clsx } from 'clsx';
 import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster-model';
 import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { withLabel } from '../../ui/locale';
+import { withLabel } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { widthInCharacters } from '../text-width';
 import type { lineBetween } from './layout';

@@ -1,11 +1,11 @@
 import { connectionsOf } from '../../domain/cluster/topology/tally';
 import type { LinkKind, TopologyLink } from '../../domain/cluster/topology/topology-model';
+import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList, joinFacts } from '../../text/locale';
 import { KeyValues } from '../../ui/key-values';
-import { formatList, joinFacts } from '../../ui/locale';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { formatBytesParts, formatCount, joinValueAndUnit, unknownText } from '../format';
-import { literal } from '../literal';
 import { formatRtt, useLinkTexts } from './link-text';
 
 /** Shows a link's details: what each end reports, the round-trip time and the number of connections. */

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { connectionsOf } from '../../domain/cluster/topology/tally';
 import type { TopologyLink } from '../../domain/cluster/topology/topology-model';
-import { formatDecimal, withUnit } from '../../ui/locale';
+import { unknownText } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatDecimal, withUnit } from '../../text/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import type { DataAttributes } from '../data-attributes';
-import { unknownText } from '../format';
-import { literal } from '../literal';
 
 /** {@link createLinkTexts} in the language of the page. */
 export function useLinkTexts(): TopologyLinkTexts {

@@ -1,5 +1,5 @@
 import type { TopologyCluster } from '../../domain/cluster/topology/topology-model';
-import { literal } from '../literal';
+import { literal } from '../../text/literal';
 import { widthInCharacters } from '../text-width';
 
 /** Half the height of a server's plate, in px. */

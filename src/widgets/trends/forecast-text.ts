@@ -1,8 +1,8 @@
 import type { DurationMs } from '../../domain/base/time';
 import type { StorageForecast } from '../../domain/cluster/trends/trend';
+import { formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
 import type { Translate } from '../../ui/translate';
-import { formatDuration } from '../format';
-import { literal } from '../literal';
 
 const hour = 3_600_000;
 const day = 24 * hour;

@@ -1,7 +1,4 @@
 import type { Trend, TrendKind, TrendMetric } from '../../domain/cluster/trends/trend';
-import { formatNumber } from '../../ui/locale';
-import type { Lane, Layer, Shade } from '../../ui/time-chart/chart';
-import type { Translate } from '../../ui/translate';
 import {
   formatBytes,
   formatBytesParts,
@@ -11,8 +8,11 @@ import {
   joinValueAndUnit,
   unknownText,
   type FormattedValue,
-} from '../format';
-import { literal } from '../literal';
+} from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatNumber } from '../../text/locale';
+import type { Lane, Layer, Shade } from '../../ui/time-chart/chart';
+import type { Translate } from '../../ui/translate';
 import { Name } from '../name';
 
 type Unit = Pick<Lane, 'base' | 'format' | 'formatScale'>;

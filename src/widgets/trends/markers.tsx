@@ -3,11 +3,11 @@ import type { ActivityRow } from '../../domain/actions/audit/activity';
 import { isOutage, type IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import type { TrendKind } from '../../domain/cluster/trends/trend';
-import { withLabel } from '../../ui/locale';
+import { withLabel } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import type { Marker, Period } from '../../ui/time-chart/chart';
 import type { Translate } from '../../ui/translate';
 import { incidentTitle } from '../incidents/incident-text';
-import { fullName } from '../name-label';
 
 export interface MarkerSources {
   readonly kind: TrendKind;

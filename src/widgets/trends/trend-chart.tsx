@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react';
 import { trendSpans, type Trend, type TrendRange } from '../../domain/cluster/trends/trend';
-import { joinFacts, withLabel } from '../../ui/locale';
+import { joinFacts, withLabel } from '../../text/locale';
 import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';

@@ -1,11 +1,11 @@
 import { memo } from 'react';
 import { decodeSpark, riseOf } from '../../domain/cluster/trends/spark';
 import type { RowTrend, TrendRange } from '../../domain/cluster/trends/trend';
+import { formatBytesParts, formatRateParts } from '../../text/format';
 import type { Column } from '../../ui/data-table/column';
 import type { Shade } from '../../ui/time-chart/chart';
 import { Sparkline } from '../../ui/time-chart/sparkline';
 import type { Translate } from '../../ui/translate';
-import { formatBytesParts, formatRateParts } from '../format';
 import { Quantity } from '../quantity';
 
 type TrendOf<Row> = (row: Row) => Omit<RowTrend, 'id'> | undefined;

@@ -1,5 +1,5 @@
 import type { DurationMs } from '../../domain/base/time';
-import { languages, type Language } from '../../ui/locale';
+import { languages, type Language } from '../../text/locale';
 
 export const wallPages = [
   'verdict',

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
+import type { BucketKind } from '../../../domain/base/bucket-names';
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import type { ConfigFields, ConfigOf } from '../../../domain/config/schema/field';
-import type { BucketKind } from '../../../domain/base/bucket-names';
 import {
   bucketPath,
   bucketProblems,
@@ -13,13 +13,13 @@ import {
 } from '../../../domain/config/stream/buckets';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { validateStream } from '../../../domain/config/stream/validate';
+import { useCluster } from '../../../state/cluster/use-rows';
 import { useFlows } from '../../../state/flows';
-import { paths } from '../../../state/paths';
-import type { DraftKeys } from '../../../state/saved-drafts';
-import { useCluster } from '../../../state/use-rows';
-import { joinSentences } from '../../../ui/locale';
+import type { DraftKeys } from '../../../state/stored/saved-drafts';
+import { joinSentences } from '../../../text/locale';
+import { fullName } from '../../../text/name-label';
+import { paths } from '../../../text/paths';
 import { useTranslation } from '../../../ui/translate';
-import { fullName } from '../../../widgets/name-label';
 import { shownProblems } from '../form/problems';
 import { bucketSearch } from '../search';
 import { plainSteps } from '../steps';

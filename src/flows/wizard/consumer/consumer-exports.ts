@@ -6,7 +6,7 @@ import { consumerSettings } from '../../../domain/config/consumer/wire';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import type { UnknownField } from '../../../domain/config/schema/read';
 import { printable } from '../../../lib/plain-json';
-import { formatList } from '../../../ui/locale';
+import { formatList } from '../../../text/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormTexts } from '../form/form-texts';

@@ -6,9 +6,9 @@ import {
   redeliverySchedule,
   type ExampleDelivery,
 } from '../../../domain/config/form/delivery-preview';
+import { formatDuration } from '../../../text/format';
 import { Panel } from '../../../ui/panel';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { formatDuration } from '../../../widgets/format';
 
 /**
  * Previews what a consumer would deliver from a small example stream, and what happens to an unacknowledged message.

@@ -6,9 +6,9 @@ import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
 import { serverLimits } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
-import { useAccountQuery } from '../../../state/use-account-query';
-import { useServers } from '../../../state/use-rows';
-import { withLabel } from '../../../ui/locale';
+import { useAccountQuery } from '../../../state/account/use-account-query';
+import { useServers } from '../../../state/cluster/use-rows';
+import { withLabel } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
 import { failureReasonText } from '../failure-reason';
 

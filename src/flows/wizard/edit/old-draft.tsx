@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
 import { legacyDraftFields } from '../../../domain/config/form/saved-edit';
 import type { ConfigFields } from '../../../domain/config/schema/field';
-import { forgetDraft, loadSavedDraft, type DraftKeys } from '../../../state/saved-drafts';
+import { forgetDraft, loadSavedDraft, type DraftKeys } from '../../../state/stored/saved-drafts';
+import { literal } from '../../../text/literal';
+import { formatMoment } from '../../../text/locale';
 import { Button } from '../../../ui/button';
-import { formatMoment } from '../../../ui/locale';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
-import { literal } from '../../../widgets/literal';
 import { describeConfigValue } from '../config-value-text';
 import { FieldTable } from '../field-table';
 import type { FormTexts } from '../form/form-texts';

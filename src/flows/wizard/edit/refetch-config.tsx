@@ -1,7 +1,7 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../../domain/account/queries/queries';
-import { useAccountQueryWithLast } from '../../../state/use-account-query';
-import { formatClock } from '../../../ui/locale';
+import { useAccountQueryWithLast } from '../../../state/account/use-account-query';
+import { formatClock } from '../../../text/locale';
 import { Notice } from '../../../ui/notice';
 import { Skeleton } from '../../../ui/skeleton';
 import { useTranslation } from '../../../ui/translate';

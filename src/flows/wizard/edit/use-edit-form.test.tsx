@@ -3,7 +3,7 @@ import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
 import { minute } from '../../../domain/config/schema/duration';
 import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
-import { draftKeys } from '../../../state/saved-drafts';
+import { draftKeys } from '../../../state/stored/saved-drafts';
 import { useEditForm } from './use-edit-form';
 
 const opened = streamConfig({ name: 'S', subjects: ['a'], replicas: 1 });

@@ -17,7 +17,7 @@ import { readSavedEdit, toSavedEdit } from '../../../domain/config/form/saved-ed
 import { relocateUnknownFields } from '../../../domain/config/form/unknown-fields';
 import { changesBetween, type FieldChange } from '../../../domain/config/schema/diff';
 import type { ConfigFields } from '../../../domain/config/schema/field';
-import { loadSavedDraft, type DraftKeys } from '../../../state/saved-drafts';
+import { loadSavedDraft, type DraftKeys } from '../../../state/stored/saved-drafts';
 import { useDraftPersistence } from '../use-draft-persistence';
 import type { InitialConfig, WizardForm, WizardProgress } from '../wizard-form';
 

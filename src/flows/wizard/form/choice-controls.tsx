@@ -1,7 +1,7 @@
 import type { Shape } from '../../../domain/config/schema/field';
 import { supportsRelease } from '../../../domain/config/schema/release';
+import { joinSentences } from '../../../text/locale';
 import { CheckField, RadioField } from '../../../ui/choice-field';
-import { joinSentences } from '../../../ui/locale';
 import { useTranslation } from '../../../ui/translate';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';

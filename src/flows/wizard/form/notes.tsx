@@ -1,6 +1,6 @@
 import type { Shape } from '../../../domain/config/schema/field';
 import { supportsRelease } from '../../../domain/config/schema/release';
-import { joinSentences } from '../../../ui/locale';
+import { joinSentences } from '../../../text/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { useFormFrame } from './frame';
 import { fieldOf, keyOfPath } from './path';

@@ -1,8 +1,8 @@
 import type { ProblemParameter } from '../../../domain/config/schema/problem';
-import { formatList, formatNumber } from '../../../ui/locale';
+import { formatBytes, formatCount } from '../../../text/format';
+import { formatList, formatNumber } from '../../../text/locale';
+import { fullName } from '../../../text/name-label';
 import type { MessageValues } from '../../../ui/translate';
-import { formatBytes, formatCount } from '../../../widgets/format';
-import { fullName } from '../../../widgets/name-label';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;

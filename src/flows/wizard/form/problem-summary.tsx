@@ -1,4 +1,4 @@
-import { joinFacts } from '../../../ui/locale';
+import { joinFacts } from '../../../text/locale';
 import { Mark } from '../../../ui/mark';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';

@@ -1,7 +1,7 @@
 import type { DraftFault } from '../../../domain/config/form/draft';
 import type { Shapes } from '../../../domain/config/schema/field';
 import type { ProblemParameter } from '../../../domain/config/schema/problem';
-import { joinSentences } from '../../../ui/locale';
+import { joinSentences } from '../../../text/locale';
 import type { Translate } from '../../../ui/translate';
 import type { FormTexts } from './form-texts';
 import { labelOfPath } from './path';

@@ -9,8 +9,8 @@ import {
   parseTimestamp,
 } from '../../../domain/config/form/units';
 import type { Shape } from '../../../domain/config/schema/field';
-import { formatList, joinFacts } from '../../../ui/locale';
-import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '../../../widgets/format';
+import { formatBytesParts, formatCount, formatDuration, joinValueAndUnit } from '../../../text/format';
+import { formatList, joinFacts } from '../../../text/locale';
 
 /** Formats the input as it was parsed; `null` if it is invalid or would read the same. */
 export function readBack(shape: Shape, typed: string): string | null {

@@ -1,7 +1,7 @@
 import { useId } from 'react';
+import { literal } from '../../../text/literal';
 import { TextArea, TextField } from '../../../ui/field';
 import { useTranslation } from '../../../ui/translate';
-import { literal } from '../../../widgets/literal';
 import { useFormFrame } from './frame';
 import { NoteLines, useNotes, type FormFieldSlot } from './notes';
 import { textOf, useDraft } from './use-draft';

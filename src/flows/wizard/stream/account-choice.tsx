@@ -1,7 +1,7 @@
 import type { ClusterRow } from '../../../engine/protocol';
+import { literal } from '../../../text/literal';
 import { Select } from '../../../ui/field';
 import { useTranslation } from '../../../ui/translate';
-import { literal } from '../../../widgets/literal';
 
 interface AccountChoiceProps {
   readonly cluster: ClusterRow;

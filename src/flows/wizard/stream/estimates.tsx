@@ -6,12 +6,12 @@ import { parseBytes, parseCount } from '../../../domain/config/form/units';
 import type { StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { previewPlacement } from '../../../domain/config/stream/placement-preview';
+import { formatBytes, formatDuration, unknownText } from '../../../text/format';
+import { joinFacts } from '../../../text/locale';
 import { TextField } from '../../../ui/field';
 import { KeyValues } from '../../../ui/key-values';
-import { joinFacts } from '../../../ui/locale';
 import { Panel } from '../../../ui/panel';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { formatBytes, formatDuration, unknownText } from '../../../widgets/format';
 
 interface EstimatesProps {
   readonly config: StreamConfig;

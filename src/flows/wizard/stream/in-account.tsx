@@ -1,8 +1,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { accountId, domainName } from '../../../domain/base/ids';
-import type { KeptDraft } from '../../../state/saved-drafts';
-import { useCluster } from '../../../state/use-rows';
-import { useStreams } from '../../../state/use-streams';
+import { useCluster } from '../../../state/cluster/use-rows';
+import { useStreams } from '../../../state/cluster/use-streams';
+import type { KeptDraft } from '../../../state/stored/saved-drafts';
 import { Page } from '../../../ui/page';
 import { Panel } from '../../../ui/panel';
 import { Skeleton } from '../../../ui/skeleton';

@@ -3,12 +3,12 @@ import { freeBytes } from '../../../domain/cluster/placement/constraints';
 import type { PlacementScope, StreamContext } from '../../../domain/config/stream/context';
 import type { StreamConfig } from '../../../domain/config/stream/fields';
 import { previewPlacement, type PlacementCandidate } from '../../../domain/config/stream/placement-preview';
-import { joinFacts, joinSentences } from '../../../ui/locale';
+import { formatBytes } from '../../../text/format';
+import { literal } from '../../../text/literal';
+import { joinFacts, joinSentences } from '../../../text/locale';
 import { Mark } from '../../../ui/mark';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
-import { formatBytes } from '../../../widgets/format';
-import { literal } from '../../../widgets/literal';
 import { Name } from '../../../widgets/name';
 import { describeObstacle } from '../../../widgets/placement/explanation-text';
 

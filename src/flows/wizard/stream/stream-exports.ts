@@ -7,7 +7,7 @@ import { natsStreamAdd, natsStreamEdit } from '../../../domain/config/stream/nat
 import { terraformStream } from '../../../domain/config/stream/terraform';
 import { streamRequest } from '../../../domain/config/stream/wire';
 import { printable } from '../../../lib/plain-json';
-import { formatList } from '../../../ui/locale';
+import { formatList } from '../../../text/locale';
 import type { Translate } from '../../../ui/translate';
 import type { ExportForm, ExportText } from '../exports-panel';
 import type { FormTexts } from '../form/form-texts';

@@ -1,6 +1,6 @@
 import { streamFields, type StreamField } from '../../../domain/config/stream/fields';
 import { streamRules, type StreamRule } from '../../../domain/config/stream/rules';
-import { joinSentences } from '../../../ui/locale';
+import { joinSentences } from '../../../text/locale';
 import type { Translate } from '../../../ui/translate';
 import type { FormTexts } from '../form/form-texts';
 import { formatRuleParameters } from '../form/parameter-text';

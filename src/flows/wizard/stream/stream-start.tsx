@@ -1,13 +1,13 @@
 import type { StreamConfig, streamFields } from '../../../domain/config/stream/fields';
 import { streamTemplates, type Template, type TemplateName } from '../../../domain/config/stream/templates';
-import { paths } from '../../../state/paths';
+import { useStreams } from '../../../state/cluster/use-streams';
 import { useClusterKey } from '../../../state/use-page-search';
-import { useStreams } from '../../../state/use-streams';
+import { literal } from '../../../text/literal';
+import { paths } from '../../../text/paths';
 import { ButtonLink } from '../../../ui/button';
 import { Select } from '../../../ui/field';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
-import { literal } from '../../../widgets/literal';
 import { useHasOneAccount } from '../../../widgets/one-account';
 import { useFormFrame } from '../form/frame';
 import { PastePanel } from '../paste-panel';

@@ -4,11 +4,11 @@ import { lowestVersion } from '../../../domain/base/version';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
 import { suggestedReplicas } from '../../../domain/config/stream/suggested-replicas';
-import { useAccountQuery, type AccountQueryResult } from '../../../state/use-account-query';
-import { useStatus } from '../../../state/use-engine-state';
-import { useServers } from '../../../state/use-rows';
-import { useTenant } from '../../../state/use-tenant';
-import { withLabel } from '../../../ui/locale';
+import { useAccountQuery, type AccountQueryResult } from '../../../state/account/use-account-query';
+import { useServers } from '../../../state/cluster/use-rows';
+import { useStatus } from '../../../state/engine/use-engine-state';
+import { useTenant } from '../../../state/sign-in/use-tenant';
+import { withLabel } from '../../../text/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { failureReasonText } from '../failure-reason';
 

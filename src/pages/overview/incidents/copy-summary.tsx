@@ -1,10 +1,10 @@
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
 import type { Incident } from '../../../domain/cluster/diagnosis/incident';
+import { useCluster } from '../../../state/cluster/use-rows';
 import { useFrame } from '../../../state/frame';
-import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
-import { useCluster } from '../../../state/use-rows';
+import { paths } from '../../../text/paths';
 import { Button } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { currentTime } from '../../../ui/use-now';

@@ -1,8 +1,8 @@
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
+import { findingHeadline } from '../../../text/findings/finding-text';
 import { Mark } from '../../../ui/mark';
 import { useTranslation } from '../../../ui/translate';
-import { findingHeadline } from '../../../widgets/findings/finding-text';
 import { findingTone } from '../../../widgets/findings/incident-text';
 import { SubjectLinks } from './subject-links';
 import { useGuideHref } from './use-guide-href';

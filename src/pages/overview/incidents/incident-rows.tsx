@@ -2,15 +2,15 @@ import { clsx } from 'clsx';
 import { Ban, ChevronRight } from 'lucide-react';
 import { compareSeverity } from '../../../domain/cluster/diagnosis/finding';
 import { isSetAside, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { describeFinding } from '../../../text/findings/finding-text';
+import { formatAge } from '../../../text/format';
+import { formatMoment } from '../../../text/locale';
 import { ButtonLink } from '../../../ui/button';
-import { formatMoment } from '../../../ui/locale';
 import { Mark } from '../../../ui/mark';
 import { Message } from '../../../ui/message';
 import { useTranslation } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
-import { describeFinding } from '../../../widgets/findings/finding-text';
 import { incidentTone, summariseIncident, triageText } from '../../../widgets/findings/incident-text';
-import { formatAge } from '../../../widgets/format';
 import { useGuideHref } from './use-guide-href';
 import { useIsProviders } from './use-is-providers';
 

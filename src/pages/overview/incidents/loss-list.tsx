@@ -1,18 +1,18 @@
 import { useMemo, useState } from 'react';
 import { lossFindingId, lossId, type Loss } from '../../../domain/cluster/losses/loss';
-import { useLosses } from '../../../state/use-incidents';
-import { useOnlyAccount } from '../../../state/use-only-account';
-import { useMay } from '../../../state/use-person';
+import { useOnlyAccount } from '../../../state/account/use-only-account';
+import { useLosses } from '../../../state/cluster/use-incidents';
+import { useMay } from '../../../state/sign-in/use-person';
+import { formatBytes, formatCount } from '../../../text/format';
+import { formatMoment } from '../../../text/locale';
 import { Button } from '../../../ui/button';
 import type { Column } from '../../../ui/data-table/column';
 import { DataTable } from '../../../ui/data-table/data-table';
 import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
 import { Dialog } from '../../../ui/dialog';
 import { EmptyState } from '../../../ui/empty-state';
-import { formatMoment } from '../../../ui/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { exportedTime } from '../../../widgets/exported';
-import { formatBytes, formatCount } from '../../../widgets/format';
 import { nameCell } from '../../../widgets/name-cell';
 
 /** Opens the streams of a finding about a loss, each with what it held. */

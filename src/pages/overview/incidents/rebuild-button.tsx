@@ -1,10 +1,10 @@
 import { rebuildOf } from '../../../domain/actions/commands/rebuild';
 import type { StreamKey } from '../../../domain/base/ids';
+import { useStream } from '../../../state/cluster/use-streams';
 import { useFlows } from '../../../state/flows';
-import { useStream } from '../../../state/use-streams';
-import { withLabel } from '../../../ui/locale';
+import { literal } from '../../../text/literal';
+import { withLabel } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
-import { literal } from '../../../widgets/literal';
 
 /** Opens the two steps that rebuild a stream's replicas from its leader's. */
 export function RebuildButton({ stream, isNamed }: { readonly stream: StreamKey; readonly isNamed: boolean }) {

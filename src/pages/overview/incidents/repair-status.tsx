@@ -1,13 +1,13 @@
 import type { Incident } from '../../../domain/cluster/diagnosis/incident';
 import { repairEffect, type RepairEffect } from '../../../domain/cluster/diagnosis/repair-effect';
-import { useIncidents } from '../../../state/use-incidents';
+import { useIncidents } from '../../../state/cluster/use-incidents';
+import { useCluster } from '../../../state/cluster/use-rows';
 import { useClusterKey } from '../../../state/use-page-search';
-import { useCluster } from '../../../state/use-rows';
-import { formatClock } from '../../../ui/locale';
+import { describeFinding } from '../../../text/findings/finding-text';
+import { formatClock } from '../../../text/locale';
 import { Mark } from '../../../ui/mark';
 import type { Tone } from '../../../ui/tone';
 import { useTranslation } from '../../../ui/translate';
-import { describeFinding } from '../../../widgets/findings/finding-text';
 import { useRepair } from './use-repair';
 
 const tones: Readonly<Record<RepairEffect | 'unknown', Tone>> = {

@@ -1,8 +1,8 @@
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import { expectedCodes } from '../../../domain/cluster/diagnosis/expected/codes';
 import type { Finding, FindingSubject } from '../../../domain/cluster/diagnosis/finding';
-import { paths } from '../../../state/paths';
 import { useClusterKey } from '../../../state/use-page-search';
+import { paths } from '../../../text/paths';
 import { useTranslation } from '../../../ui/translate';
 import { Name } from '../../../widgets/name';
 

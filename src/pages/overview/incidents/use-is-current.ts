@@ -1,6 +1,6 @@
 import { isKnownWhenDisconnected, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useStaleness } from '../../../state/use-engine-state';
-import { useCluster } from '../../../state/use-rows';
+import { useCluster } from '../../../state/cluster/use-rows';
+import { useStaleness } from '../../../state/engine/use-engine-state';
 
 /** Returns a test of whether what an incident says is known to be true now. */
 export function useIsCurrent(): (incident: Incident) => boolean {

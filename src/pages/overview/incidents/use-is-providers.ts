@@ -1,5 +1,5 @@
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useTenant } from '../../../state/use-tenant';
+import { useTenant } from '../../../state/sign-in/use-tenant';
 
 /** Whether this page is a tenant's, and the incident is one that only whoever runs the cluster can repair. */
 export function useIsProviders(incident: Incident): boolean {

@@ -3,7 +3,7 @@ import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { localMs } from '../../../domain/base/time';
 import { ok } from '../../../lib/result';
-import { announceAction } from '../../../state/own-actions';
+import { announceAction } from '../../../state/actions/own-actions';
 import { aFinding, anIncident, aStream } from '../../../testing/incidents';
 import { useRepair } from './use-repair';
 

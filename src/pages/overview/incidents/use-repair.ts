@@ -6,10 +6,10 @@ import { localMs } from '../../../domain/base/time';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../../domain/cluster/diagnosis/incident';
 import type { Repair } from '../../../domain/cluster/diagnosis/repair-effect';
-import { setLatestRepair, useLatestRepair } from '../../../state/latest-repairs';
-import { watchOwnActions, type ActionWatcher } from '../../../state/own-actions';
+import { setLatestRepair, useLatestRepair } from '../../../state/actions/latest-repairs';
+import { watchOwnActions, type ActionWatcher } from '../../../state/actions/own-actions';
+import { guides } from '../../../text/findings/guides/guides';
 import { currentTime } from '../../../ui/use-now';
-import { guides } from '../../../widgets/findings/guides/guides';
 
 /** The latest repair that this page has carried out, of those that an incident's guides offer. */
 export function useRepair(cluster: string, incident: Incident): Repair | undefined {

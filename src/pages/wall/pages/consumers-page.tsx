@@ -1,12 +1,12 @@
 import { approximate } from '../../../domain/base/count';
 import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
 import type { ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
-import { useConsumersBehind } from '../../../state/use-trends';
-import { joinFacts } from '../../../ui/locale';
+import { useConsumersBehind } from '../../../state/cluster/use-trends';
+import { formatCountParts, joinValueAndUnit } from '../../../text/format';
+import { joinFacts } from '../../../text/locale';
 import { NameScope } from '../../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { AccountPrefix } from '../../../widgets/account-prefix';
-import { formatCountParts, joinValueAndUnit } from '../../../widgets/format';
 import { Name } from '../../../widgets/name';
 import { formatEstimate } from '../../../widgets/trends/forecast-text';
 import { PagedList } from '../paged-list';

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { isRoutine, type ActivityRow } from '../../../domain/actions/audit/activity';
 import type { DurationMs } from '../../../domain/base/time';
-import { useShortPath } from '../../../state/use-only-account';
-import { useActivity } from '../../../state/use-rows';
+import { useShortPath } from '../../../state/account/use-only-account';
+import { useActivity } from '../../../state/cluster/use-rows';
+import { formatAge } from '../../../text/format';
 import { NameScope } from '../../../ui/names/name-scope';
 import { toneText } from '../../../ui/tone';
 import { useTranslation } from '../../../ui/translate';
 import { useNow } from '../../../ui/use-now';
 import { eventText, eventTone } from '../../../widgets/activity/activity-text';
 import { formatWhen } from '../../../widgets/days';
-import { formatAge } from '../../../widgets/format';
 import { Name } from '../../../widgets/name';
 import { PagedList } from '../paged-list';
 import { WallRow } from '../wall-row';

@@ -1,5 +1,5 @@
 import { isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useIncidents } from '../../../state/use-incidents';
+import { useIncidents } from '../../../state/cluster/use-incidents';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
 import { incidentTone } from '../../../widgets/findings/incident-text';

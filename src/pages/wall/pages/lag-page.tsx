@@ -1,6 +1,6 @@
 import { approximate } from '../../../domain/base/count';
 import type { LagBoard, LagRow } from '../../../domain/cluster/lag/lag-model';
-import { useLagBoard } from '../../../state/use-lag';
+import { useLagBoard } from '../../../state/cluster/use-lag';
 import { NameScope } from '../../../ui/names/name-scope';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { AccountPrefix } from '../../../widgets/account-prefix';

@@ -1,7 +1,7 @@
-import { useServers } from '../../../state/use-rows';
-import { joinFacts, joinSentences } from '../../../ui/locale';
+import { useServers } from '../../../state/cluster/use-rows';
+import { unknownText } from '../../../text/format';
+import { joinFacts, joinSentences } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
-import { unknownText } from '../../../widgets/format';
 import { streamRisks } from '../../../widgets/overview-headline';
 import { ServerList } from '../server-list';
 import { PageLayout, type WallPageProps } from './page-layout';

@@ -1,9 +1,9 @@
 import type { MetaGroup, ServerModel } from '../../../domain/cluster/model/cluster-model';
-import { useServers } from '../../../state/use-rows';
-import { joinFacts, joinSentences, withLabel } from '../../../ui/locale';
+import { useServers } from '../../../state/cluster/use-rows';
+import { formatCount } from '../../../text/format';
+import { literal } from '../../../text/literal';
+import { joinFacts, joinSentences, withLabel } from '../../../text/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
-import { formatCount } from '../../../widgets/format';
-import { literal } from '../../../widgets/literal';
 import { ServerList } from '../server-list';
 import { PageLayout, type WallPageProps } from './page-layout';
 

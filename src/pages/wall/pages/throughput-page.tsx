@@ -1,4 +1,4 @@
-import { joinFacts } from '../../../ui/locale';
+import { joinFacts } from '../../../text/locale';
 import { highest } from '../../../ui/time-chart/geometry';
 import { Sparkline } from '../../../ui/time-chart/sparkline';
 import { useTranslation } from '../../../ui/translate';

@@ -1,6 +1,6 @@
 import { trendSpans, type Trend } from '../../../domain/cluster/trends/trend';
-import { useTrend } from '../../../state/use-trends';
-import { formatClock } from '../../../ui/locale';
+import { useTrend } from '../../../state/cluster/use-trends';
+import { formatClock } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
 
 /** The cluster's history over the last hour, or as far as it goes, and the words for that period. */

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { preferences } from '../../../lib/storage';
+import { hostKinds, type HostKind } from '../../../text/findings/guides/host-commands';
 import { useTranslation } from '../../../ui/translate';
-import { hostKinds, type HostKind } from './host-commands';
 
 const key = 'conclave.host';
 const listeners = new Set<() => void>();

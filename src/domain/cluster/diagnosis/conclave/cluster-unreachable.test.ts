@@ -3,7 +3,7 @@ import { aCluster, at, live } from '../../../../testing/builders';
 import { englishTranslator } from '../../../../testing/messages';
 import { Watch, type ClusterState } from '../../../../testing/rule-table';
 import { statedTime } from '../../../../testing/stated-times';
-import { describeFinding } from '../../../../widgets/findings/finding-text';
+import { describeFinding } from '../../../../text/findings/finding-text';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const hour = 3_600_000;

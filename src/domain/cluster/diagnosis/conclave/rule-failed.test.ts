@@ -4,7 +4,7 @@ import { englishTranslator } from '../../../../testing/messages';
 import { Replay } from '../../../../testing/replay';
 import { sourcesOf } from '../../../../testing/rule-sources';
 import { statedTime } from '../../../../testing/stated-times';
-import { describeFinding } from '../../../../widgets/findings/finding-text';
+import { describeFinding } from '../../../../text/findings/finding-text';
 import { Diagnosis } from '../diagnosis';
 import { slowly } from '../finding-rule';
 import { conclaveRules } from './rules';

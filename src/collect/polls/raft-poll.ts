@@ -1,0 +1,63 @@
+import type { Clock } from '../../domain/base/clock';
+import type { AccountId } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { Cadence, type AfterPoll } from '../rounds/cadence';
+import { raftGroup } from '../rounds/requests';
+import type { RoundResult, RoundSpec } from '../rounds/round';
+
+/** A Raft group whose log is on screen. */
+export interface WatchedGroup {
+  readonly account: AccountId;
+  readonly group: string;
+}
+
+export interface RaftPollDeps {
+  readonly clock: Clock;
+  readonly isVisible: () => boolean;
+  readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
+  /** Called when the user is denied RAFTZ. The request is not repeated. */
+  readonly onDenied: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+const period: DurationMs = 2000;
+
+/** Polls only the Raft logs that are on screen, with one light round each. */
+export class RaftPoll {
+  readonly cadence: Cadence;
+  readonly #deps: RaftPollDeps;
+  #groups: readonly WatchedGroup[] = [];
+  #denied = false;
+
+  constructor(deps: RaftPollDeps) {
+    this.#deps = deps;
+    const { clock, onError } = deps;
+    const wanted = () => this.#groups.length > 0 && !this.#denied && deps.isVisible();
+    this.cadence = new Cadence(clock, { period: () => (wanted() ? period : null), run: () => this.#poll(), onError });
+  }
+
+  /** Sets the watched groups. Returns true if one was added. */
+  watch(groups: readonly WatchedGroup[]): boolean {
+    const added = groups.some(({ account, group }) => !this.#has(account, group));
+    this.#groups = groups;
+    return added;
+  }
+
+  #has(account: AccountId, group: string): boolean {
+    return this.#groups.some((known) => known.account === account && known.group === group);
+  }
+
+  async #poll(): Promise<AfterPoll> {
+    if (this.#denied) return 'wait';
+    let took = 0;
+    for (const { account, group } of this.#groups) {
+      const { failure, tookMs } = await this.#deps.round(raftGroup(account, group));
+      took += tookMs;
+      if (failure?.code !== 'denied') continue;
+      this.#denied = true;
+      this.#deps.onDenied();
+      break;
+    }
+    return took;
+  }
+}

@@ -1,0 +1,78 @@
+import type { Clock } from '../../domain/base/clock';
+import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
+import { smallClusterSize, topologyPeriod } from '../../domain/cluster/topology/period';
+import { Cadence, type AfterPoll } from '../rounds/cadence';
+import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
+import { topologyRounds } from '../rounds/requests';
+import type { RoundResult, RoundSpec } from '../rounds/round';
+
+/** How long links keep changing after a server joins or leaves (ms). */
+const settling: DurationMs = 5000;
+/** Polling period during that time (ms). */
+const settlingPeriod: DurationMs = 1000;
+
+export interface TopologyPollDeps {
+  readonly clock: Clock;
+  readonly lane: HeavyRequestQueue;
+  readonly servers: () => number;
+  readonly isVisible: () => boolean;
+  /** Polls all responding servers. */
+  readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Polls the links between servers while they are on screen, and more often while servers join or leave. */
+export class TopologyPoll {
+  readonly cadence: Cadence;
+  readonly #deps: TopologyPollDeps;
+  #unsettledUntil: LocalMs | null = null;
+  #watched = false;
+
+  constructor(deps: TopologyPollDeps) {
+    this.#deps = deps;
+    this.cadence = new Cadence(deps.clock, {
+      period: () => (this.#watched && deps.isVisible() ? this.#period() : null),
+      run: () => this.#poll(),
+      onError: deps.onError,
+    });
+  }
+
+  /** Sets whether the topology is on screen. Returns true if it just appeared. */
+  watch(watched: boolean): boolean {
+    const begins = watched && !this.#watched;
+    this.#watched = watched;
+    return begins;
+  }
+
+  /** A server joined, left, stopped responding or came back. */
+  membershipChanged(): void {
+    this.#unsettledUntil = localMs(this.#deps.clock.now() + settling);
+    this.cadence.kick();
+  }
+
+  /** Polls now, whether or not the topology is on screen. Resolves with `false` if a request was denied. */
+  async once(): Promise<boolean> {
+    return (await this.#ask(3)).every(({ failure }) => failure?.code !== 'denied');
+  }
+
+  async #poll(): Promise<AfterPoll> {
+    if (!this.#watched) return 'wait';
+    return Math.max(...(await this.#ask(1)).map(({ tookMs }) => tookMs));
+  }
+
+  /** With many servers the route replies are heavy, so these rounds queue with other heavy requests. */
+  #ask(priority: 1 | 3): Promise<readonly RoundResult[]> {
+    const { lane, round, servers } = this.#deps;
+    return Promise.all(
+      topologyRounds.map((spec) =>
+        servers() > smallClusterSize ? lane.run(priority, () => round(spec)) : round(spec),
+      ),
+    );
+  }
+
+  #period(): DurationMs {
+    const usual = topologyPeriod(this.#deps.servers());
+    const isSettling = this.#unsettledUntil !== null && this.#deps.clock.now() < this.#unsettledUntil;
+    return isSettling ? Math.min(settlingPeriod, usual) : usual;
+  }
+}

@@ -1,0 +1,24 @@
+import type { VarzReply } from '../../domain/replies/servers';
+import { subject } from '../../transport/subject';
+import { varzReply } from '../../wire/varz';
+import { deadlineOf, mayAskServers, type ScreenPollDeps } from './screen-poll';
+
+const tokens = ['$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'];
+
+/**
+ * Makes a poll of every server's VARZ. It waits until the deadline, because two servers may respond under one name. A
+ * denied request is not repeated.
+ */
+export function varzPoll(deps: ScreenPollDeps): () => Promise<readonly VarzReply[] | null> {
+  let isDenied = false;
+  return async () => {
+    if (isDenied || !mayAskServers(deps.rights(), tokens)) return null;
+    const gathered = await deps.transport.gather(subject(...tokens), '', { deadlineMs: deadlineOf(deps), gzip: true });
+    if (!gathered.ok) {
+      isDenied = gathered.error.code === 'denied';
+      return null;
+    }
+    const replies = gathered.value.replies.map(({ payload }) => varzReply.read(payload));
+    return replies.flatMap((reply) => (reply.ok ? [reply.value] : []));
+  };
+}

@@ -1,0 +1,147 @@
+import type { DomainName, ServerName } from '../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import { isAtLeast, type Version } from '../../domain/base/version';
+import { missesUntilDown } from '../../domain/cluster/model/presence';
+import type { JszReply } from '../../domain/replies/jsz';
+import type { Observation } from '../../domain/replies/observation';
+import type { ServerInfo } from '../../domain/replies/server';
+import { RoundTrips } from './round-trips';
+
+/** Rounds in which a new JetStream server is expected to join a meta group. It joins within seconds of starting. */
+const joiningRounds = 3;
+
+/**
+ * Servers broadcast their load every 10 s. After this long (ms), a broadcast has been missed.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L101
+ */
+const loadMaxAge: DurationMs = 15_000;
+
+/** The servers seen since this connection began, and which of them are worth waiting for. */
+export class Roster {
+  /** Peers of each meta group as listed by its leader, including those never seen. */
+  readonly #members = new Map<DomainName, ReadonlySet<ServerName>>();
+  readonly #known = new Map<ServerName, { version: string | null; responding: boolean; hasLeft?: true }>();
+  /** Liveness rounds that each server has missed since its last reply. */
+  readonly #missed = new Map<ServerName, number>();
+  readonly #roundTrips = new RoundTrips();
+  /** Remaining rounds in which each new server may still join. */
+  readonly #joining = new Map<ServerName, number>();
+  readonly #loads = new Map<ServerName, LocalMs>();
+  readonly #onUnresponsive = new Set<(server: ServerName) => void>();
+
+  /** Calls `listener` for each server that stops responding. Returns an unsubscribe function. */
+  onUnresponsive(listener: (server: ServerName) => void): () => void {
+    this.#onUnresponsive.add(listener);
+    return () => this.#onUnresponsive.delete(listener);
+  }
+
+  /** Records the server that sent an observation. A departure event is not a sign of life. */
+  observe(observation: Observation): void {
+    if (observation.kind === 'departure' && observation.how === 'shutdown') {
+      const leaving = this.#known.get(observation.server.name);
+      if (leaving) leaving.hasLeft = true;
+    }
+    const info = senderOf(observation);
+    if (!info) return;
+    if (observation.kind === 'summary') this.#noteMembers(observation.reply);
+    if (observation.kind === 'statsz') this.#loads.set(info.name, observation.at);
+    const known = this.#known.get(info.name);
+    if (known) known.version = info.version;
+    else this.#known.set(info.name, { version: info.version, responding: true });
+    if (!known && info.jetstream) this.#joining.set(info.name, joiningRounds);
+  }
+
+  /** Whether a new JetStream server has appeared that no meta leader lists yet. Call once per round. */
+  isJoining(): boolean {
+    const listedPeers = new Set(this.#named());
+    for (const [name, left] of this.#joining) {
+      if (listedPeers.has(name) || left === 0) this.#joining.delete(name);
+      else this.#joining.set(name, left - 1);
+    }
+    return this.#joining.size > 0;
+  }
+
+  /**
+   * Whether a responding server's load is overdue: it stops broadcasting in lame duck mode, and a freshly opened page
+   * may have missed the response. If so, the caller should poll all servers. Resets the timer to give that poll time.
+   */
+  lacksLoad(now: LocalMs): boolean {
+    const late = [...this.responding()].filter((name) => now - (this.#loads.get(name) ?? 0) > loadMaxAge);
+    for (const name of late) this.#loads.set(name, now);
+    return late.length > 0;
+  }
+
+  /** Notes a reply to the liveness poll, however late. Returns whether the server is back from an absence. */
+  replied(name: ServerName, tookMs: DurationMs): boolean {
+    const known = this.#known.get(name);
+    this.#known.set(name, { version: known?.version ?? null, responding: true });
+    this.#roundTrips.add(name, tookMs);
+    this.#missed.delete(name);
+    return known?.responding !== true;
+  }
+
+  /** Notes the servers that missed a liveness round. Returns whether any has thereby stopped responding. */
+  missed(names: readonly ServerName[]): boolean {
+    let isAnyLost = false;
+    for (const name of names) {
+      const count = (this.#missed.get(name) ?? 0) + 1;
+      this.#missed.set(name, count);
+      const known = this.#known.get(name);
+      if (!known?.responding || (count < missesUntilDown && !known.hasLeft)) continue;
+      known.responding = false;
+      isAnyLost = true;
+      this.#onUnresponsive.forEach((listener) => listener(name));
+    }
+    return isAnyLost;
+  }
+
+  /** The extra time that a server gets for its distance. None once it is down: a late reply still brings it back. */
+  allowanceOf(name: ServerName): DurationMs {
+    const isDown = this.#missed.has(name) && this.#known.get(name)?.responding !== true;
+    return isDown ? 0 : this.#roundTrips.allowanceOf(name);
+  }
+
+  /** All servers that may respond in a round. */
+  known(): ReadonlySet<ServerName> {
+    return new Set([...this.#known.keys(), ...this.#named()]);
+  }
+
+  /**
+   * Whether a meta group peer is not responding, or any server if the peers are unknown. Only the accounts can then list
+   * its streams.
+   */
+  hasUnresponsivePeer(): boolean {
+    const peers = this.#members.size > 0 ? this.#named() : [...this.#known.keys()];
+    return peers.some((name) => !this.#known.get(name)?.responding);
+  }
+
+  responding(): ReadonlySet<ServerName> {
+    return new Set([...this.#known].filter(([, { responding }]) => responding).map(([name]) => name));
+  }
+
+  /** Only the leader's list of peers is reliable. */
+  #noteMembers({ server, meta }: JszReply): void {
+    if (!meta?.replicas || meta.leader !== server.name) return;
+    const names = meta.replicas.flatMap(({ name }) => (name === null ? [] : [name]));
+    this.#members.set(server.domain, new Set([server.name, ...names]));
+  }
+
+  #named(): readonly ServerName[] {
+    return [...this.#members.values()].flatMap((names) => [...names]);
+  }
+
+  /** Whether every responding server is known to run at least this version. */
+  allAtLeast(since: Version): boolean {
+    return [...this.#known.values()].every(({ responding, version }) => !responding || isAtLeast(version, since));
+  }
+
+  /** Whether any server is older than 2.10 and therefore does not support IDZ. */
+  hasOld(): boolean {
+    return [...this.#known.values()].some(({ version }) => version !== null && /^[01]\.|^2\.[0-9]\./.test(version));
+  }
+}
+
+function senderOf(observation: Observation): ServerInfo | null {
+  if (observation.kind === 'accountPlacement' || observation.kind === 'tenantReport') return observation.server;
+  return 'reply' in observation ? observation.reply.server : null;
+}

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { accountId } from '../../../domain/base/ids';
+import { fakeClock } from '../../../testing/fakes/fake-clock';
+import { AdvisoryCheck, echoTime } from './advisory-check';
+
+it('checks the accounts of all that ask at the same time, each once', async () => {
+  const clock = fakeClock();
+  const asked: string[] = [];
+  const check = new AdvisoryCheck({
+    clock,
+    ask: (account) => {
+      asked.push(account);
+      return Promise.resolve('answered');
+    },
+    onError: (error) => expect.unreachable(String(error)),
+  });
+  const accounts = ['HEARD', 'A', 'B', 'A'].map(accountId);
+  check.hear(accountId('HEARD'), clock.now());
+  for (const account of accounts) check.check([account]);
+  await clock.advance(0);
+  await clock.advance(echoTime);
+  expect(asked).toEqual(['A', 'B']);
+  expect(accounts.map((account) => check.of(account).state)).toEqual(['received', 'missing', 'missing', 'missing']);
+});

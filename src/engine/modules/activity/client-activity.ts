@@ -1,0 +1,192 @@
+import type { Collector } from '../../../collect/collector';
+import { ClientEventListener } from '../../../collect/intake/client-event-listener';
+import type { AdvisoryCoverage } from '../../../domain/actions/audit/advisory-coverage';
+import type { Clock } from '../../../domain/base/clock';
+import { keepIdentity } from '../../../domain/base/equality';
+import type { AccountId } from '../../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../../domain/base/time';
+import type { RefusedSignIn } from '../../../domain/cluster/diagnosis/accounts/sources';
+import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+import type { AccountEvent, EventChannel, RefusedLogin } from '../../../domain/replies/client-event';
+import { subject, tokens } from '../../../transport/subject';
+import type { Reply, Transport } from '../../../transport/transport';
+import { accountEvents, mayAuditChange, refusedLoginEvent } from '../../../wire/client-event';
+import type { SessionHistory } from '../../session-history';
+import { assetSubject, serverSubject, threadOf } from './activity-subject';
+import { AdvisoryCheck } from './advisory-check';
+import { AssetChanges } from './asset-changes';
+import { listPolledChanges } from './polled-changes';
+import { RecentIds } from './recent-ids';
+
+const deadlineMs: DurationMs = 2000;
+const maxRefusedSignIns = 2000;
+
+/** How an account's advisories come: on its own connection, if that has a socket, or under a prefix. `null`: paused. */
+type Way = Transport | string | null;
+
+export interface ClientActivityDeps {
+  readonly transport: Transport;
+  readonly clock: Clock;
+  readonly history: Pick<SessionHistory, 'since' | 'activity' | 'failedMessages'>;
+  readonly collector: Pick<Collector, 'reaches'>;
+  readonly onError: (error: unknown) => void;
+}
+
+/**
+ * Adds to the timeline what clients do. These events bypass the intake and its recording: they may contain secrets,
+ * and there may be too many to assemble a model for each.
+ */
+export class ClientActivity {
+  /** The latest, oldest first, for the rules. */
+  readonly refusedSignIns: RefusedSignIn[] = [];
+  readonly #deps: ClientActivityDeps;
+  readonly #changes: AssetChanges;
+  readonly #check: AdvisoryCheck;
+  readonly #seen = new RecentIds();
+  readonly #events = accountEvents((server) => this.#model?.servers.get(server)?.version ?? null);
+  /** Starts with the first model. */
+  #listener: ClientEventListener | null = null;
+  #model: ClusterModel | null = null;
+  #own: ReadonlyMap<AccountId, Transport> = new Map();
+  /** At the last model. */
+  #ways = new Map<AccountId, Way>();
+  readonly #coverage = new Map<AccountId, AdvisoryCoverage>();
+
+  constructor(deps: ClientActivityDeps) {
+    const { clock, history, onError } = deps;
+    this.#deps = deps;
+    this.#check = new AdvisoryCheck({ clock, ask: (account) => this.#ask(account), onError });
+    this.#changes = new AssetChanges({
+      log: history.activity.log,
+      model: () => this.#model ?? { accounts: new Map(), streams: new Map(), consumers: new Map() },
+      isHeard: (account, channel) => this.#isHeard(account, channel),
+      onStreamDeleted: (stream) => history.failedMessages.forget(stream),
+    });
+  }
+
+  /** Call with every model. `own`: the accounts' own connections, in a new map after each change. */
+  see(model: ClusterModel, own: ReadonlyMap<AccountId, Transport>): void {
+    const { transport, history } = this.#deps;
+    const previous = this.#model;
+    [this.#model, this.#own] = [model, own];
+    this.#listener ??= new ClientEventListener({
+      transport: [...own.values()].includes(transport) ? null : transport,
+      onEvent: (channel, account, message) => this.#receive(channel, account, message),
+      onFlood: (channel, account, at) => this.#flooded(channel, account, at),
+    });
+    this.#listener.update(model.accounts, own, model.now);
+    // A stale link keeps its socket, and with it what the server has sent.
+    const isUp = ({ link }: ClusterModel) => link === 'live' || link === 'stale';
+    if (previous === null || !isUp(previous) || !isUp(model)) this.#interrupted();
+    this.#followWays(model, this.#listener);
+    this.#changes.tick(model.now);
+    const isHeard = ({ key, account }: StreamModel, from: number) =>
+      this.#changes.isPairing(key) || this.#isHeard(account, 'streams', from);
+    const { activity, failedMessages, since } = history;
+    if (previous) listPolledChanges({ log: activity.log, failedMessages }, [previous, model], since, isHeard);
+  }
+
+  /** Of all accounts, or of one. Accounts are checked only while this is read. */
+  coverage(only?: AccountId): ReadonlyMap<string, AdvisoryCoverage> {
+    const isLive = this.#model?.link === 'live';
+    const accounts = [...(this.#model?.accounts.values() ?? [])].filter(({ id }) => (only ?? id) === id);
+    const isPaused = (account: AccountId) => this.#ways.get(account) === null;
+    if (isLive)
+      this.#check.check(accounts.flatMap(({ id, access }) => (access === 'unknown' || isPaused(id) ? [] : id)));
+    const rowOf = (account: AccountId): AdvisoryCoverage => {
+      if (!isLive) return { account, state: 'unknown' };
+      return isPaused(account) ? { account, state: 'paused' } : this.#check.of(account);
+    };
+    const rows = new Map(accounts.map(({ id }) => [id, keepIdentity(this.#coverage.get(id), rowOf(id))]));
+    for (const [id, row] of rows) this.#coverage.set(id, row);
+    return rows;
+  }
+
+  /** With `from`: without a break since then. */
+  #isHeard(account: AccountId, channel: EventChannel, from = Infinity): boolean {
+    const heard = this.#check.of(account);
+    return heard.state === 'received' && heard.since <= from && this.#listener?.isPaused(account, channel) === false;
+  }
+
+  #interrupted(account?: AccountId): void {
+    this.#check.reset(account);
+    this.#changes.forgetConfigs(account);
+  }
+
+  /** An account is heard only from when it is known, and is checked again whenever its way changes. */
+  #followWays({ accounts }: ClusterModel, listener: ClientEventListener): void {
+    const ways = new Map<AccountId, Way>([...this.#own].filter(([, { link }]) => link !== null));
+    for (const [id, one] of accounts)
+      ways.set(id, listener.isPaused(id) ? null : (ways.get(id) ?? listener.prefixOf(one)));
+    for (const account of new Set([...ways.keys(), ...this.#ways.keys()]))
+      if (ways.get(account) !== this.#ways.get(account)) this.#interrupted(account);
+    this.#ways = ways;
+  }
+
+  async #ask(account: AccountId): Promise<'answered' | 'silent' | 'unreachable'> {
+    const reach = this.#deps.collector.reaches([]).find(({ id }) => id === account);
+    const probe = reach?.probes.find(({ answer }) => answer === 'answered');
+    const transport = probe?.over === 'connection' ? this.#own.get(account) : this.#deps.transport;
+    if (probe === undefined || transport === undefined) return 'unreachable';
+    const answer = await transport.request(subject(...tokens(probe.subject)), '', { deadlineMs });
+    return answer.ok ? 'answered' : 'silent';
+  }
+
+  #flooded(channel: EventChannel, account: AccountId, at: LocalMs): void {
+    const name = this.#model?.accounts.get(account)?.name;
+    const about = name === undefined ? { subject: account } : { subject: name, account };
+    this.#deps.history.activity.log.add({ kind: 'flood', channel, at, ...about }, threadOf('flood', channel, account));
+  }
+
+  #receive(channel: EventChannel, account: AccountId, { payload, receivedAt }: Reply): void {
+    if (channel === 'requests' && this.#model?.accounts.has(account) === true) this.#check.hear(account, receivedAt);
+    if (channel === 'requests' && !mayAuditChange(payload)) return;
+    // Any client of an account may publish on these subjects, so what cannot be read says nothing about the servers.
+    const decoded = (channel === 'logins' ? refusedLoginEvent : this.#events).read(payload);
+    if (!decoded.ok || decoded.value === null || !this.#seen.add(account, decoded.value.id)) return;
+    if (decoded.value.kind === 'loginRefused') this.#refused(decoded.value, receivedAt);
+    else this.#happened(account, decoded.value, receivedAt);
+  }
+
+  #refused({ server, client, reason, waited }: RefusedLogin, at: LocalMs): void {
+    const count = this.refusedSignIns.push({ at, user: client.user, address: client.address, waited });
+    if (count > maxRefusedSignIns) this.refusedSignIns.shift();
+    const thread = threadOf('loginRefused', client.user, client.address, reason);
+    this.#deps.history.activity.log.add(
+      { kind: 'loginRefused', at, ...serverSubject(server), client, from: reason },
+      thread,
+    );
+  }
+
+  #happened(account: AccountId, event: AccountEvent, at: LocalMs): void {
+    const { activity, failedMessages } = this.#deps.history;
+    const about = assetSubject(this.#model?.accounts ?? new Map(), { ...event, account });
+    const client = 'client' in event && event.client !== null ? { client: event.client } : {};
+    const entry = { at, ...about, ...client };
+    switch (event.kind) {
+      case 'change':
+      case 'request': {
+        const { action } = event;
+        if (action !== 'purged' && action !== 'messageDeleted') {
+          this.#changes.take(account, event, action, at);
+          return;
+        }
+        const kind = action === 'purged' ? 'streamPurged' : action;
+        const amount = event.purged === null ? {} : { amount: event.purged };
+        activity.log.add({ kind, ...entry, ...amount }, threadOf(kind, about, client));
+        return;
+      }
+      case 'failedMessage': {
+        const { event: kind, deliveries, why, time } = event;
+        const sequence = String(event.sequence);
+        activity.log.add({ kind, ...entry, sequence, from: why }, threadOf(kind, about));
+        if (about.place?.kind === 'consumer')
+          failedMessages.add({ consumer: about.place.consumer, sequence, event: kind, deliveries, why, at, time });
+        return;
+      }
+      case 'other':
+        activity.log.add({ kind: event.event, ...entry, from: event.why }, threadOf(event.event, about));
+        return;
+    }
+  }
+}

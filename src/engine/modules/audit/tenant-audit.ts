@@ -1,0 +1,31 @@
+import type { AuditEntry } from '../../../domain/actions/audit/entry';
+import { auditedSubject, isOperation, natureOf } from '../../../domain/actions/audit/operation';
+import type { AccountId } from '../../../domain/base/ids';
+import { groupedOnce } from '../../../lib/grouped-once';
+
+type Entries = ReadonlyMap<string, AuditEntry>;
+
+/** An entry that may be of another cluster is no tenant's, nor is one about Conclave's own state. */
+const entriesOf = groupedOnce(
+  (all: Entries) => all.values(),
+  ({ command, clusterUncertain }) =>
+    clusterUncertain || (isOperation(command) && natureOf(command) === 'own') ? null : auditedSubject(command).account,
+);
+
+/** An unchanged entry keeps its identity. */
+const shown = new WeakMap<AuditEntry, AuditEntry>();
+
+/** The actions on one account's streams and consumers, without the provider's people and the user that sent them. */
+export function tenantAudit(all: Entries, account: AccountId): Entries {
+  return new Map(entriesOf(all, account).map((entry) => [entry.id, tenantEntry(entry)]));
+}
+
+function tenantEntry(source: AuditEntry): AuditEntry {
+  const { id, at, command, request, before, end } = source;
+  const { person, tenant } = source.actor;
+  const isOwn = person !== undefined && tenant === auditedSubject(command).account;
+  const actor = { ...(isOwn && { person }), user: null, account: null };
+  const entry = shown.get(source) ?? { id, at, actor, command, request, before, end };
+  shown.set(source, entry);
+  return entry;
+}

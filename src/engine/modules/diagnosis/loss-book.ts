@@ -1,0 +1,166 @@
+import * as v from 'valibot';
+import type { ActivityRow } from '../../../domain/actions/audit/activity';
+import type { Clock } from '../../../domain/base/clock';
+import type { DurationMs, LocalMs } from '../../../domain/base/time';
+import { streamsIn, type Inventory } from '../../../domain/cluster/inventory/inventory';
+import { rememberedStream, storeStream } from '../../../domain/cluster/inventory/stored';
+import {
+  emptyLedger,
+  endLosses,
+  mergeLedgers,
+  readLedger,
+  reviewLosses,
+  storeLedger,
+  withLosses,
+  withoutOldEnds,
+  type Ledger,
+} from '../../../domain/cluster/losses/ledger';
+import { isHeld, type HeldStream, type Loss } from '../../../domain/cluster/losses/loss';
+import { LossWatch } from '../../../domain/cluster/losses/loss-watch';
+import { restartedHolders } from '../../../domain/cluster/losses/restarts';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import type { ClusterDocuments } from '../../storage/document-store';
+import { withStorageTimeout } from '../../storage/storage-timeout';
+import { explainingRequests } from './explaining-requests';
+
+export interface LossBookDeps {
+  readonly clock: Clock;
+  readonly documents: () => ClusterDocuments | null;
+  /**
+   * What the previous run saw last; `null` until that is read. Omitted in the browser, where anybody may have deleted
+   * anything between two visits.
+   */
+  readonly takeEarlier?: (() => Inventory | null) | undefined;
+  readonly activity: () => ReadonlyMap<string, ActivityRow>;
+  /** Whether anybody who uses this session can close an incident. */
+  readonly canClose: boolean;
+  readonly onError: (error: unknown) => void;
+}
+
+const ledgerKind = { name: 'losses', version: 1 };
+/** The inventory already has the damaged state of these streams, so the next run could not compare them otherwise. */
+const doubtsKind = { name: 'loss-doubts', version: 1 };
+const storedDoubts = v.fallback(v.array(rememberedStream), []);
+
+/** Other tabs of the browser write the same document, and a disk may be full for a while (ms). */
+const syncPeriod: DurationMs = 20_000;
+/** How long a loss is listed if nobody can close it (ms). */
+const unattendedTime: DurationMs = 86_400_000;
+
+/** Finds what a cluster has lost in restarts, and keeps that in its documents. */
+export class LossBook {
+  readonly #deps: LossBookDeps;
+  readonly #watch = new LossWatch();
+  #ledger = emptyLedger;
+  /** Kept while the connection is down: a loss shows before the cluster is recognised again. */
+  #documents: ClusterDocuments | null = null;
+  /** `null` until the documents are read. */
+  #storedDoubts: readonly HeldStream[] | null = null;
+  #awaitsEarlier: boolean;
+  #isRead = false;
+  #checkedAt = -Infinity;
+  #syncedAt = -Infinity;
+  #last: Promise<void> = Promise.resolve();
+
+  constructor(deps: LossBookDeps) {
+    this.#deps = deps;
+    this.#awaitsEarlier = deps.takeEarlier !== undefined;
+  }
+
+  get open(): Ledger['open'] {
+    const { canClose, clock } = this.#deps;
+    const { open } = this.#ledger;
+    return open.size === 0 || canClose
+      ? open
+      : new Map([...open].filter(([, { at }]) => clock.now() - at < unattendedTime));
+  }
+
+  /** There may be a loss that is not listed yet. */
+  get isChecking(): boolean {
+    const isLoading = this.#deps.takeEarlier !== undefined && (this.#awaitsEarlier || !this.#isRead);
+    return isLoading || this.#watch.doubted.length > 0;
+  }
+
+  /** Call with every model, and the inventory that was made from it. */
+  observe(model: ClusterModel, inventory: Inventory): void {
+    const { documents, takeEarlier } = this.#deps;
+    const { now, link, streams } = model;
+    this.#documents ??= documents();
+    const earlier = this.#awaitsEarlier && this.#isRead ? takeEarlier?.() : null;
+    if (earlier) {
+      this.#watch.recall(streamsIn(earlier));
+      [this.#awaitsEarlier, this.#checkedAt] = [false, -Infinity];
+    }
+    // Every model for a few streams, and every 5 s for 10,000.
+    const isDue = link === 'live' && Math.abs(now - this.#checkedAt) >= streams.size / 2;
+    const hasChanged = isDue && this.#check(model, inventory);
+    if (hasChanged || Math.abs(now - this.#syncedAt) >= syncPeriod) this.#syncSoon(now);
+  }
+
+  /** Resolves with whether there was such a loss. */
+  async close(isClosed: (loss: Loss) => boolean): Promise<boolean> {
+    const { clock } = this.#deps;
+    const before = this.#ledger;
+    this.#ledger = endLosses(before, isClosed, clock.now());
+    if (this.#ledger === before) return false;
+    this.#syncSoon(clock.now());
+    await withStorageTimeout(clock, this.#last);
+    return true;
+  }
+
+  /** Stops waiting for the streams that are not reported. */
+  giveUp(model: ClusterModel): void {
+    this.#ledger = withLosses(this.#ledger, this.#watch.giveUp(model));
+    this.#syncSoon(model.now);
+  }
+
+  /** A browser takes a wiped cluster for a new one. This tells the new one's session what became of the streams. */
+  async handOver(model: ClusterModel, to: ClusterDocuments): Promise<void> {
+    const all = withLosses(this.#ledger, this.#watch.giveUp(model)).open.values();
+    // Servers that were running all along are another cluster, which has lost nothing.
+    const losses = [...all].filter(
+      ({ held }) => restartedHolders(model, held, [held.lastSeen, model.now], null).isHalf,
+    );
+    if (losses.length > 0)
+      await to.write(ledgerKind, storeLedger(withLosses(readLedger(await to.read(ledgerKind)), losses)));
+  }
+
+  /** Returns whether there is something to store. */
+  #check(model: ClusterModel, inventory: Inventory): boolean {
+    const { activity } = this.#deps;
+    const [before, { doubted }, { now }] = [this.#ledger, this.#watch, model];
+    this.#checkedAt = now;
+    const found = this.#watch.observe(model, inventory, explainingRequests(activity()));
+    this.#ledger = reviewLosses(withLosses(before, found), model);
+    return this.#ledger !== before || !isSameList(doubted, this.#watch.doubted);
+  }
+
+  #syncSoon(now: LocalMs): void {
+    const own = this.#documents;
+    if (own === null) return;
+    this.#syncedAt = now;
+    this.#last = this.#last
+      .then(() => this.#sync(own, now))
+      .catch(this.#deps.onError)
+      .finally(() => (this.#isRead = true));
+  }
+
+  async #sync(own: ClusterDocuments, now: LocalMs): Promise<void> {
+    const stored = withoutOldEnds(readLedger(await own.read(ledgerKind)), now);
+    this.#ledger = withoutOldEnds(mergeLedgers(this.#ledger, stored), now);
+    if (this.#storedDoubts === null) {
+      const doubts = v.parse(storedDoubts, await own.read(doubtsKind)).filter(isHeld);
+      this.#watch.recall(doubts);
+      this.#storedDoubts = doubts;
+    }
+    const { doubted } = this.#watch;
+    if (mergeLedgers(stored, this.#ledger) !== stored) await own.write(ledgerKind, storeLedger(this.#ledger));
+    if (!this.#isRead || isSameList(doubted, this.#storedDoubts)) return;
+    await own.write(doubtsKind, doubted.map(storeStream));
+    this.#storedDoubts = doubted;
+  }
+}
+
+function isSameList<Item>(one: readonly Item[], other: readonly Item[]): boolean {
+  return one.length === other.length && one.every((item, index) => item === other[index]);
+}

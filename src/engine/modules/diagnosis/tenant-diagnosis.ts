@@ -1,0 +1,62 @@
+import { keepIdentity } from '../../../domain/base/equality';
+import { consumerPlace, streamPlace, type AccountId } from '../../../domain/base/ids';
+import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/sources';
+import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
+import { countProblems, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
+import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
+import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
+import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
+import { groupedOnce } from '../../../lib/grouped-once';
+
+const failuresIn = groupedOnce(
+  (all: readonly FailureAdvisory[]) => all,
+  ({ consumer }) => streamPlace(consumerPlace(consumer).stream).account,
+);
+
+/** The incidents of one account. They have no triage: the provider's decisions are its own. */
+export class TenantDiagnosis {
+  incidents: Incidents = new Map();
+  problems: ProblemCount = countProblems([], 0);
+  readonly #account: AccountId;
+  readonly #diagnosis: Diagnosis;
+
+  constructor(account: AccountId, onError: (error: unknown) => void) {
+    this.#account = account;
+    this.#diagnosis = new Diagnosis(createTenantRules(), onError);
+  }
+
+  /** `own`: the account's model with its facts. `all`: what the cluster's rules have read. */
+  observe({ model, facts }: Pick<RuleSources, 'model' | 'facts'>, all: RuleSources): void {
+    const account = this.#account;
+    this.#diagnosis.observe({
+      ...accountSources(all, account),
+      ...{ model, facts, thresholds: all.thresholds },
+      ...{ trends: null, varz: null, links: () => null, deviations: [] },
+      losses: all.losses.filter(({ held }) => held.account === account),
+      unrecognised: null,
+      failedMessages: failuresIn(all.failedMessages, account),
+    });
+    this.incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);
+    this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], this.#diagnosis.unlisted));
+  }
+}
+
+function accountSources(all: AccountSources, account: AccountId): AccountSources {
+  return {
+    accounts: () => {
+      const survey = all.accounts();
+      if (survey === null) return null;
+      const { at, unresponsive, trafficFailure, accounts } = survey.value;
+      const own = accounts.filter(({ id }) => id === account);
+      return { asOf: survey.asOf, value: { at, unresponsive, trafficFailure, accounts: own } };
+    },
+    userJwts: () => {
+      const survey = all.userJwts();
+      return survey && { asOf: survey.asOf, value: survey.value.filter((jwt) => jwt.account === account) };
+    },
+    refusedSignIns: () => null,
+    hasCalloutService: () => null,
+    ownExpiry: () => null,
+    denied: () => null,
+  };
+}

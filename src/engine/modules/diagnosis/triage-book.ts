@@ -1,0 +1,79 @@
+import type { Clock } from '../../../domain/base/clock';
+import type { DurationMs, LocalMs } from '../../../domain/base/time';
+import type { Triage } from '../../../domain/cluster/diagnosis/incident';
+import type { Incidents } from '../../../domain/cluster/diagnosis/incident-board';
+import { pruneTriage, readTriage, type TriageList } from '../../../domain/cluster/diagnosis/triage';
+import type { ClusterDocuments } from '../../storage/document-store';
+import { withStorageTimeout } from '../../storage/storage-timeout';
+
+export interface TriageBookDeps {
+  readonly clock: Clock;
+  readonly documents: () => ClusterDocuments | null;
+  readonly onError: (error: unknown) => void;
+}
+
+const kind = { name: 'triage', version: 1 };
+
+/** Other tabs of the browser write the same document (ms). */
+const readPeriod: DurationMs = 20_000;
+
+/** A busy disk can take seconds to sync a file, and a change that is reported as failed would still take effect (ms). */
+const changeTimeout: DurationMs = 15_000;
+
+/** The acknowledged, muted and accepted incidents of a cluster, kept in its documents. */
+export class TriageBook {
+  readonly #deps: TriageBookDeps;
+  readonly #startedAt: LocalMs;
+  #list: TriageList = new Map();
+  /** Kept while the connection is down, because that is an incident too. */
+  #documents: ClusterDocuments | null = null;
+  #readAt: LocalMs | null = null;
+  /** Changes are made one after another, each to what is stored. */
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(deps: TriageBookDeps) {
+    this.#deps = deps;
+    this.#startedAt = deps.clock.now();
+  }
+
+  /** The decisions that still apply. Call with every model. */
+  current(incidents: Incidents, now: LocalMs): TriageList {
+    this.#documents ??= this.#deps.documents();
+    const prune = (list: TriageList) => pruneTriage(list, incidents, now, this.#startedAt);
+    const pruned = prune(this.#list);
+    const isDue = this.#readAt === null || Math.abs(now - this.#readAt) >= readPeriod;
+    if ((isDue || pruned !== this.#list) && this.#documents !== null) {
+      this.#readAt = now;
+      void this.#change(prune);
+    }
+    return (this.#list = pruned);
+  }
+
+  /** Resolves with whether the decision was stored. `null` withdraws it. */
+  decide(cause: string, triage: Triage | null): Promise<boolean> {
+    const entry = readTriage([[cause, triage]]);
+    if (triage !== null && entry.size === 0) return Promise.resolve(false);
+    return this.#change((list) => new Map([...[...list].filter(([id]) => id !== cause), ...entry]));
+  }
+
+  #change(change: (stored: TriageList) => TriageList): Promise<boolean> {
+    const { clock, onError } = this.#deps;
+    const apply = async (own: ClusterDocuments) => {
+      const stored = readTriage(await own.read(kind));
+      const changed = change(stored);
+      if (changed !== stored) await own.write(kind, [...changed]);
+      this.#list = changed;
+      return true;
+    };
+    const done = this.#last.then(async () => {
+      const own = this.#documents;
+      return own !== null && (await withStorageTimeout(clock, apply(own), changeTimeout)) === true;
+    });
+    const isStored = done.catch((error: unknown) => {
+      onError(error);
+      return false;
+    });
+    this.#last = isStored;
+    return isStored;
+  }
+}

@@ -1,0 +1,78 @@
+import { keepIdentity } from '../../../domain/base/equality';
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import { lagBoard, messageLagOf } from '../../../domain/cluster/lag/board';
+import { LagHistory } from '../../../domain/cluster/lag/history';
+import type { LagBoard, LagRow, LagSeries } from '../../../domain/cluster/lag/lag-model';
+import { readSeries, seriesVersion } from '../../../domain/cluster/lag/read';
+import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+
+/** Number of replicas whose history is charted at once. */
+const maxChartedReplicas = 5;
+
+/** The cluster's replica lag: its history, and the parts that are on screen. */
+export class LagView {
+  readonly history: LagHistory;
+  readonly #useOf: ((model: ClusterModel) => LagBoard['use']) | undefined;
+  readonly #read = new Map<string, { readonly version: string; readonly series: LagSeries }>();
+  #board: { readonly model: ClusterModel; readonly board: LagBoard } | null = null;
+
+  /** `useOf`: the memory to report, if not that of the whole history. */
+  constructor(history = new LagHistory(), useOf?: (model: ClusterModel) => LagBoard['use']) {
+    this.history = history;
+    this.#useOf = useOf;
+  }
+
+  observe(model: ClusterModel): void {
+    this.history.observe(model);
+  }
+
+  /** Computed on demand, once per model. */
+  board(model: ClusterModel): LagBoard {
+    if (this.#board?.model === model) return this.#board.board;
+    const fresh = lagBoard(model, this.history, this.#useOf?.(model));
+    const known = this.#board?.board;
+    const rows = known ? fresh.rows.map((row, index) => keepIdentity(known.rows[index], row)) : fresh.rows;
+    const board = keepIdentity(known, { ...fresh, rows });
+    this.#board = { model, board };
+    return board;
+  }
+
+  /** The lag history of one stream's replicas, or of the worst replicas on the board. */
+  series(model: ClusterModel, stream: StreamKey | undefined): ReadonlyMap<string, LagSeries> {
+    const wanted = stream === undefined ? this.#worst(model) : replicasOf(model.streams.get(stream));
+    const rows = new Map<string, LagSeries>();
+    for (const [row, server] of wanted) rows.set(`${row.key}\n${server}`, this.#seriesOf(row, server));
+    return rows;
+  }
+
+  #worst(model: ClusterModel): readonly (readonly [StreamModel, ServerName])[] {
+    const rows = this.board(model).rows.filter(({ kept }) => kept);
+    const worst = rows.toSorted((a, b) => weightOf(b) - weightOf(a));
+    return worst.slice(0, maxChartedReplicas).flatMap(({ stream, server }) => {
+      const row = model.streams.get(stream);
+      return row ? [[row, server] as const] : [];
+    });
+  }
+
+  /** Returns the same object while nothing has changed. */
+  #seriesOf(stream: StreamModel, server: ServerName): LagSeries {
+    const key = `${stream.key}\n${server}`;
+    const version = seriesVersion(this.history, stream, server);
+    const known = this.#read.get(key);
+    if (known?.version === version) return known.series;
+    const series = readSeries(this.history, stream, server);
+    if (this.#read.size > 64) this.#read.clear();
+    this.#read.set(key, { version, series });
+    return series;
+  }
+}
+
+/** The larger of a replica's current and peak lag. */
+function weightOf(row: LagRow): number {
+  return Math.max(messageLagOf(row) ?? 0, row.peak?.messages ?? 0);
+}
+
+function replicasOf(stream: StreamModel | undefined): readonly (readonly [StreamModel, ServerName])[] {
+  if (!stream || stream.replicas.length < 2) return [];
+  return stream.replicas.flatMap(({ server }) => (server === null ? [] : [[stream, server] as const]));
+}

@@ -1,0 +1,143 @@
+import type { Cancel, Clock } from '../../domain/base/clock';
+import type { ServerName, StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { advanceModel, initialModelState, type ModelState } from '../../domain/cluster/assembly/model-state';
+import { emptyFacts, emptyServer, type ClusterFacts } from '../../domain/cluster/facts/facts';
+import { observe } from '../../domain/cluster/facts/observe';
+import { emptyInventory, type Inventory } from '../../domain/cluster/inventory/inventory';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
+import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
+import type { Observation } from '../../domain/replies/observation';
+import { Lazy } from '../lazy';
+import type { TopologyView } from '../modules/topology/topology-view';
+import type { RaftLogView } from '../raft-log-view';
+import { mergeInventories } from './merge-inventories';
+
+/** Observations that arrive within this window are assembled together (ms). */
+const batch: DurationMs = 100;
+/**
+ * The window is at least this many times as long as the last model took. So a large cluster or a starved process makes
+ * fewer models, instead of spending all its time on them.
+ */
+const batchPerWork = 20;
+/** The much shorter window for urgent observations (ms). */
+const urgentBatch: DurationMs = 4;
+/** Ages and presence change even without new observations (ms). */
+const idle: DurationMs = 1000;
+
+export interface ModelHostDeps {
+  readonly clock: Clock;
+  readonly onModel: (next: ClusterModel, previous: ClusterModel | null) => void;
+  readonly onInventory: (inventory: Inventory) => void;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Folds observations into facts and assembles the model: promptly after urgent ones, and at least once a second. */
+export class ModelHost {
+  readonly #deps: ModelHostDeps;
+  readonly #topology: Lazy<TopologyView>;
+  readonly #raftLog: Lazy<RaftLogView>;
+  #facts = emptyFacts();
+  #state: ModelState = initialModelState(emptyInventory());
+  #cancel: Cancel | null = null;
+  #due = Number.POSITIVE_INFINITY;
+  #stopped = false;
+  #work: DurationMs = 0;
+
+  constructor(deps: ModelHostDeps) {
+    this.#deps = deps;
+    const lazyView = <View>(load: () => Promise<View>) => new Lazy(load, () => this.flush(), deps.onError);
+    this.#topology = lazyView(async () => new (await import('../modules/topology/topology-view')).TopologyView());
+    this.#raftLog = lazyView(async () => new (await import('../raft-log-view')).RaftLogView());
+  }
+
+  get facts(): ClusterFacts {
+    return this.#facts;
+  }
+
+  get inventory(): Inventory {
+    return this.#state.inventory;
+  }
+
+  get model(): ClusterModel | null {
+    return this.#state.model;
+  }
+
+  /** The topology as of a model. `null` until the code that builds it is loaded. */
+  topology(model: ClusterModel): TopologyModel | null {
+    return this.#topology.get()?.of(this.#facts, model) ?? null;
+  }
+
+  /** The Raft log positions of a stream's replicas, as of a model. */
+  raftLog(model: ClusterModel, stream: StreamKey): RaftLog | null {
+    return this.#raftLog.get()?.of(this.#facts, model, stream) ?? null;
+  }
+
+  take(observations: readonly Observation[], urgent: boolean): void {
+    for (const observation of observations) this.#facts = observe(this.#facts, observation);
+    this.#schedule(urgent ? urgentBatch : Math.max(batch, batchPerWork * this.#work));
+  }
+
+  /**
+   * Merges in the inventory of an earlier visit and emits the result, since it may not change again for a long time.
+   */
+  recall(remembered: Inventory): void {
+    this.replaceInventory(mergeInventories(this.#state.inventory, remembered));
+  }
+
+  replaceInventory(inventory: Inventory): void {
+    this.#state = { ...this.#state, inventory };
+    this.#deps.onInventory(inventory);
+    this.#schedule(batch);
+  }
+
+  /** Adds servers of an earlier visit. They count as not responding until they do. */
+  expectServers(names: readonly ServerName[]): void {
+    const expected = names.map((name) => [name, emptyServer(name)] as const);
+    this.#facts = { ...this.#facts, servers: new Map([...expected, ...this.#facts.servers]) };
+  }
+
+  /** Drops a server that is gone for good. */
+  forgetServer(name: ServerName): void {
+    this.#facts = { ...this.#facts, servers: new Map([...this.#facts.servers].filter(([other]) => other !== name)) };
+  }
+
+  /** Assembles the model immediately. */
+  flush(): void {
+    if (this.#stopped) return;
+    this.#cancel?.();
+    this.#cancel = null;
+    this.#due = Number.POSITIVE_INFINITY;
+    const start = this.#deps.clock.now();
+    try {
+      this.#assemble();
+    } catch (error) {
+      this.#deps.onError(error);
+    }
+    this.#work = this.#deps.clock.now() - start;
+    this.#schedule(idle);
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.#cancel?.();
+  }
+
+  #assemble(): void {
+    const previous = this.#state;
+    const next = advanceModel(previous, this.#facts, this.#deps.clock.now());
+    this.#state = next;
+    if (next.inventory !== previous.inventory) this.#deps.onInventory(next.inventory);
+    this.#deps.onModel(next.model, previous.model);
+  }
+
+  /** The earliest requested time wins. */
+  #schedule(delay: DurationMs): void {
+    const due = this.#deps.clock.now() + delay;
+    if (this.#stopped || due >= this.#due) return;
+    this.#cancel?.();
+    this.#due = due;
+    this.#cancel = this.#deps.clock.after(delay, () => this.flush());
+  }
+}

@@ -1,0 +1,21 @@
+import type { Tenancy } from '../../collect/access/tenancy';
+import type { Transport } from '../../transport/transport';
+import type { EngineDeps } from '../deps';
+import type { EngineView } from '../modules/cluster/cluster-row';
+import type { TrendView } from '../modules/trends/trend-view';
+import type { ConnectRequest } from '../protocol';
+
+export interface SessionDeps {
+  readonly engine: EngineDeps;
+  readonly transport: Transport;
+  readonly request: ConnectRequest;
+  /** Set if the user sees only its own account. */
+  readonly tenancy?: Tenancy;
+  readonly trends?: TrendView;
+  readonly onView: (view: EngineView) => void;
+  /** Part of {@link EngineSession.status} changed. */
+  readonly onStatus: () => void;
+  /** The address now leads to a different cluster, so this session's model is wrong. */
+  readonly onOther: () => void;
+  readonly onError: (error: unknown) => void;
+}

@@ -1,0 +1,30 @@
+import { deleteMany, keysOf, openDatabase, putMany, readOne } from '../storage/indexed-db';
+
+/** Stores the keys that seal credentials, one per page. This origin can use them, but they cannot be exported. */
+export interface KeyStore {
+  load(name: string): Promise<CryptoKey | null>;
+  /** Names sort by age. */
+  save(name: string, key: CryptoKey): Promise<void>;
+  clear(name: string): Promise<void>;
+}
+
+const table = 'keys';
+/** A closed page leaves its key behind, with nothing to decrypt. The oldest keys are evicted. */
+const maxKeys = 1000;
+
+/** `null` without IndexedDB or WebCrypto, for example over plain HTTP. */
+export function indexedDbKeyStore(): KeyStore | null {
+  if (typeof indexedDB === 'undefined' || typeof crypto === 'undefined' || !('subtle' in crypto)) return null;
+  return {
+    async load(name) {
+      const key = await readOne(await openDatabase(), table, name);
+      return key instanceof CryptoKey ? key : null;
+    },
+    async save(name, key) {
+      const database = await openDatabase();
+      await deleteMany(database, table, (await keysOf(database, table)).slice(0, 1 - maxKeys));
+      await putMany(database, table, [{ key: name, value: key }]);
+    },
+    clear: async (name) => deleteMany(await openDatabase(), table, [name]),
+  };
+}

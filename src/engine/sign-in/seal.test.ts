@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { memoryKeyStore } from '../../testing/fakes/memory-key-store';
+import type { ConnectRequest } from '../protocol';
+import { seal, unseal } from './seal';
+
+it('credentials that are sealed twice at once can both be unsealed', async () => {
+  const keys = memoryKeyStore();
+  const request: ConnectRequest = {
+    urls: [],
+    credentials: { kind: 'anonymous' },
+    inboxPrefix: null,
+    accountPrefix: '',
+  };
+  const both = await Promise.all([seal(keys, 'page', request), seal(keys, 'page', request)]);
+  for (const sealed of both) expect(await unseal(keys, sealed)).toEqual(request);
+});

@@ -1,0 +1,55 @@
+import { auditIdsToEvict, type AuditEntry } from '../../domain/actions/audit/entry';
+import { deleteMany, openDatabase, putMany, readRange } from './indexed-db';
+
+/** Persists a cluster's audit log beyond the page's lifetime. */
+export interface AuditStore {
+  /**
+   * No action may be sent unless this store has its entry, as in the service. A browser's store is not mandatory: its
+   * user may be unable to make room, and must still be able to act.
+   */
+  readonly isMandatory?: boolean;
+  load(cluster: string): Promise<readonly AuditEntry[]>;
+  /** Resolves once the entry is written. Only then is the action sent. */
+  put(cluster: string, entry: AuditEntry): Promise<void>;
+}
+
+/** For Node, and for browsers without IndexedDB. */
+export function memoryAuditStore(): AuditStore {
+  const clusters = new Map<string, Map<string, AuditEntry>>();
+  return {
+    load: (cluster) => Promise.resolve([...(clusters.get(cluster)?.values() ?? [])]),
+    put(cluster, entry) {
+      const entries = clusters.get(cluster) ?? new Map<string, AuditEntry>();
+      clusters.set(cluster, entries.set(entry.id, entry));
+      return Promise.resolve();
+    },
+  };
+}
+
+/** Increment when the stored format changes. Older entries are then left alone. */
+const version = 1;
+const table = 'audit';
+
+export function indexedDbAuditStore(): AuditStore {
+  return {
+    async load(cluster) {
+      const database = await openDatabase();
+      const entries = (await readRange(database, table, [version, cluster])).filter(isEntry);
+      const surplus = auditIdsToEvict(entries.map(({ id }) => id));
+      await deleteMany(
+        database,
+        table,
+        surplus.map((id) => [version, cluster, id]),
+      );
+      return entries.filter(({ id }) => !surplus.includes(id));
+    },
+    async put(cluster, entry) {
+      await putMany(await openDatabase(), table, [{ key: [version, cluster, entry.id], value: entry }]);
+    },
+  };
+}
+
+/** A shallow check is enough: the row was written by this app, in this format version. */
+function isEntry(value: unknown): value is AuditEntry {
+  return typeof value === 'object' && value !== null && 'id' in value && 'command' in value && 'end' in value;
+}

@@ -1,0 +1,85 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import type { AccountId } from '../../domain/base/ids';
+import type { AccessReport, AccountConnectionInfo } from '../../domain/session/access/account-route';
+import type { OpError } from '../../domain/session/access/errors';
+import type { AccountSignIn } from '../../domain/session/access/identity';
+import { err, type Result } from '../../lib/result';
+import { confirmInterrupt } from '../actions/work-in-progress';
+import { useCluster } from '../cluster/use-rows';
+import { useEngine } from '../engine/engine-context';
+import { queries } from '../engine/queries';
+
+const key = ['accountAccess'] as const;
+
+/** How each account's API is reached, refreshed every two seconds while shown. `null` until known. */
+export function useAccountAccess(): AccessReport | null {
+  const engine = useEngine();
+  const { data } = useQuery(
+    {
+      queryKey: key,
+      queryFn: ({ signal }) => engine.request('accountAccess', null, signal),
+      refetchInterval: 2000,
+      staleTime: 0,
+      gcTime: 0,
+    },
+    queries,
+  );
+  return data?.ok === true ? data.value : null;
+}
+
+/**
+ * Returns a predicate for whether the API of an item's account is reachable. It keeps its identity while nothing
+ * changes.
+ */
+export function useIsAccountReachable(): (of: { readonly account: AccountId }) => boolean {
+  const accounts = useCluster()?.accounts;
+  return useMemo(() => {
+    const reached = new Set(
+      accounts?.flatMap(({ id, access }) => (access === 'prefix' || access === 'connection' ? [id] : [])),
+    );
+    return ({ account }) => reached.has(account);
+  }, [accounts]);
+}
+
+/** `unknown`: not loaded yet. `none`: no connection was added. */
+export type OwnConnectionState = 'unknown' | 'none' | 'down' | 'live';
+
+/** The state of an account's own connection, and the account's name. */
+export function useOwnConnection(account: AccountId): { readonly own: OwnConnectionState; readonly name: string } {
+  const report = useAccountAccess();
+  if (report === null) return { own: 'unknown', name: account };
+  const reach = report.accounts.find(({ id }) => id === account);
+  const own = reach?.own ?? null;
+  return {
+    own: own === null ? 'none' : own.state === 'live' || own.state === 'stale' ? 'live' : 'down',
+    name: reach?.name ?? account,
+  };
+}
+
+export interface AccountCalls {
+  /** The credentials are not retained here. */
+  readonly connect: (signIn: AccountSignIn) => Promise<Result<AccountConnectionInfo, OpError>>;
+  readonly disconnect: (account: AccountId) => Promise<void>;
+}
+
+/** Manages account connections. A new one replaces the account's previous one, and ends the work that uses it. */
+export function useAccountCalls(): AccountCalls {
+  const engine = useEngine();
+  const renew = () => queries.invalidateQueries({ queryKey: key });
+  const mayLeave = (account: AccountId | null) =>
+    confirmInterrupt((work) => account !== null && work.account === account);
+  return {
+    connect: async (signIn) => {
+      if (!(await mayLeave(signIn.account))) return err({ code: 'aborted' });
+      const answer = await engine.request('connectAccount', signIn);
+      await renew();
+      return answer;
+    },
+    disconnect: async (account) => {
+      if (!(await mayLeave(account))) return;
+      await engine.request('disconnectAccount', account);
+      await renew();
+    },
+  };
+}

@@ -1,0 +1,25 @@
+import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
+import type { ExpectedAsset, ExpectedStatus } from '../../domain/actions/expected/rows';
+import { useEngine } from '../engine/engine-context';
+import type { TopicListing } from '../engine/row-store';
+import { useStaleness } from '../engine/use-engine-state';
+import { useSelected, whole } from '../engine/use-topic';
+
+/** `null` until the list has been read. */
+export function useExpectedStatus(): ExpectedStatus | null {
+  return useSelected('expectedStatus', {}, ({ rows }) => rows[0] ?? null);
+}
+
+/** `isStale`: the rows are as of the last check, because the connection or the engine is lost. */
+export function useExpectedAssets(): TopicListing<ExpectedAsset> & { readonly isStale: boolean } {
+  return { ...useSelected('expectedAssets', {}, whole), isStale: useStaleness() !== null };
+}
+
+/** Changes the list. Resolves with the reason for a refusal, or `null` on success. */
+export function useEditExpected(): (edit: ListEdit) => Promise<EditRefusal | null> {
+  const engine = useEngine();
+  return async (edit) => {
+    const answer = await engine.request('editExpected', edit);
+    return answer.ok ? answer.value : { reason: 'notAvailable' };
+  };
+}

@@ -1,0 +1,30 @@
+import { useMemo } from 'react';
+import type { LocalMs } from '../../domain/base/time';
+import { toStaleIncident, type IncidentRecord } from '../../domain/cluster/incidents/incident';
+import { toStaleLeaderHistory, type LeaderHistory } from '../../domain/cluster/meta/leader-history';
+import type { TopicListing } from '../engine/row-store';
+import { useStaleness } from '../engine/use-engine-state';
+import { useSelected, whole } from '../engine/use-topic';
+
+/** For rows that describe a period: while the engine is lost, whatever is open was last seen at the time of the last model. */
+function useUnseenIfEngineLost<Row>(
+  listing: TopicListing<Row>,
+  toStale: (row: Row, lastSeen: LocalMs) => Row,
+): TopicListing<Row> {
+  const isLost = useStaleness() === 'engine';
+  const lastSeen = useSelected('cluster', {}, ({ rows }) => (isLost ? rows[0]?.now : undefined));
+  return useMemo(
+    () => (lastSeen === undefined ? listing : { ...listing, rows: listing.rows.map((row) => toStale(row, lastSeen)) }),
+    [lastSeen, listing, toStale],
+  );
+}
+
+/** The leader history of each meta group. */
+export function useLeaderships(): TopicListing<LeaderHistory> {
+  return useUnseenIfEngineLost(useSelected('leaderships', {}, whole), toStaleLeaderHistory);
+}
+
+/** The latest incidents, unordered. */
+export function useIncidentRecords(): TopicListing<IncidentRecord> {
+  return useUnseenIfEngineLost(useSelected('incidentRecords', {}, whole), toStaleIncident);
+}

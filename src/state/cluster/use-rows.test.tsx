@@ -1,0 +1,151 @@
+// @vitest-environment jsdom
+import { act, cleanup, render, screen } from '@testing-library/react';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { streamKey } from '../../domain/base/ids';
+import { protocolVersion, type FromEngine, type ToEngine, type TopicName } from '../../engine/protocol';
+import { aCluster } from '../../testing/builders';
+import { modelOf } from '../../testing/replay';
+import { EngineClient } from '../engine/engine-client';
+import { EngineProvider } from '../engine/engine-context';
+import type { EngineListener } from '../engine/engine-port';
+import { useIsRecognised, useStoreKey } from './use-rows';
+import { useStream, useStreams } from './use-streams';
+
+const key = (name: string) => streamKey('' as never, 'APP' as never, name as never);
+const row = (name: string, messages = 0) => ({ key: key(name), name, messages });
+
+function start(topic: TopicName = 'streams') {
+  const seen: ToEngine[] = [];
+  let listener: EngineListener | undefined;
+  const client = new EngineClient((given) => {
+    listener = given;
+    return {
+      post: (message) => void seen.push(message),
+      close: () => undefined,
+    };
+  }, 'b');
+  const hear = (message: FromEngine) => {
+    act(() => {
+      listener!.message(message);
+    });
+  };
+  hear({ type: 'hello', protocol: protocolVersion, build: 'b', entry: 'full' });
+  hear({ type: 'status', status: { ...closed, link: 'live' } });
+  let seq = 0;
+  const say = (...rows: readonly { readonly handle: number; readonly row: unknown }[]) => {
+    hear({
+      type: 'patch',
+      watch: 1,
+      topic,
+      epoch: 1,
+      seq: ++seq,
+      count: rows.length,
+      rows,
+      gone: [],
+      last: true,
+    });
+  };
+  return { client, heard: seen, say };
+}
+
+const closed = {
+  connectedTo: null,
+  identity: null,
+  problem: null,
+  nextAttemptIn: null,
+  traffic: { requests: 0, bytesIn: 0, undecodable: 0 },
+};
+
+const drawn = vi.fn<(name: string) => void>();
+function One({ name }: { readonly name: string }) {
+  const stream = useStream(key(name));
+  drawn(name);
+  return <p>{`${name} ${stream === undefined ? 'loading' : stream === null ? 'missing' : 'known'}`}</p>;
+}
+function Marks() {
+  const reported = useStreams().rows.map(({ name, mark, health }) => `${name} ${mark} ${health}`);
+  return <p>{reported.join(', ')}</p>;
+}
+function Key() {
+  return <p>{`${useStoreKey() ?? 'no key'}, ${useIsRecognised() ? 'recognised' : 'open'}`}</p>;
+}
+function All() {
+  return <p>{`${String(useStreams().rows.length)} streams`}</p>;
+}
+
+afterEach(() => {
+  cleanup();
+  drawn.mockClear();
+});
+
+describe('row hooks', () => {
+  it('distinguish a missing row from one that is still loading', () => {
+    const { client, say } = start();
+    render(
+      <EngineProvider client={client}>
+        <One name="a" />
+        <One name="b" />
+      </EngineProvider>,
+    );
+    expect(screen.getByText('a loading')).toBeDefined();
+    say({ handle: 0, row: row('a') });
+    expect(screen.getByText('a known')).toBeDefined();
+    expect(screen.getByText('b missing')).toBeDefined();
+    client.close();
+  });
+
+  it('share one watch and re-render only the components that use a changed row', () => {
+    const { client, heard: seen, say } = start();
+    render(
+      <EngineProvider client={client}>
+        <One name="a" />
+        <One name="b" />
+        <All />
+      </EngineProvider>,
+    );
+    say({ handle: 0, row: row('a') }, { handle: 1, row: row('b') });
+    expect(screen.getByText('2 streams')).toBeDefined();
+    drawn.mockClear();
+    say({ handle: 1, row: row('b', 7) });
+    expect(drawn.mock.calls).toEqual([['b']]);
+    expect(seen.flatMap((message) => (message.type === 'watch' ? message.topic : []))).toEqual(['streams', 'cluster']);
+    client.close();
+  });
+
+  it('keep the draft storage key while a new engine identifies the cluster', () => {
+    const { client, say } = start('cluster');
+    render(
+      <EngineProvider client={client}>
+        <Key />
+      </EngineProvider>,
+    );
+    const report = [null, '~1', null, '~2'].map((store) => {
+      say({ handle: 0, row: { store } });
+      return screen.getByText(/,/).textContent;
+    });
+    expect(report).toEqual(['no key, open', '~1, recognised', '~1, open', '~2, recognised']);
+    client.close();
+  });
+
+  it('do not show rows from a lost engine as healthy', () => {
+    vi.useFakeTimers();
+    const { client, say } = start();
+    const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
+    const [stream] = [...modelOf(cluster.poll(0), 100).streams.values()];
+    render(
+      <EngineProvider client={client}>
+        <Marks />
+      </EngineProvider>,
+    );
+    say({ handle: 0, row: stream });
+    expect(screen.getByText('ORDERS ok healthy')).toBeDefined();
+    act(() => {
+      vi.advanceTimersByTime(4_000);
+    });
+    expect(screen.getByText('ORDERS unknown unknown')).toBeDefined();
+    say({ handle: 0, row: stream });
+    expect(screen.getByText('ORDERS ok healthy')).toBeDefined();
+    client.close();
+    vi.useRealTimers();
+  });
+});

@@ -1,0 +1,69 @@
+import { useState } from 'react';
+import type { ActivityRow } from '../../domain/actions/audit/activity';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
+import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
+import { type ServerName } from '../../domain/base/ids';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
+import { toStaleMeta, toStaleServer } from '../../domain/cluster/model/stale-model';
+import type { ClusterRow } from '../../engine/protocol';
+import type { TopicListing } from '../engine/row-store';
+import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
+
+const toStaleServers = eachOf(toStaleServer);
+const toStaleCluster = (row: ClusterRow): ClusterRow => ({
+  ...row,
+  link: row.link === 'live' ? 'stale' : row.link,
+  metas: row.metas.map(toStaleMeta),
+});
+
+/** The overall cluster state. `null` until the first model. */
+export function useCluster(): ClusterRow | null {
+  const row = useSelected('cluster', {}, (listing) => listing.rows[0] ?? null);
+  return useStaleIfEngineLost<ClusterRow | null>(row, toStaleCluster);
+}
+
+const storeOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.store ?? null;
+
+/** Whether the cluster has been identified, and with it the browser's stored data for it. */
+export function useIsRecognised(): boolean {
+  return useSelected('cluster', {}, storeOf) !== null;
+}
+
+/**
+ * Key of the page's stored data for this specific cluster. `null`: not known yet, so nothing is shown or stored. An
+ * engine that replaces a lost one has to identify the cluster again. Until then the key stays, and so does whatever is
+ * open.
+ */
+export function useStoreKey(): string | null {
+  const store = useSelected('cluster', {}, storeOf);
+  const [last, setLast] = useState(store);
+  if (store !== null && store !== last) setLast(store);
+  return store ?? last;
+}
+
+export function useServers(): TopicListing<ServerModel> {
+  return useStaleIfEngineLost(useSelected('servers', {}, whole), toStaleServers);
+}
+
+/** One server by name. `null`: not in the model. `undefined`: there is no model yet. */
+export function useServer(name: ServerName): ServerModel | null | undefined {
+  const row = useSelected('servers', {}, (listing) =>
+    listing.loaded ? (listing.rows.find((server) => server.name === name) ?? null) : undefined,
+  );
+  return useStaleIfEngineLost<ServerModel | null | undefined>(row, toStaleServer);
+}
+
+/** The engine's current or most recent evacuation, or `null` if there is none. */
+export function useEvacuationRun(): EvacuationRun | null {
+  return useSelected('evacuation', {}, (listing) => listing.rows[0] ?? null);
+}
+
+/** Actions requested from this browser, unordered. */
+export function useAudit(): TopicListing<AuditEntry> {
+  return useSelected('audit', {}, whole);
+}
+
+/** The timeline, in the engine's order. */
+export function useActivity(): TopicListing<ActivityRow> {
+  return useSelected('activity', {}, whole);
+}

@@ -1,0 +1,77 @@
+import { useQuery } from '@tanstack/react-query';
+import type { DurationMs } from '../../domain/base/time';
+import type { ConnectProblem } from '../../domain/session/access/errors';
+import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
+import { confirmInterrupt } from '../actions/work-in-progress';
+import { useEngine } from '../engine/engine-context';
+import { asPoll, queries } from '../engine/queries';
+import { problemOf } from '../sign-in/use-connect';
+import { findStreaming } from '../stored/streaming-systems';
+
+const every: DurationMs = 500;
+const listEvery: DurationMs = 60_000;
+const retryEvery: DurationMs = 2000;
+
+/** Keeps `useStreamingSystems` current while the page is shown. Returns whether the latest attempt failed. */
+export function useStreamingSearch(): boolean {
+  const engine = useEngine();
+  const { data } = useQuery(
+    {
+      queryKey: ['findStreaming'],
+      queryFn: ({ signal }) => findStreaming(engine, signal),
+      refetchInterval: ({ state }) => (state.data === false ? retryEvery : listEvery),
+      gcTime: 0,
+    },
+    queries,
+  );
+  return data === false;
+}
+
+/** The latest picture of a system, polled while shown. It stays when the engine does not respond, and so grows old. */
+export function useStreamingSystem(name: string): StreamingSystem | null {
+  const engine = useEngine();
+  const queryKey = ['streamingSystem', name];
+  const { data } = useQuery<StreamingSystem | null>(
+    {
+      queryKey,
+      queryFn: async ({ signal }) => {
+        const answer = await engine.request('streamingSystem', name, signal, asPoll(queryKey, every));
+        if (!answer.ok) return queries.getQueryData<StreamingSystem | null>(queryKey) ?? null;
+        // The engine has been restarted without it.
+        if (answer.value === null) await findStreaming(engine, signal);
+        return answer.value;
+      },
+      refetchInterval: every,
+      gcTime: 0,
+    },
+    queries,
+  );
+  return data ?? null;
+}
+
+/** Asks first if the system is being moved. Replacing or closing its connection would interrupt that. */
+export function confirmLeaving(system: string): Promise<boolean> {
+  return confirmInterrupt(({ kind, name }) => kind === 'streamingMove' && name === system);
+}
+
+export interface StreamingCalls {
+  /** `null`: success. The credentials are not retained here. */
+  readonly connect: (signIn: StreamingSignIn) => Promise<ConnectProblem | null>;
+  readonly disconnect: (name: string) => Promise<void>;
+}
+
+export function useStreamingCalls(): StreamingCalls {
+  const engine = useEngine();
+  return {
+    connect: async (signIn) => {
+      const answer = await engine.request('connectStreaming', signIn);
+      if (!answer.ok) return problemOf(answer.error, signIn.urls[0] ?? null);
+      await findStreaming(engine);
+      return null;
+    },
+    disconnect: async (name) => {
+      await engine.request('disconnectStreaming', name);
+      await findStreaming(engine);
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import { useCallback, useMemo } from 'react';
+import type { StreamKey } from '../../domain/base/ids';
+import { toStaleConsumerRow, type ConsumerRow } from '../../domain/cluster/trends/consumer-row';
+import type { ConsumersBehind } from '../../domain/cluster/trends/consumers-behind';
+import {
+  toStaleRowTrend,
+  toStaleTrend,
+  type RowTrend,
+  type Trend,
+  type TrendKind,
+  type TrendRange,
+} from '../../domain/cluster/trends/trend';
+import type { TopicListing } from '../engine/row-store';
+import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
+import { useLateMarks } from './use-late-marks';
+
+const toStaleRowTrends = eachOf(toStaleRowTrend);
+const toStaleConsumerRows = eachOf(toStaleConsumerRow);
+
+/** The history of one subject. `null`: nothing has been recorded yet. */
+export function useTrend(kind: TrendKind, id: string, range: TrendRange): Trend | null {
+  const row = useSelected('trend', { trend: { kind, id, range } }, (listing) => listing.rows[0] ?? null);
+  return useStaleIfEngineLost<Trend | null>(row, toStaleTrend);
+}
+
+/** The trends of all rows of a kind, by id. With `null`, nothing is watched. */
+export function useRowTrends(kind: TrendKind | null, range: TrendRange = 'minutes'): ReadonlyMap<string, RowTrend> {
+  const listing = useSelected('rowTrends', kind && { trend: { kind, id: '', range } }, whole);
+  const { rows } = useStaleIfEngineLost(listing, toStaleRowTrends);
+  return useMemo(() => new Map(rows.map((row) => [row.id, row])), [rows]);
+}
+
+/** Each stream's messages per second. The function keeps its identity while no rate changes, or none is wanted. */
+export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number | null {
+  const trends = useRowTrends(isWanted ? 'stream' : null);
+  return useCallback((stream) => trends.get(stream)?.rate ?? null, [trends]);
+}
+
+/** The consumers of all streams, or of one, with their trends. With `null`, nothing is watched. */
+export function useConsumerList(stream?: StreamKey | null): TopicListing<ConsumerRow> {
+  const listing = useSelected('consumerList', stream === undefined ? {} : stream && { stream }, whole);
+  return useStaleIfEngineLost(useLateMarks(listing), toStaleConsumerRows);
+}
+
+/** `null` until known. Only current while the cluster's `link` is live. */
+export function useConsumersBehind(): ConsumersBehind | null {
+  return useSelected('consumersBehind', {}, (listing) => listing.rows[0] ?? null);
+}

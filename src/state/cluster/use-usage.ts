@@ -1,0 +1,59 @@
+import { skipToken, useQuery, type QueryKey } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import type { AccountList } from '../../domain/cluster/model/account-usage';
+import type { ClientList, ClientQuery } from '../../domain/cluster/model/client-list';
+import type { Polled, PollFailure } from '../../domain/cluster/model/server-poll';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Result } from '../../lib/result';
+import type { CallOptions } from '../engine/engine-client';
+import { useEngine } from '../engine/engine-context';
+import { asPoll, queries } from '../engine/queries';
+import { useStaleness } from '../engine/use-engine-state';
+
+const every = 5000;
+
+type Ask<Value> = (signal: AbortSignal, options: CallOptions) => Promise<Result<Result<Value, PollFailure>, OpError>>;
+
+/** The connections that match a query, polled while shown. Nothing is polled for `null`. */
+export function useClients(query: ClientQuery | null): Polled<ClientList> {
+  const engine = useEngine();
+  return usePolled(
+    ['clients', query],
+    query && ((signal, options) => engine.request('clients', query, signal, options)),
+  );
+}
+
+/** What each account uses, and its limits, polled while shown. */
+export function useAccountUsage(): Polled<AccountList> {
+  const engine = useEngine();
+  return usePolled(['accounts'], (signal, options) => engine.request('accounts', null, signal, options));
+}
+
+function usePolled<Value>(queryKey: QueryKey, ask: Ask<Value> | null): Polled<Value> {
+  const isDisconnected = useStaleness() !== null;
+  const { data } = useQuery<Polled<Value>>(
+    {
+      queryKey,
+      queryFn:
+        ask === null
+          ? skipToken
+          : async ({ signal }) => {
+              const answer = await ask(signal, asPoll(queryKey, every));
+              if (answer.ok && answer.value.ok) return { value: answer.value.value, failure: null };
+              const value = queries.getQueryData<Polled<Value>>(queryKey)?.value ?? null;
+              return { value, failure: answer.ok && !answer.value.ok ? answer.value.error : 'noResponse' };
+            },
+      // A server logs every request that it denies.
+      refetchInterval: ({ state }) => (state.data?.failure === 'notPermitted' ? false : every),
+      // Comparing thousands of connections costs more than rendering the visible ones.
+      structuralSharing: false,
+      staleTime: 0,
+      gcTime: 0,
+    },
+    queries,
+  );
+  return useMemo(
+    () => ({ value: data?.value ?? null, failure: data?.failure ?? (isDisconnected ? 'noResponse' : null) }),
+    [data, isDisconnected],
+  );
+}

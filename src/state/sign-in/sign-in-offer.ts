@@ -1,0 +1,45 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import {
+  refusalReasons,
+  signInHeaders,
+  signInMethods,
+  type SignInRefusal,
+  type SignInMethod,
+} from '../../domain/session/access/sign-in';
+
+/** `proxyEnded`: a proxy in front of the service wants the person to sign in again. */
+export type DenialCause = SignInRefusal | 'proxyEnded';
+
+/** How a browser that is not let in can sign in, and what more is known about why it has to. */
+export interface SignInOffer {
+  readonly methods: readonly SignInMethod[];
+  readonly cause: DenialCause | null;
+  /** The person without a role. */
+  readonly name: string;
+}
+
+const signInOffer = createStore<SignInOffer>(() => ({ methods: [], cause: null, name: '' }));
+
+export function useSignInOffer(): SignInOffer {
+  return useStore(signInOffer);
+}
+
+/** Call with each response of `session`. */
+export function noteSignInOffer(reply: Response): void {
+  const listed = reply.headers.get(signInHeaders.methods)?.split(' ');
+  const cause = causeOf(reply);
+  // Such as a proxy's error while the service is down.
+  if (listed === undefined && cause === null) return;
+  signInOffer.setState(({ methods }) => ({
+    methods: listed === undefined ? methods : signInMethods.filter((method) => listed.includes(method)),
+    cause,
+    name: decodeURIComponent(reply.headers.get(signInHeaders.name) ?? ''),
+  }));
+}
+
+export function causeOf({ type, status, headers }: Response): DenialCause | null {
+  if (headers.has(signInHeaders.methods))
+    return refusalReasons.find((reason) => reason === headers.get(signInHeaders.reason)) ?? null;
+  return type === 'opaqueredirect' || status === 401 || status === 403 ? 'proxyEnded' : null;
+}

@@ -1,0 +1,11 @@
+import { useMemo } from 'react';
+import { useStoreKey } from '../cluster/use-rows';
+import { useClusterKey } from '../use-page-search';
+import { draftKeys, type DraftKeys } from './saved-drafts';
+
+/** A draft's storage keys. `null` until the cluster is identified. */
+export function useDraftKeys(what: string, place: string): DraftKeys | null {
+  const store = useStoreKey();
+  const name = useClusterKey();
+  return useMemo(() => (store === null ? null : draftKeys(what, place, { store, name })), [what, place, store, name]);
+}

@@ -1,9 +1,0 @@
-import type { MutedServer } from '../domain/cluster/diagnosis/incident';
-import { useCluster } from './use-rows';
-
-const none: readonly MutedServer[] = [];
-
-/** The servers that are muted for maintenance, from whichever page. */
-export function useMutedServers(): readonly MutedServer[] {
-  return useCluster()?.problems?.mutedServers ?? none;
-}

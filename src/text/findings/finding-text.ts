@@ -1,0 +1,118 @@
+import { accountCodes } from '../../domain/cluster/diagnosis/accounts/codes';
+import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
+import { conclaveCodes } from '../../domain/cluster/diagnosis/conclave/codes';
+import { expectedCodes } from '../../domain/cluster/diagnosis/expected/codes';
+import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
+import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
+import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
+import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
+import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
+import { literal, shorten } from '../literal';
+import { formatList, formatMoment, withLabel } from '../locale';
+import { fullName } from '../name-label';
+import type { MessageKey, Translate } from '../translator';
+import type { StepAid } from './guides/guide';
+import { guides } from './guides/guides';
+
+/** The texts of a finding. */
+export interface FindingText {
+  /** What is wrong, and where. */
+  readonly title: string;
+  readonly evidence: string;
+  /** What is at risk. */
+  readonly risk: string;
+  /** What to do, in order. The first step is safe in any case. */
+  readonly steps: readonly string[];
+  /** What not to do. */
+  readonly avoid: string;
+}
+
+/**
+ * Builds a finding's texts. Each may use the finding's values and `subject`, which is a name such as `APP / ORDERS` or
+ * a number such as `3 streams`. The number of subjects selects the plural form.
+ */
+export function describeFinding(t: Translate, finding: Finding): FindingText {
+  const text = (part: keyof FindingText) => textOf(t, finding, part);
+  return {
+    title: text('title'),
+    evidence: text('evidence'),
+    risk: text('risk'),
+    steps: guideSteps(t, finding).map((step) => step.text),
+    avoid: text('avoid'),
+  };
+}
+
+/** A title that gives the news first, however long the name is. */
+export interface FindingHeadline {
+  /** "A consumer is stalled". */
+  readonly problem: string;
+  /** What it is about, as reported. `null` if the problem says all. */
+  readonly name: string | null;
+  /** Both in one line. */
+  readonly text: string;
+}
+
+export function findingHeadline(t: Translate, finding: Finding): FindingHeadline {
+  const title = textOf(t, finding, 'title');
+  const [{ kind, name }] = finding.subjects;
+  const isOfOne = finding.count === 1 && kind !== 'meta' && kind !== 'cluster' && finding.code !== 'duplicateName';
+  const problem = isOfOne ? textOf(t, finding, 'title', t(`incidents:any.${kind}`)) : title;
+  if (problem === title) return { problem, name: null, text: title };
+  return { problem: asSentence(problem), name, text: withLabel(asSentence(problem), literal(name)) };
+}
+
+export interface GuideStep {
+  readonly text: string;
+  readonly aids: readonly StepAid[];
+}
+
+/** The steps that apply to this finding. */
+export function guideSteps(t: Translate, finding: Finding): readonly GuideStep[] {
+  const guide = guides[finding.code]?.(finding) ?? [];
+  return textOf(t, finding, 'steps')
+    .split('\n')
+    .flatMap((text, index) => (guide[index] === null ? [] : { text, aids: guide[index] ?? [] }));
+}
+
+function textOf(t: Translate, finding: Finding, part: keyof FindingText, noun?: string): string {
+  const { code, count } = finding;
+  const subject = noun ?? subjectText(t, finding);
+  const theAccount = noun ?? t('incidents:theAccount', { subject });
+  const formatted = Object.entries(finding.values).map(([name, value]) => [name, formatValue(value)] as const);
+  const subjects = { subject, theAccount, TheAccount: asSentence(theAccount) };
+  return t(messageOf(code, part), { ...Object.fromEntries(formatted), ...subjects, count });
+}
+
+function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {
+  if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
+  if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
+  if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;
+  if (isIn(replicaCodes, code)) return `findings-replicas:${code}.${part}`;
+  if (isIn(conclaveCodes, code)) return `findings-conclave:${code}.${part}`;
+  if (isIn(accountCodes, code)) return `findings-accounts:${code}.${part}`;
+  return `findings-work:${code}.${part}`;
+}
+
+function isIn<Code extends FindingCode>(codes: readonly Code[], code: FindingCode): code is Code {
+  return codes.some((one) => one === code);
+}
+
+export function subjectText(t: Translate, { subjects: [{ kind, name }], count }: Finding): string {
+  return count === 1 ? fullName(name) : t(`incidents:several.${kind}`, { count });
+}
+
+function formatValue(value: FindingValue): string | number {
+  if (typeof value === 'number') return value;
+  if (typeof value === 'string') return fullName(value);
+  if ('bytes' in value) return formatBytes(Math.round(value.bytes));
+  if ('duration' in value) return formatDuration(value.duration);
+  if ('share' in value) return formatShare(value.share);
+  if ('time' in value) return formatMoment(value.time);
+  if ('text' in value) return shorten(literal(value.text), 200);
+  return value.length === 0 ? unknownText : shorten(formatList(value.map(literal), 'comma'), 400);
+}
+
+/** For a message whose placeholder took a common noun and not a name: a capital first, and no gaps within Chinese. */
+function asSentence(text: string): string {
+  return text.replace(/^./u, (first) => first.toUpperCase()).replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, '');
+}

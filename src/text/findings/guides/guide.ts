@@ -1,0 +1,41 @@
+import type { Command } from '../../../domain/actions/commands/command';
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
+import type { Finding } from '../../../domain/cluster/diagnosis/finding';
+import type { ClusterPart } from '../../../domain/cluster/model/cluster-part';
+import type { MessageKey } from '../../translator';
+import type { HostTask } from './host-commands';
+
+/** What helps to carry out a step. */
+export type StepAid =
+  /** A command for a server's host, which depends on how the server is run. */
+  | { readonly kind: 'host'; readonly task: HostTask; readonly server: ServerName }
+  /** A command that is the same everywhere, already quoted. */
+  | { readonly kind: 'shell'; readonly text: string }
+  /** A button that opens the action's plan, for those who may run it. */
+  | { readonly kind: 'repair'; readonly command: Command; readonly label?: MessageKey }
+  /** A button that opens the two steps which rebuild a stream's replicas from its leader's. */
+  | { readonly kind: 'rebuild'; readonly stream: StreamKey }
+  | { readonly kind: 'screen'; readonly screen: GuideScreen }
+  /** A link to the page of a server, stream or consumer. */
+  | { readonly kind: 'page'; readonly part: ClusterPart; readonly name: string };
+
+export type GuideScreen =
+  | 'servers'
+  | 'streams'
+  | 'expected'
+  | 'clients'
+  | 'accounts'
+  | 'placement'
+  | 'lag'
+  | 'meta'
+  | 'topology'
+  | 'activity';
+
+/**
+ * The aids for each line of a finding's `steps` message, in the same order. `null` leaves the step out, because it does
+ * not apply to this finding. Lines after the last entry have no aids.
+ */
+export type Guide = (finding: Finding) => readonly (readonly StepAid[] | null)[];
+
+export type Guides<Code extends FindingCode> = Readonly<Partial<Record<Code, Guide>>>;
