@@ -1,5 +1,5 @@
 /**
- * The layers of docs/architecture.md. Each layer lists all it may import; what is not listed is an error.
+ * The layers of docs/internals/architecture.md. Each layer lists all it may import; what is not listed is an error.
  * `scripts/lint-canary` holds deliberately illegal imports, and a test proves that each of them is reported.
  */
 const root = '^(src|scripts/lint-canary)';

@@ -25,7 +25,7 @@ system_account: "$SYS"
 /** In milliseconds: a server may be slow to respond over HTTP. */
 const slow = 10_000;
 
-/** With `CONCLAVE_SHOTS=1`, saves a screenshot of each stage for `docs/walk-through-a.md`. */
+/** With `CONCLAVE_SHOTS=1`, saves a screenshot of each stage for `docs/start/walk-through.md`. */
 async function stage(page: Page, name: string) {
   if (process.env['CONCLAVE_SHOTS'] !== '1') return;
   await page.evaluate(() => document.fonts.ready);

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm run docs:actions`: runs every action on real servers of several release lines. Writes a table of outcomes to
- * `docs/actions.md` and the detailed results to `.cache/reports/actions.md`. Fails without writing either if a test fails.
+ * `docs/reference/actions.md` and the detailed results to `.cache/reports/actions.md`. Fails without writing either if a test fails.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { lines } from './nats-server/lines.mjs';
@@ -13,7 +13,7 @@ import { sizeVariable } from './test/sizes.mjs';
 /** @typedef {{ line: string, kind: string, result: string }} Proof see src/testing/proofs.ts */
 /** @typedef {{ fullName: string, status: string, meta?: { proofs?: Proof[] } }} Test of vitest's JSON report */
 
-const file = `${root}/docs/actions.md`;
+const file = `${root}/docs/reference/actions.md`;
 const reports = `${cacheDirectory}/reports`;
 const [begin, end] = ['<!-- made by npm run docs:actions -->', '<!-- end -->'];
 /** In the order in which a table cell lists them. */
@@ -48,7 +48,7 @@ function write(report) {
   writeFileSync(file, `${before}${begin}\n\n${table(proofs)}\n\n${end}${after}`);
   mkdirSync(reports, { recursive: true });
   writeFileSync(`${reports}/actions.md`, details(tests));
-  console.log(`Wrote ${proofs.length} results to docs/actions.md, with details in .cache/reports/actions.md`);
+  console.log(`Wrote ${proofs.length} results to docs/reference/actions.md, with details in .cache/reports/actions.md`);
 }
 
 /**

@@ -1,5 +1,5 @@
 // @ts-check
-/** The examples of docs/deploy.md repeat what the code defines, and nothing else would notice if they fell behind. */
+/** The examples of docs/operate/deploy.md repeat what the code defines, and nothing else would notice if they fell behind. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { name, version } from '../package.json';
@@ -9,13 +9,13 @@ import { printHeaders } from '../src/service/headers-command';
 import { demoAccounts } from './cluster/accounts.mjs';
 import { root } from './setup/run.mjs';
 
-const manual = readFileSync(`${root}/docs/deploy.md`, 'utf8');
-const examples = readdirSync(`${root}/docs/deploy`);
+const manual = readFileSync(`${root}/docs/operate/deploy.md`, 'utf8');
+const examples = readdirSync(`${root}/docs/operate/examples`);
 const everything = [manual, ...examples.map(example)].join('\n');
 const { faults } = readConfig(Buffer.from(example('config.json')));
 
 test('the manual links to every example', () => {
-  expect(examples.filter((file) => !manual.includes(`](deploy/${file})`))).toEqual([]);
+  expect(examples.filter((file) => !manual.includes(`](examples/${file})`))).toEqual([]);
 });
 
 test('config.json is valid', () => {
@@ -28,7 +28,11 @@ test.each(
     ['caddy', 'Caddyfile', 'conclave-headers.caddy'],
   ]),
 )('the example for %s includes what "conclave headers" prints for config.json', (webServer, site, file) => {
-  const printed = printHeaders({ kind: 'headers', webServer }, [`${root}/docs/deploy/config.json`], () => undefined);
+  const printed = printHeaders(
+    { kind: 'headers', webServer },
+    [`${root}/docs/operate/examples/config.json`],
+    () => undefined,
+  );
   expect(example(file)).toBe(`${printed.ok ? printed.value : printed.error.problem}\n`);
   expect(example(site)).toContain(`/etc/${webServer}/${file}`);
 });
@@ -77,7 +81,7 @@ test("a tenant gets the same subject as the demo's", () => {
 
 /** @param {string} file */
 function example(file) {
-  return readFileSync(`${root}/docs/deploy/${file}`, 'utf8');
+  return readFileSync(`${root}/docs/operate/examples/${file}`, 'utf8');
 }
 
 /**

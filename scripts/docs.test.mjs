@@ -2,28 +2,71 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { name } from '../package.json';
 import { root } from './setup/run.mjs';
 
-const pages = readdirSync(`${root}/docs`, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.md'))
-  .map((file) => `docs/${file}`);
+const pages = [...readdirSync(root), ...filesIn('docs')].filter((file) => file.endsWith('.md'));
 
-test.each(['README.md', 'CONTRIBUTING.md', ...pages])('every path and relative link in %s exists', (page) => {
-  const text = readFileSync(join(root, page), 'utf8');
-  const paths = [...text.matchAll(/`((?:src|e2e|scripts)\/[\w./-]+)`/g)].map(([, path = '']) => path);
-  const links = [...text.matchAll(/\]\(([\w./-]+)(?:#[\w-]+)?\)/g)].map(([, link = '']) => join(dirname(page), link));
-  expect([...paths, ...links].filter((path) => !existsSync(join(root, path)))).toEqual([]);
+test.each(pages)('every path, relative link and anchor in %s exists', (page) => {
+  const paths = [...read(page).matchAll(/`((?:src|e2e|scripts|docs|examples)\/[\w./-]+)`/g)].map(
+    ([, path = '']) => path,
+  );
+  expect([...paths, ...linksOf(page)].filter((target) => !exists(target))).toEqual([]);
 });
 
 // The package is not published, so the registry would supply whatever somebody else puts there under its name.
-test.each(['README.md', 'CONTRIBUTING.md', ...pages])('%s does not get the package from the registry', (page) => {
-  const { name } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const fromRegistry = new RegExp(`\\b(npx|npm (i|install|exec))( +-[\\w-]*)* +${name}(?![\\w/-])`);
-  expect(readFileSync(join(root, page), 'utf8')).not.toMatch(fromRegistry);
+test.each(pages)('%s does not get the package from the registry', (page) => {
+  expect(read(page)).not.toMatch(new RegExp(`\\b(npx|npm (i|install|exec))( +-[\\w-]*)* +${name}(?![\\w/-])`));
 });
 
 test('every screenshot is shown on a page', () => {
-  const text = ['README.md', ...pages].map((page) => readFileSync(join(root, page), 'utf8')).join('\n');
-  const shown = [...text.matchAll(/!\[.*\]\((?:docs\/)?screenshots\/(.+)\)/g)].map(([, file]) => file);
-  expect(readdirSync(`${root}/docs/screenshots`).filter((file) => !shown.includes(file))).toEqual([]);
+  const shown = pages.flatMap(linksOf);
+  expect(filesIn('docs/screenshots').filter((file) => !shown.includes(file))).toEqual([]);
 });
+
+test('every page that a message or a comment of the product names exists', () => {
+  const named = [...filesIn('src'), ...filesIn('examples')]
+    .filter((file) => /(?<!\.test)\.(tsx?|mjs)$/.test(file))
+    .flatMap((file) => read(file).match(/(?<!\w\/)docs\/[\w/-]+\.md(#[\w-]+)?/g) ?? []);
+  expect(named).not.toEqual([]);
+  expect(named.filter((target) => !exists(target))).toEqual([]);
+});
+
+/** @param {string} file */
+function read(file) {
+  return readFileSync(join(root, file), 'utf8');
+}
+
+/** @param {string} folder */
+function filesIn(folder) {
+  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file));
+}
+
+/** @param {string} page */
+function proseOf(page) {
+  return read(page).replaceAll(/^```[^]*?^```/gm, '');
+}
+
+/**
+ * The targets of a page's relative links, from the root of the repository.
+ * @param {string} page
+ */
+function linksOf(page) {
+  return [...proseOf(page).matchAll(/\]\((?!https?:)([^)]+)\)/g)].map(([, link = '']) =>
+    link.startsWith('#') ? page + link : join(dirname(page), link),
+  );
+}
+
+/** @param {string} target a path, which may end in a heading's anchor as GitHub forms it */
+function exists(target) {
+  const [file = '', anchor] = target.split('#');
+  if (!existsSync(join(root, file))) return false;
+  if (anchor === undefined) return true;
+  return [...proseOf(file).matchAll(/^#+ (.+)$/gm)].some(
+    ([, heading = '']) =>
+      heading
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, '')
+        .replaceAll(' ', '-') === anchor,
+  );
+}

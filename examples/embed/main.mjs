@@ -1,5 +1,5 @@
 // @ts-check
-/** Runs the reference host against your own Conclave. See docs/embedding.md. */
+/** Runs the reference host against your own Conclave. See docs/embed/embedding.md. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { startHost } from './server.mjs';

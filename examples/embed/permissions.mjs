@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * The least permissions that a tenant's frame needs, for a NATS user of the tenant's own account. The account must
- * import `$SYS.REQ.ACCOUNT.<account>.JSZ` from the system account: see docs/tenants.md.
+ * import `$SYS.REQ.ACCOUNT.<account>.JSZ` from the system account: see docs/embed/tenants.md.
  */
 
 /**

@@ -1,5 +1,5 @@
 // @ts-check
-/** Words that have no correct use in the interface, each with the term of `docs/glossary.md` to use instead. */
+/** Words that have no correct use in the interface, each with the term of `docs/reference/glossary.md` to use instead. */
 
 /** @type {Readonly<Record<string, readonly (readonly [RegExp, string])[]>>} */
 const banned = {

@@ -1,4 +1,4 @@
-/** `conclave-embed/1`, as it is on the wire. See docs/embed-protocol.md. */
+/** `conclave-embed/1`, as it is on the wire. See docs/embed/protocol.md. */
 
 /** `id` is unique for its sender. `re` is the `id` of the message that this one answers. */
 export interface Envelope<Type extends string, Payload> {

@@ -31,12 +31,12 @@ Connection, as a user of the system account:
   --inbox-prefix PREFIX   for replies, instead of _INBOX
   --account-context NAME  also sign in to an account, to publish and back up; repeatable
 
-With several clusters, each is described by its context alone (docs/service.md):
+With several clusters, each is described by its context alone (docs/operate/service.md):
   --context LABEL=NAME          calls the cluster LABEL instead of NAME
   --account-context LABEL=NAME  an account of that cluster
   --config LABEL=FILE           a config.json for that cluster only
 
-NATS Streaming, to watch it and move it to JetStream (docs/service.md):
+NATS Streaming, to watch it and move it to JetStream (docs/operate/service.md):
   --streaming-context NAME       a nats context for its servers, with a user of its account; repeatable.
                                  With several clusters: LABEL=NAME
   --streaming-monitor NAME=URLS  the monitoring port of every server, such as http://stan-0:8222, separated by commas
@@ -54,7 +54,7 @@ Service:
 
 ${accessUsage}
 
-Notifications and metrics (docs/webhook.md):
+Notifications and metrics (docs/operate/webhook.md):
   --webhook-file FILE        the URL to which incidents are sent; or CONCLAVE_WEBHOOK_URL
   --webhook-auth-file FILE   its Authorization header; or CONCLAVE_WEBHOOK_AUTH
   --webhook-format FORMAT    json (default), alertmanager or slack

@@ -10,7 +10,7 @@ const textsOf = (pattern: RegExp) =>
 const namesIn = (texts: readonly string[], pattern: RegExp) =>
   [...new Set(texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name]) => name)))].sort();
 
-const manual = readFileSync(new URL('../../docs/findings.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../docs/reference/findings.md', import.meta.url), 'utf8');
 const [rules = '', thresholds = ''] = manual.split('\n## Thresholds\n');
 const codes = namesIn(textsOf(/[/\\]codes\.ts$/), /'(\w+)'/g);
 

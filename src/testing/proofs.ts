@@ -2,7 +2,7 @@ import { TestRunner } from 'vitest';
 import type { Line } from '../../scripts/nats-server/lines.mjs';
 import type { CommandKind, Outcome } from '../domain/actions/commands/command';
 
-/** An action's outcome on real servers. `npm run docs:actions` generates `docs/actions.md` from these. */
+/** An action's outcome on real servers. `npm run docs:actions` generates `docs/reference/actions.md` from these. */
 interface Proof {
   readonly line: Line;
   readonly kind: CommandKind;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Person, Rights } from '../domain/session/access/roles';
 
-/** The tables of `docs/roles.md`, so that tests compare the product with its manual. */
+/** The tables of `docs/reference/roles.md`, so that tests compare the product with its manual. */
 
 export const tableRoles = ['wall', 'viewer', 'operator', 'administrator'] as const;
 
@@ -12,7 +12,7 @@ export interface DocumentedOperation {
   readonly scopes: readonly string[];
 }
 
-const manual = readFileSync(new URL('../../docs/roles.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../docs/reference/roles.md', import.meta.url), 'utf8');
 const namesIn = (cell = '') => [...cell.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
 
 function rowsUnder(heading: string): readonly (readonly string[])[] {

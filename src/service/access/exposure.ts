@@ -40,7 +40,7 @@ function checkSignIn(flags: ServiceFlags, { address, url }: Exposure): StartFail
   if ((flags['auth-passwords'] ?? flags['auth-tokens'] ?? flags['auth-header']) === undefined)
     return {
       problem: `With this ${isLoopback(address) ? '--url' : '--listen'}, other machines can reach the service, so people need a way to sign in.`,
-      next: 'Run "conclave user add NAME --role administrator --auth-passwords FILE", and start the service with the same --auth-passwords. Or use --auth-tokens, or --auth-header behind a proxy. See docs/deploy.md.',
+      next: 'Run "conclave user add NAME --role administrator --auth-passwords FILE", and start the service with the same --auth-passwords. Or use --auth-tokens, or --auth-header behind a proxy. See docs/operate/deploy.md.',
     };
   if (flags['code-file'] !== undefined)
     return {

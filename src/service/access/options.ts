@@ -24,14 +24,14 @@ export const accessOptions = {
   'allow-http': { type: 'boolean' },
 } as const;
 
-export const accessUsage = `People, each a viewer, operator or administrator (docs/service.md):
+export const accessUsage = `People, each a viewer, operator or administrator (docs/operate/service.md):
   conclave open --role ROLE --name NAME     a one-time address for that person
   conclave user add NAME --role ROLE --auth-passwords FILE    asks for the password, or reads it from stdin
   conclave token add NAME --role ROLE --auth-tokens FILE      prints the token, once
   conclave user|token change NAME ...       a new password or token; with --role or --account, only that
   conclave user|token remove NAME ...
 
-  --account ACCOUNT           with these commands: the person sees only this account (docs/tenants.md)
+  --account ACCOUNT           with these commands: the person sees only this account (docs/embed/tenants.md)
   --auth-passwords FILE       let in the people of this file, by name and password
   --auth-tokens FILE          let in the holders of these tokens, also as "Authorization: Bearer"
   --auth-header NAME          let in whom a proxy names in this header, such as X-Forwarded-Email
@@ -39,7 +39,7 @@ export const accessUsage = `People, each a viewer, operator or administrator (do
   --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE; ROLE@ACCOUNT for a tenant
   --proxy-from ADDRESS        the proxy's IP address or CIDR range; repeatable
 
-From other machines, which needs passwords, tokens or a proxy's header (docs/deploy.md):
+From other machines, which needs passwords, tokens or a proxy's header (docs/operate/deploy.md):
   --url URL                   the one address that people open, such as https://console.example.com
   --listen ADDRESS            an IP address of this machine, or 0.0.0.0; default 127.0.0.1
   --https-cert FILE           serve HTTPS with this certificate, and --https-key FILE

@@ -19,7 +19,7 @@ export const reportSchema = v.object({
 });
 export type Report = v.InferOutput<typeof reportSchema>;
 
-/** The body in the format `json`, and what the others are made from. See docs/webhook.md. */
+/** The body in the format `json`, and what the others are made from. See docs/operate/webhook.md. */
 export const messageSchema = v.object({
   /** The same in every attempt. */
   id: v.string(),

@@ -17,7 +17,7 @@ export interface WebhookSetup {
   readonly link: string | null;
 }
 
-const seeDocs = 'See docs/webhook.md.';
+const seeDocs = 'See docs/operate/webhook.md.';
 
 /** `null` without a webhook. No message quotes a value or a path, because a misplaced one may be the secret. */
 export function readWebhookSetup(
