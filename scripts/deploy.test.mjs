@@ -1,5 +1,5 @@
 // @ts-check
-/** The examples of docs/operate/deploy.md repeat what the code defines, and nothing else would notice if they fell behind. */
+/** The deployment examples repeat what the code defines, and nothing else would notice if they fell behind. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { name, version } from '../package.json';
@@ -9,13 +9,15 @@ import { printHeaders } from '../src/service/headers-command';
 import { demoAccounts } from './cluster/accounts.mjs';
 import { root } from './setup/run.mjs';
 
-const manual = readFileSync(`${root}/docs/operate/deploy.md`, 'utf8');
+const manual = ['start/install', 'operate/deploy', 'operate/static-hosting', 'operate/accounts', 'reference/config']
+  .map((page) => readFileSync(`${root}/docs/${page}.md`, 'utf8'))
+  .join('\n');
 const examples = readdirSync(`${root}/docs/operate/examples`);
 const everything = [manual, ...examples.map(example)].join('\n');
 const { faults } = readConfig(Buffer.from(example('config.json')));
 
 test('the manual links to every example', () => {
-  expect(examples.filter((file) => !manual.includes(`](examples/${file})`))).toEqual([]);
+  expect(examples.filter((file) => !manual.includes(`examples/${file})`))).toEqual([]);
 });
 
 test('config.json is valid', () => {

@@ -54,7 +54,7 @@ Service:
 
 ${accessUsage}
 
-Notifications and metrics (docs/operate/webhook.md):
+Notifications and metrics (docs/operate/webhook.md, docs/operate/metrics.md):
   --webhook-file FILE        the URL to which incidents are sent; or CONCLAVE_WEBHOOK_URL
   --webhook-auth-file FILE   its Authorization header; or CONCLAVE_WEBHOOK_AUTH
   --webhook-format FORMAT    json (default), alertmanager or slack

@@ -47,7 +47,7 @@ export function readConfigFile(file: string, warn: (text: string) => void): Resu
       problem: `${file} is invalid: ${faults.map(describe).join('; ')}.`,
       next: faults.some((fault) => 'part' in fault && fault.part === 'embed')
         ? originsRule
-        : 'Correct it. The settings are listed in docs/operate/deploy.md.',
+        : 'Correct it. The settings are listed in docs/reference/config.md.',
     });
   for (const fault of parsed.faults) warn(`${file}: ${describe(fault)}.`);
   return ok(parsed.config);

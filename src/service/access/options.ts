@@ -24,7 +24,7 @@ export const accessOptions = {
   'allow-http': { type: 'boolean' },
 } as const;
 
-export const accessUsage = `People, each a viewer, operator or administrator (docs/operate/service.md):
+export const accessUsage = `People, each a viewer, operator or administrator (docs/operate/sign-in.md):
   conclave open --role ROLE --name NAME     a one-time address for that person
   conclave user add NAME --role ROLE --auth-passwords FILE    asks for the password, or reads it from stdin
   conclave token add NAME --role ROLE --auth-tokens FILE      prints the token, once

@@ -51,7 +51,7 @@ export default {
   },
   loopback: {
     title: 'This address works only on this machine',
-    body: 'Other machines cannot reach {{host}}. For a wall elsewhere, host the pages under an address that it can reach (docs/operate/deploy.md).',
+    body: 'Other machines cannot reach {{host}}. For a wall elsewhere, host the pages under an address that it can reach (docs/operate/static-hosting.md).',
     body_service:
       'Other machines cannot reach {{host}}. For a wall elsewhere, give the service an address with --url, or use a tunnel (docs/use/wall.md).',
   },

@@ -48,7 +48,7 @@ export default {
   },
   loopback: {
     title: '此地址只能在本机使用',
-    body: '其他机器无法访问 {{host}}。如果大屏在别处，请将页面托管在它能访问的地址下（docs/operate/deploy.md）。',
+    body: '其他机器无法访问 {{host}}。如果大屏在别处，请将页面托管在它能访问的地址下（docs/operate/static-hosting.md）。',
     body_service:
       '其他机器无法访问 {{host}}。如果大屏在别处，请用 --url 为服务指定地址，或使用隧道（docs/use/wall.md）。',
   },
