@@ -3,6 +3,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { name } from '../package.json';
+import { usage } from '../src/service/command-line';
 import { root } from './setup/run.mjs';
 
 const pages = [...readdirSync(root), ...filesIn('docs')].filter((file) => file.endsWith('.md'));
@@ -17,6 +18,26 @@ test.each(pages)('every path, relative link and anchor in %s exists', (page) => 
 // The package is not published, so the registry would supply whatever somebody else puts there under its name.
 test.each(pages)('%s does not get the package from the registry', (page) => {
   expect(read(page)).not.toMatch(new RegExp(`\\b(npx|npm (i|install|exec))( +-[\\w-]*)* +${name}(?![\\w/-])`));
+});
+
+test("every page is in its section's index", () => {
+  const inSections = pages.filter((page) => /^docs\/\w+\/(?!README)[^/]+$/.test(page));
+  expect(inSections.filter((page) => !linksOf(join(dirname(page), 'README.md')).includes(page))).toEqual([]);
+});
+
+test('the reference has the options of --help, and no others', () => {
+  const option = /--[a-z][a-z-]+/g;
+  expect(new Set(read('docs/reference/command-line.md').match(option))).toEqual(new Set(usage.match(option)));
+});
+
+test('every message that the troubleshooting page quotes exists', () => {
+  const source = [...filesIn('src/service'), ...filesIn('src/text/catalogues/en')]
+    .filter((file) => /(?<!\.test)\.ts$/.test(file))
+    .map(read)
+    .join('\n');
+  const quoted = [...read('docs/operate/troubleshooting.md').matchAll(/^\| "(.+?)"/gm)].map(([, text = '']) => text);
+  expect(quoted).not.toEqual([]);
+  expect(quoted.filter((text) => !source.includes(text))).toEqual([]);
 });
 
 test('every screenshot is shown on a page', () => {
