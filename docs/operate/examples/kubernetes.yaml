@@ -39,7 +39,7 @@ spec:
       containers:
         - name: conclave
           # Built from the Containerfile. Replace this with its name in your registry.
-          image: localhost/conclave:0.1.0
+          image: localhost/conclave:0.2.0
           args: [--no-address, --server, 'nats://nats:4222', --creds, /etc/conclave/sys.creds]
           securityContext:
             allowPrivilegeEscalation: false
