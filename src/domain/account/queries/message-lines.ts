@@ -5,7 +5,7 @@ import type { SequenceRange, StreamMessage } from './messages';
 
 export const maxSavedBytes = 1024 * 1024 * 1024;
 
-/** A message as one line of JSON, from which its bytes can be recovered. The format is public: docs/reference/files.md. */
+/** A message as one line of JSON, from which its bytes can be recovered. Public format: docs/reference/files.md. */
 export function messageLine(message: Omit<StreamMessage, 'opened'>): string {
   const { seq, timeText, subject, headers, headerBlock, body } = message;
   const fields = headers.kind === 'read' ? headers.fields : [];

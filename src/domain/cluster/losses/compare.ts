@@ -76,7 +76,9 @@ export function removedFrom({ lastSeq, messages }: StreamState): number {
   return approximate(subtract(lastSeq, messages));
 }
 
-/** A different time alone is not enough: see `created` in docs/internals/server-facts.md. The shift is in whole seconds. */
+/**
+ * A different time alone is not enough: see `created` in docs/internals/server-facts.md. The shift is in whole seconds.
+ */
 function isCreatedSince(held: HeldStream, { created, clockShift }: StreamWithState): boolean {
   return (
     created !== null && held.created !== null && created !== held.created && created + clockShift > held.lastSeen - 1000
