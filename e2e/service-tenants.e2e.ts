@@ -1,11 +1,11 @@
 import { request } from '../scripts/cluster/request.mjs';
 import { newestLine } from '../scripts/nats-server/lines.mjs';
+import type { TopicName } from '../src/contract/contract';
 import type { AuditEntry } from '../src/domain/actions/audit/entry';
 import type { Outcome } from '../src/domain/actions/commands/command';
-import type { StreamModel } from '../src/domain/cluster/model/cluster-model';
 import { allOpenConnections, type ClientList } from '../src/domain/cluster/model/client-list';
+import type { StreamModel } from '../src/domain/cluster/model/cluster-model';
 import { trendKinds } from '../src/domain/cluster/trends/trend';
-import type { TopicName } from '../src/engine/protocol';
 import { plainJson } from '../src/lib/plain-json';
 import { goTo, waitForOverview } from './support/console';
 import { exportJson } from './support/export';

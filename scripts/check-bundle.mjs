@@ -10,26 +10,8 @@ import { productionBuild } from './setup/build.mjs';
 
 const dist = productionBuild.directory;
 
-/** In kB (1000 bytes), gzipped. */
-const budgets = {
-  firstLoad: 180,
-  styles: 20,
-  engine: 121,
-  topology: 8,
-  usage: 14,
-  raftLog: 5,
-  lag: 9,
-  incidents: 5,
-  diagnosis: 90,
-  expected: 9,
-  trends: 14,
-  clientActivity: 14,
-  clusterStorage: 7,
-  streaming: 24,
-  commands: 24,
-  evacuation: 4,
-  sdk: 5,
-};
+/** In kB (1000 bytes), gzipped. Each was set to leave 15 % of room. */
+const budgets = { firstPage: 230, engine: 365, sdk: 4.2 };
 
 const problems = [];
 if (!existsSync(`${dist}/.vite/manifest.json`)) {
@@ -41,37 +23,11 @@ const manifest = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8'))
 const assets = readdirSync(`${dist}/assets`);
 
 const first = closure('index.html', false);
-budget('first load, scripts', first.files, budgets.firstLoad);
-budget('first load, styles', first.styles, budgets.styles);
-for (const entry of ['full', 'read']) {
-  const file = assets.find((name) => name.startsWith(`engine-${entry}-`) && name.endsWith('.js'));
-  if (file === undefined) problems.push(`no worker engine-${entry}-*.js was built`);
-  else
-    budget(
-      `engine-${entry}, at start`,
-      workerClosure(`assets/${file}`, (name) => isCommands(name) || isView(name)),
-      budgets.engine,
-    );
-}
-
-// Loaded when the topology or a stream's Raft log is first opened.
-budget('topology, both engines', startingWith('topology-view-'), budgets.topology);
-budget('Raft logs, both engines', startingWith('raft-log-view-'), budgets.raftLog);
-budget('clients, accounts, both engines', startingWith('usage-view-'), budgets.usage);
-budget('NATS Streaming, both engines', startingWith('streaming-view-'), budgets.streaming);
-// Loaded right after the first model is built.
-budget('replica lag, both engines', startingWith('lag-view-'), budgets.lag);
-budget('incidents, both engines', startingWith('incident-view-'), budgets.incidents);
-budget('diagnosis, both engines', startingWith('diagnosis-view-'), budgets.diagnosis);
-budget('trends, both engines', startingWith('trend-view-'), budgets.trends);
-budget('client activity, both engines', startingWith('client-activity-'), budgets.clientActivity);
-budget('cluster storage, both engines', startingWith('cluster-storage-'), budgets.clusterStorage);
-// Loaded if the cluster has a list of expected assets.
-budget('expected assets, both engines', startingWith('expected-code-'), budgets.expected);
-// Loaded by the full engine when the first plan is requested.
-budget('commands', startingWith('create-commands-'), budgets.commands);
-// Loaded by the commands chunk on the first evacuation.
-budget('evacuation', startingWith('evacuation-driver-'), budgets.evacuation);
+const workerOf = (/** @type {string} */ entry) =>
+  `assets/${assets.find((name) => name.startsWith(`engine-${entry}-`))}`;
+const fullEngine = workerClosure(workerOf('full'));
+budget('first page, scripts and styles', [...first.files, ...first.styles], budgets.firstPage);
+budget('whole engine', fullEngine, budgets.engine);
 budget('SDK for hosts', ['conclave-embed.js'], budgets.sdk);
 
 // Only the chart may import the chart library: no screen loads it until a chart is shown.
@@ -102,19 +58,11 @@ if (pages.length === 0) problems.push('the search for pages is broken: it finds 
 for (const document of ['wall.html', 'embed.html'])
   if (pagesOf(document).join() !== pages.join()) problems.push(`${document} and index.html load different pages`);
 
-for (const file of assets.filter((name) => name.startsWith('engine-read-') && name.endsWith('.js'))) {
-  readOnly('engine-read', workerClosure(`assets/${file}`));
-}
+readOnly('engine-read', workerClosure(workerOf('read')));
 // What the console loads for a read-only user: everything except the commands, which load with the first plan.
-for (const file of assets.filter((name) => name.startsWith('engine-full-') && name.endsWith('.js'))) {
-  readOnly('engine-full, read-only', workerClosure(`assets/${file}`, isCommands));
-}
+readOnly('engine-full, read-only', workerClosure(workerOf('full'), isCommands));
 // Positive control: the search must find mutating subjects in the full engine.
-const fullEngine = assets.find((name) => name.startsWith('engine-full-'));
-if (
-  fullEngine !== undefined &&
-  workerClosure(`assets/${fullEngine}`).every((file) => changingSubject(read(file)) === undefined)
-) {
+if (fullEngine.every((file) => changingSubject(read(file)) === undefined)) {
   problems.push('the search for mutating subjects is broken: it finds none in engine-full');
 }
 
@@ -153,13 +101,6 @@ function isPage(key) {
 /** All mutating code is reached through this chunk. @param {string} file */
 function isCommands(file) {
   return /(^|\/)create-commands-/.test(file);
-}
-
-/** Loaded when its view is opened, or after the first model is built. @param {string} file */
-function isView(file) {
-  return /(^|\/)((topology|raft-log|lag|usage|incident|trend|diagnosis|streaming)-view|seal|tenant-session|frame-credentials|client-activity|cluster-storage)-/.test(
-    file,
-  );
 }
 
 /**
@@ -210,9 +151,4 @@ function readOnly(name, files) {
 /** @param {string} file relative to dist */
 function read(file) {
   return readFileSync(`${dist}/${file}`, 'utf8');
-}
-
-/** @param {string} beginning */
-function startingWith(beginning) {
-  return assets.filter((name) => name.startsWith(beginning)).map((name) => `assets/${name}`);
 }

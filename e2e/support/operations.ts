@@ -1,8 +1,7 @@
 import { inspect } from 'node:util';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
-import type { Operation } from '../../src/domain/session/access/roles';
+import type { Operation, OpName, TopicName } from '../../src/contract/contract';
 import { Codec } from '../../src/engine/codec';
-import type { OpName, TopicName } from '../../src/engine/protocol';
 import { isRecord } from '../../src/lib/is-record';
 import { ask, openSocket, type RequestHeaders } from './service-client';
 

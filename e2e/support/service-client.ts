@@ -3,8 +3,9 @@ import { request, type IncomingHttpHeaders, type IncomingMessage } from 'node:ht
 import { text } from 'node:stream/consumers';
 import { WebSocket } from 'ws';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
+import type { OpName } from '../../src/contract/contract';
 import { Codec } from '../../src/engine/codec';
-import type { FromEngine, OpName } from '../../src/engine/protocol';
+import type { FromEngine } from '../../src/engine/protocol';
 
 /** A client of the service that, unlike a browser, sends exactly the headers that a test gives it. */
 

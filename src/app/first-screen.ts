@@ -1,5 +1,5 @@
+import type { TopicName } from '../contract/contract';
 import type { DurationMs } from '../domain/base/time';
-import type { TopicName } from '../engine/protocol';
 import type { EngineClient } from '../state/engine/engine-client';
 import { paths } from '../text/paths';
 import { OverviewPage, StreamsPage } from './screens';

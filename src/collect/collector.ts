@@ -45,6 +45,8 @@ export interface CollectorDeps {
 
 /** Keeps the model fresh: decides what to poll, when, and from which servers. */
 export class Collector {
+  /** The accounts' own connections, in a new map after each change. */
+  ownConnections: ReadonlyMap<AccountId, Transport>;
   readonly unread = new UndecodableTally();
   readonly #deps: CollectorDeps;
   readonly #take: Ingest;
@@ -74,6 +76,7 @@ export class Collector {
   #streamTotal = 0;
 
   constructor(deps: CollectorDeps) {
+    this.ownConnections = new Map(deps.tenancy && [[deps.tenancy.account.id, deps.transport]]);
     const { transport, clock } = deps;
     this.#deps = deps;
     this.#take = createIngest(deps.recording, (all, urgent) => this.#observed(all, urgent), this.unread.add);
@@ -264,6 +267,8 @@ export class Collector {
 
   /** Attaches or detaches (`null`) an account's own connection. */
   attachAccount(account: NamedAccount, own: Transport | null): Promise<void> {
+    const others = [...this.ownConnections].filter(([id]) => id !== account.id);
+    this.ownConnections = new Map(own === null ? others : [...others, [account.id, own]]);
     return this.#access.attach(this.#index.accounts().find(({ id }) => id === account.id) ?? account, own);
   }
 

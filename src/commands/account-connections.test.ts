@@ -84,7 +84,7 @@ describe('an account connection', () => {
     const own = ownTransport();
     const { commands, run, plan, changes } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'noAccess' });
-    expect(await commands.connectAccount(login, never)).toMatchObject({ ok: true, value: { account, user: 'app' } });
+    expect(await commands.accounts.connect(login, never)).toMatchObject({ ok: true, value: { account, user: 'app' } });
     const planned = await plan(command);
     expect(planned.permit).toEqual({ kind: 'allowed' });
     expect(planned.request).toEqual({
@@ -100,7 +100,7 @@ describe('an account connection', () => {
   it('does not carry requests for the meta leader', async () => {
     const own = ownTransport();
     const { commands, run, plan, changes } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
-    await commands.connectAccount(login, never);
+    await commands.accounts.connect(login, never);
     await run(await plan({ kind: 'metaStepDown', domain: domainName(''), preferred: null }));
     expect(changes).toEqual(['$JS.API.META.LEADER.STEPDOWN']);
     expect(own.sent).toEqual([]);
@@ -109,7 +109,7 @@ describe('an account connection', () => {
   it('sends nothing while disconnected, and the action shows why', async () => {
     const own = ownTransport();
     const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
-    await commands.connectAccount(login, never);
+    await commands.accounts.connect(login, never);
     own.state = 'reconnecting';
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'accountNotLive' });
   });
@@ -117,7 +117,7 @@ describe('an account connection', () => {
   it('sends nothing that its user lacks permission for', async () => {
     const own = ownTransport('APP', ['$JS.API.INFO', '$JS.API.STREAM.NAMES']);
     const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
-    await commands.connectAccount(login, never);
+    await commands.accounts.connect(login, never);
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'notPermitted' });
   });
 
@@ -125,10 +125,10 @@ describe('an account connection', () => {
     for (const of of ['ORDERS', '$SYS']) {
       const own = ownTransport(of);
       const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
-      const answer = await commands.connectAccount({ ...login, account: of === '$SYS' ? null : account }, never);
+      const answer = await commands.accounts.connect({ ...login, account: of === '$SYS' ? null : account }, never);
       expect(answer).toEqual(err({ code: 'wrongAccount', account: of }));
       expect(own.closed).toBe(true);
-      expect(commands.connections()).toEqual([]);
+      expect(commands.accounts.connections()).toEqual([]);
       expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'noAccess' });
     }
   });
@@ -137,7 +137,7 @@ describe('an account connection', () => {
     const own = ownTransport();
     own.gather = () => Promise.resolve(err({ code: 'denied', operation: 'subscribe' }));
     const { commands } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
-    const answer = await commands.connectAccount(login, never);
+    const answer = await commands.accounts.connect(login, never);
     expect(answer).toMatchObject(err({ code: 'connect', problem: { code: 'inboxRefused' } }));
     expect(own.closed).toBe(true);
   });
@@ -145,11 +145,11 @@ describe('an account connection', () => {
   it('closes with the session, even if it finishes connecting afterwards', async () => {
     const [first, late] = [ownTransport(), ownTransport()];
     const { commands } = await commandSession(createCommands, { imports: [], dialled: ok(first) });
-    await commands.connectAccount(login, never);
+    await commands.accounts.connect(login, never);
     commands.stop();
     expect(first.closed).toBe(true);
     const other = await commandSession(createCommands, { imports: [], dialled: ok(late) });
-    const connecting = other.commands.connectAccount(login, never);
+    const connecting = other.commands.accounts.connect(login, never);
     other.commands.stop();
     expect(await connecting).toEqual(err({ code: 'aborted' }));
     expect(late.closed).toBe(true);
@@ -158,8 +158,8 @@ describe('an account connection', () => {
   it('can be removed, which restores the previous account access', async () => {
     const own = ownTransport();
     const { commands, plan } = await commandSession(createCommands, { imports: [], dialled: ok(own) });
-    await commands.connectAccount(login, never);
-    await commands.disconnectAccount(account);
+    await commands.accounts.connect(login, never);
+    await commands.accounts.disconnect(account);
     expect(own.closed).toBe(true);
     expect((await plan(command)).permit).toEqual({ kind: 'refused', reason: 'noAccess' });
   });

@@ -65,13 +65,13 @@ test('each move of an evacuation names who last started or resumed it', async ()
     [...cluster.streams.values()].find((one) => one.name === name)?.copies.splice(2, 1, 'n4');
   });
   const start = { kind: 'start', server: serverName('n3'), domain, pace: 'paced' } as const;
-  const run = () => commands.evacuation().get('');
-  await commands.evacuate(start, 'ann');
-  await commands.evacuate({ kind: 'pause' }, 'bob');
+  const run = () => commands.evacuation.run;
+  await commands.evacuation.ask(start, 'ann');
+  await commands.evacuation.ask({ kind: 'pause' }, 'bob');
   expect(run()?.state).toEqual({ kind: 'paused', person: 'bob' });
   await until(() => ended().length > 0 && run()?.sent.length === 0);
   const byAnn = ended().length;
-  await commands.evacuate(start, 'eve');
+  await commands.evacuation.ask(start, 'eve');
   await until(() => run()?.state.kind === 'ended');
   expect(byAnn).toBeLessThan(6);
   expect(ended().map(({ actor }) => actor.person)).toEqual(

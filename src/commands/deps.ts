@@ -1,24 +1,16 @@
 import type { StreamingSource } from '../collect/streaming/streaming-source';
 import type { AuditLog } from '../domain/actions/audit/log';
-import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
-import type { OpError } from '../domain/session/access/errors';
 import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
 import type { AccountConnections } from './account-connections';
-import type { OperationCall } from './audit/run-operation';
 
-export type { RecordedOperation } from './audit/table';
-
-/** Runs one of a page's operations with its entry in the audit log. */
-export type OperationRunner = <Value>(
-  call: Omit<OperationCall<Value, OpError>, 'refuse'>,
-) => Promise<Result<Value, OpError>>;
+export type { Commands } from './create-commands';
 
 /** Which data to re-read for a command. */
 export type RereadScope = { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId };
@@ -29,8 +21,6 @@ export interface CommandDeps {
   readonly clock: Pick<Clock, 'now' | 'after'>;
   /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
-  /** The evacuation that an earlier run of the service left unfinished. */
-  readonly earlierEvacuation?: () => EvacuationRun | null;
   /** Of a meta group. In the service, it includes earlier runs. */
   readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */

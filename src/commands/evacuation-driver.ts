@@ -50,7 +50,6 @@ export class EvacuationDriver {
   /** The streams have been re-read since the last move stopped. */
   #confirmed = false;
   #run: EvacuationRun | null = null;
-  #rows: ReadonlyMap<string, EvacuationRun> = new Map();
   #driving = false;
   #ended = false;
   /** A request that is not about a single stream is in flight. */
@@ -62,9 +61,8 @@ export class EvacuationDriver {
     this.#deps = deps;
   }
 
-  /** At most one row. The map keeps its identity while nothing changes. */
-  get rows(): ReadonlyMap<string, EvacuationRun> {
-    return this.#rows;
+  get run(): EvacuationRun | null {
+    return this.#run;
   }
 
   stop(): void {
@@ -72,14 +70,19 @@ export class EvacuationDriver {
     this.#wake();
   }
 
-  async ask(request: EvacuationRequest, person?: string): Promise<EvacuationRefusal | null> {
+  /** `earlier`: the evacuation that the service left unfinished when it last stopped. */
+  async ask(
+    request: EvacuationRequest,
+    person?: string,
+    earlier: EvacuationRun | null = null,
+  ): Promise<EvacuationRefusal | null> {
     const by = person === undefined ? {} : { person };
     if (request.kind === 'pause') {
       if (this.#run?.state.kind === 'running') this.#become({ kind: 'paused', ...by });
       return null;
     }
     if (this.#deps.isReadOnly()) return { kind: 'readOnly' };
-    const latest = this.#run ?? this.#deps.earlierEvacuation?.() ?? null;
+    const latest = this.#run ?? earlier;
     const same = latest?.server === request.server && latest.domain === request.domain;
     if (this.#driving && !same) return { kind: 'anotherRunning' };
     const known = same ? latest : null;
@@ -117,13 +120,13 @@ export class EvacuationDriver {
   /** Takes the lock unless it is already held. */
   async #begin(run: EvacuationRun): Promise<EvacuationRefusal | null> {
     if (this.#driving) {
-      this.#set(run);
+      this.#run = run;
       this.#wake();
       return null;
     }
     return new Promise((resolve, reject) => {
       const drive = async () => {
-        this.#set(run);
+        this.#run = run;
         resolve(null);
         await this.#drive();
         return true;
@@ -341,12 +344,7 @@ export class EvacuationDriver {
   }
 
   #change(change: Partial<EvacuationRun>): void {
-    if (this.#run) this.#set({ ...this.#run, ...change });
-  }
-
-  #set(run: EvacuationRun): void {
-    this.#run = run;
-    this.#rows = new Map([['', run]]);
+    if (this.#run) this.#run = { ...this.#run, ...change };
   }
 }
 

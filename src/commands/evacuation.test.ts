@@ -21,15 +21,15 @@ const refused = replyOf({ error: { code: 400, err_code: 10_005, description: 'no
 
 /** A session whose servers carry out every request. n3 holds four streams, including S. */
 async function session(isReadOnly = false, earlier: EvacuationRun | null = null) {
-  const base = await commandSession((deps) => createCommands({ ...deps, earlierEvacuation: () => earlier }), {
+  const base = await commandSession(createCommands, {
     isReadOnly,
   });
   for (const name of ['A', 'B', 'C']) addStream(base.cluster, 'APP', name, ['n1', 'n2', 'n3']);
   await base.clock.advance(70_000);
   const driver = {
-    ask: (request: EvacuationRequest) => base.commands.evacuate(request),
+    ask: (request: EvacuationRequest) => base.commands.evacuation.ask(request, undefined, earlier),
     get run() {
-      return base.commands.evacuation().get('') ?? null;
+      return base.commands.evacuation.run ?? null;
     },
     stop: () => base.commands.stop(),
   };

@@ -7,6 +7,7 @@ import { connzReply } from '../wire/connz';
 import { connzBody } from '../wire/connz-request';
 import { streamConfigReply } from '../wire/ops/stream-config';
 import { varzReply } from '../wire/varz';
+import { runAssetPreflight } from './asset-preflight';
 import type { PipelineDeps } from './deps';
 import { leaderlessPreflight } from './leaderless-preflight';
 
@@ -54,7 +55,7 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
     case 'streamContent':
     case 'message':
       // Includes every field of every configuration, so it is loaded by the first of these commands.
-      return (await import('./asset-preflight')).runAssetPreflight(deps, preflight);
+      return runAssetPreflight(deps, preflight);
   }
 }
 

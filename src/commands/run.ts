@@ -1,7 +1,7 @@
+import { mayRun } from '../contract/command-rights';
 import { accountOf } from '../domain/actions/commands/account-of';
 import { defaultMaxAge, type Verification } from '../domain/actions/commands/action';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
-import { mayRun } from '../domain/actions/commands/command-rights';
 import { noPreflightResult, type PreflightResult } from '../domain/actions/commands/preflight';
 import { isTransientRefusal, type RefusalReason } from '../domain/actions/commands/refusal';
 import { withoutPaths } from '../domain/actions/commands/without-paths';

@@ -1,14 +1,5 @@
-import type { CommandDeps, OperationRunner } from '../commands/deps';
-import type { AccountQueryFailure, AccountQueryRequest } from '../domain/account/queries/queries';
-import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { CommandPort, ConfirmedPlan } from '../domain/actions/commands/command';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../domain/actions/evacuation/evacuation';
+import type { CommandDeps, Commands } from '../commands/deps';
 import type { Clock } from '../domain/base/clock';
-import type { AccountId, ServerId } from '../domain/base/ids';
-import type { AccountConnectionInfo } from '../domain/session/access/account-route';
-import type { OpError } from '../domain/session/access/errors';
-import type { AccountSignIn } from '../domain/session/access/identity';
-import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../domain/streaming/move/move';
 import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
@@ -55,39 +46,6 @@ export interface EngineDeps {
 }
 
 export type CommandFactory = (deps: CommandDeps) => Commands;
-
-/** What `commands/` provides: the command port, and the account connections that commands may need. */
-export interface Commands extends CommandPort {
-  /** Registers a listener for when the plan's request is sent. Call before running the plan. */
-  onSent(plan: ConfirmedPlan, listener: () => void): void;
-  connectAccount(
-    login: AccountSignIn,
-    signal: AbortSignal,
-    accepts?: (transport: Transport) => Promise<boolean>,
-  ): Promise<Result<AccountConnectionInfo, OpError>>;
-  disconnectAccount(account: AccountId): Promise<void>;
-  connections(): readonly AccountConnectionInfo[];
-  /** Whether a client is one of the session's connections. */
-  isOwn(server: ServerId, cid: number): boolean;
-  accountQuery(
-    request: AccountQueryRequest,
-    signal: AbortSignal,
-    page: QueryingPage,
-  ): Promise<Result<unknown, AccountQueryFailure>>;
-  readonly runOperation: OperationRunner;
-  /** Closes the account connections. */
-  stop(): void;
-  /** Controls a server's evacuation. Resolves with the reason for a refusal, or `null` on success. */
-  evacuate(request: EvacuationRequest, person?: string): Promise<EvacuationRefusal | null>;
-  /** At most one row. */
-  evacuation(): ReadonlyMap<string, EvacuationRun>;
-  /** Loads the code of the move from NATS Streaming. */
-  mover(): Promise<{
-    plan(choices: MoveChoices): Promise<Result<MovePlan, MoveRefusal>>;
-    control(request: MoveRequest, person: string | undefined): Promise<MoveRefusal | null>;
-  }>;
-  moveRun(): MoveRun | null;
-}
 
 /** One end of a message channel: a worker's own scope, or a `MessagePort`. */
 export interface WorkerPort {

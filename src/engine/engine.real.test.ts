@@ -7,12 +7,13 @@ import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { placementPeriod } from '../collect/rounds/periods';
 import { createCommands } from '../commands/create-commands';
+import type { ClusterRow } from '../contract/features/cluster';
+import type { ConnectRequest } from '../contract/features/sign-in';
 import type { Command } from '../domain/actions/commands/command';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import type { EntriesBehind, MessagesBehind, RaftLog, RaftLogLane } from '../domain/cluster/raft-log/raft-log';
 import { operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
-import type { ClusterRow, ConnectRequest } from './protocol';
 
 describeLines('2.9')('five %s servers', (line) => {
   const tellsLogs = line !== '2.9';
@@ -209,7 +210,7 @@ describeLines('2.9')('five %s servers', (line) => {
     );
     console.log(`${line}: crash shown after ${Math.round(performance.now() - since)} ms`);
     await row.until((rows) => ledBy(rows) !== leader, 'no leader');
-    // 2.9 may never elect a new leader (docs/server-facts.md), so this is also the last test for that version.
+    // 2.9 may never elect a new leader (docs/internals/server-facts.md), so this is also the last test for that version.
     if (line !== '2.9') {
       const before = row.patches.length;
       await row.until((rows) => ledBy(rows) !== null && ledBy(rows) !== leader, 'another leader');

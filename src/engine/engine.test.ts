@@ -2,6 +2,8 @@ import '../testing/engine/websocket';
 import { describe, expect, test } from 'vitest';
 import { periods } from '../collect/rounds/periods';
 import { createCommands } from '../commands/create-commands';
+import type { ClusterRow } from '../contract/features/cluster';
+import type { ConnectRequest } from '../contract/features/sign-in';
 import { cleanUpAfterEach } from '../testing/clean-up';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { memoryKeyStore } from '../testing/fakes/memory-key-store';
@@ -12,7 +14,6 @@ import {
   type ScriptedServer,
   type ScriptedServerOptions,
 } from '../testing/scripted-server/scripted-server';
-import type { ClusterRow, ConnectRequest } from './protocol';
 import { memoryKnownClusterStore } from './storage/known-cluster-store';
 
 /** Milliseconds from one ordinary poll of streams or of the meta group to the next. */

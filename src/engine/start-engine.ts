@@ -1,8 +1,8 @@
 import type { EngineDeps, WorkerPort } from './deps';
+import { sessionDispatch } from './dispatch';
 import { protocolVersion, type FromEngine, type ToEngine } from './protocol';
 import { servePage } from './serving/serve-page';
 import { SessionHolder } from './session/session-holder';
-import { sessionOps } from './session-ops';
 import { FrameOps } from './sign-in/frame-ops';
 import { signInOps } from './sign-in/sign-in-ops';
 
@@ -20,12 +20,8 @@ export function startEngine(port: WorkerPort, deps: EngineDeps): RunningEngine {
   const frame = new FrameOps(deps);
   const holder = new SessionHolder({ ...deps, connectTransport: frame.connectTransport }, null);
   const closed = new AbortController();
-  const ops = {
-    ...signInOps(holder),
-    ...frame.handlers(holder),
-    ...sessionOps(holder, { closed: closed.signal, service: null }),
-  };
-  const page = servePage(holder, ops, post);
+  const own = { ...signInOps(holder), ...frame.handlers(holder) };
+  const page = servePage(holder, sessionDispatch(holder, { closed: closed.signal, service: null }, own), post);
   const listener = ({ data }: { readonly data: ToEngine }) => page.receive(data);
   port.addEventListener('message', listener);
   port.start?.();

@@ -1,5 +1,5 @@
+import { mayConfirmEmergency } from '../contract/command-rights';
 import type { AuditOutage } from '../domain/actions/commands/command';
-import { mayConfirmEmergency } from '../domain/actions/commands/command-rights';
 import { useRights } from '../state/sign-in/use-person';
 import { CheckField } from '../ui/choice-field';
 import { Notice } from '../ui/notice';

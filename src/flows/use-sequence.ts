@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
+import type { ClusterRow } from '../contract/features/cluster';
 import { runSteps, type AnyStep, type SequenceStepState, type StopReason } from '../domain/actions/balance/run-steps';
 import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { isNotResponding } from '../domain/cluster/model/presence';
-import type { ClusterRow } from '../engine/protocol';
 import { useCommand } from '../state/actions/use-command';
 import { beginWork } from '../state/actions/work-in-progress';
 import { useCluster, useServers } from '../state/cluster/use-rows';

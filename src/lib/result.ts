@@ -18,3 +18,10 @@ export function ok<T>(value: T): Ok<T> {
 export function err<E>(error: E): Err<E> {
   return { ok: false, error };
 }
+
+export function mapValue<Value, Failure>(
+  result: Result<Value, Failure>,
+  map: (value: Value) => Value,
+): Result<Value, Failure> {
+  return result.ok ? ok(map(result.value)) : result;
+}

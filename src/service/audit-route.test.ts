@@ -15,7 +15,7 @@ it('a wall that is revoked before a read-only service has reached its cluster ge
   await advance(5000);
   signIn();
   for (let second = 0; second < 15; second += 1) await advance(1000);
-  expect([...holder.view!.audit.values()]).toMatchObject([
+  expect([...holder.view!.rows('audit')!.values()]).toMatchObject([
     {
       at,
       actor: { person: 'Ada' },

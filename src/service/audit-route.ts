@@ -1,8 +1,11 @@
 import { AccountConnections } from '../commands/account-connections';
 import { openEntry } from '../commands/audit/operation-entry';
-import { entryRuleOf, type RecordedArgs } from '../commands/audit/table';
+import type { AuditRule } from '../contract/audit-rule';
+import { ruleOf } from '../contract/contract';
+import { routesContract } from '../contract/features/routes';
 import type { DurationMs } from '../domain/base/time';
 import type { Person } from '../domain/session/access/roles';
+import { ActionsModule } from '../engine/modules/actions/module';
 import type { SessionHolder } from '../engine/session/session-holder';
 
 /** How often an entry looks for the session that it waits for (ms). */
@@ -16,14 +19,15 @@ export function auditRoute<Name extends 'manageWalls' | 'testWebhook' | 'transfe
   holder: SessionHolder,
   { name: person, account: tenant }: Person,
   name: Name,
-  args: RecordedArgs<Name>,
+  args: (typeof routesContract)[Name]['audit'] extends AuditRule<infer Args, null> ? Args : never,
 ): void {
-  const operation = entryRuleOf(name)?.entry(args, { service: null });
+  const rule = ruleOf(name).audit;
+  const operation = typeof rule === 'object' && rule.entry(args, { service: null });
   if (!operation) return;
   const { clock } = holder.engine;
   const at = clock.now();
   const record = () => {
-    const deps = holder.view && holder.session?.commandDeps();
+    const deps = holder.session?.modules?.get(ActionsModule).commandDeps();
     if (!deps) {
       clock.after(sessionCheck, record);
       return;

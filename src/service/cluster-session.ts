@@ -1,10 +1,12 @@
 import { leadsToCluster } from '../commands/account-cluster';
+import type { InstallationSettings } from '../contract/features/sign-in';
 import type { DurationMs } from '../domain/base/time';
 import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
 import type { Identity } from '../domain/session/access/identity';
 import type { EngineDeps } from '../engine/deps';
-import type { InstallationSettings } from '../engine/protocol';
+import { ActionsModule } from '../engine/modules/actions/module';
+import { DiagnosisModule } from '../engine/modules/diagnosis/module';
 import type { EngineSession } from '../engine/session/engine-session';
 import { SessionHolder } from '../engine/session/session-holder';
 import { err, ok, type Result } from '../lib/result';
@@ -49,9 +51,13 @@ export class ClusterSession {
   }
 
   get situation(): Situation {
-    const { view, status } = this.holder;
+    const { view, status, session } = this.holder;
     const problem = view === null ? status.problem : null;
-    return { view, failure: problem && explainProblem(problem, this.#options.target) };
+    const findings = session?.modules?.get(DiagnosisModule) ?? null;
+    return {
+      view: view && { ...view, incidents: view.rows('incidents'), findings },
+      failure: problem && explainProblem(problem, this.#options.target),
+    };
   }
 
   /** Resolves with the result of the first attempt. After a failure, attempts continue until {@link stop}. */
@@ -114,14 +120,14 @@ export class ClusterSession {
   /** A failure is no reason to withhold the rest of the cluster, so it is tried again, and reported when its kind changes. */
   async #signInToAccount(session: EngineSession, account: NatsTarget, reported: string | null): Promise<void> {
     const { terminal } = this.#options;
-    const commands = await session.commands();
+    const commands = await session.modules?.get(ActionsModule).commands();
     const check = { isForeign: false };
     const accepts = async (transport: Transport) => {
       check.isForeign = !(await leadsToCluster(transport, (id) => this.#servers.some((server) => server.id === id)));
       return !check.isForeign;
     };
     const signIn = { ...account.signIn, account: null };
-    const result = await commands?.connectAccount(signIn, new AbortController().signal, accepts);
+    const result = await commands?.accounts.connect(signIn, new AbortController().signal, accepts);
     if (this.holder.session !== session) return;
     const retry = (kind: string, failure: StartFailure) => {
       if (kind !== reported) terminal.explain(failure);

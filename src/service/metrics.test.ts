@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { advanceIncidents } from '../domain/cluster/diagnosis/incident-board';
-import { clusterRow } from '../engine/modules/cluster/cluster-row';
+import { clusterRow } from '../engine/session/cluster-row';
 import { aCluster, at } from '../testing/builders';
 import { Watch } from '../testing/rule-table';
 import { renderMetrics } from './metrics';

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { InstallationSettings } from '../contract/features/sign-in';
 import {
   defaults,
   faultsThatMayHideAudit,
@@ -6,9 +7,8 @@ import {
   type InstallationConfig,
 } from '../domain/session/installation/config';
 import type { ConfigFault } from '../domain/session/installation/config-fault';
-import type { InstallationSettings } from '../engine/protocol';
-import { decodeText } from '../lib/unicode-text';
 import { err, ok, type Result } from '../lib/result';
+import { decodeText } from '../lib/unicode-text';
 import type { StartFailure } from './failure';
 
 /** A shorter code could be guessed. */

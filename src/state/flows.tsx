@@ -1,7 +1,8 @@
 import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
+import { mayRun } from '../contract/command-rights';
+import { may, type Operation } from '../contract/contract';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { Command, CommandKind } from '../domain/actions/commands/command';
-import { mayRun } from '../domain/actions/commands/command-rights';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { BucketKind } from '../domain/base/bucket-names';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
@@ -10,7 +11,6 @@ import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { AccountReachability } from '../domain/session/access/account-route';
 import type { Lack, Need } from '../domain/session/access/grants';
-import { may, type Operation } from '../domain/session/access/roles';
 import type { StreamingSystem } from '../domain/streaming/system/system';
 import { trust } from './engine/trust';
 import { useIsReadOnly } from './engine/use-engine-state';

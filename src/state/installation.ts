@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { InstallationSettings } from '../contract/features/sign-in';
 import type { DurationMs } from '../domain/base/time';
 import {
   defaults,
@@ -9,7 +10,6 @@ import {
   type ParsedInstallationConfig,
 } from '../domain/session/installation/config';
 import type { ConfigFault } from '../domain/session/installation/config-fault';
-import type { InstallationSettings } from '../engine/protocol';
 import type { EngineClient } from './engine/engine-client';
 
 /** The page does not render without its settings, so it cannot wait long for them (ms). */

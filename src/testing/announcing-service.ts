@@ -4,7 +4,7 @@ import type { Triage } from '../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../domain/cluster/diagnosis/incident-board';
 import { createRules } from '../domain/cluster/diagnosis/rules';
 import type { WebhookLevel } from '../domain/session/installation/webhook-status';
-import { clusterRow } from '../engine/modules/cluster/cluster-row';
+import { clusterRow } from '../engine/session/cluster-row';
 import { announcementSchema } from '../service/webhook/announcement';
 import { Announcer } from '../service/webhook/announcer';
 import type { WebhookMessage } from '../service/webhook/message';

@@ -2,7 +2,7 @@ import './engine/websocket';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { periods } from '../collect/rounds/periods';
-import { DiagnosisView } from '../engine/modules/diagnosis/module';
+import { DiagnosisModule } from '../engine/modules/diagnosis/module';
 import { report } from './bench-results';
 import { startTestPage } from './engine/test-page';
 import { generateCluster, nodeOf } from './scripted-server/cluster';
@@ -21,9 +21,9 @@ async function measure(streams: number) {
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
   const writing = setInterval(() => busy.forEach((stream) => (stream.lastSeq += 5)), 1000);
   let spent = 0;
-  const observe = Reflect.get(DiagnosisView.prototype, 'observe');
+  const observe = Reflect.get(DiagnosisModule.prototype, 'update');
   // Not a spy, which would keep every model alive.
-  DiagnosisView.prototype.observe = function timed(model) {
+  DiagnosisModule.prototype.update = function timed(model) {
     const start = performance.now();
     observe.call(this, model);
     spent += performance.now() - start;
@@ -51,7 +51,7 @@ async function measure(streams: number) {
     await vi.waitUntil(() => (row.rows()[0]?.problems?.count ?? 0) > 0, 30_000);
     return { healthy, 'a server down': await sample() };
   } finally {
-    DiagnosisView.prototype.observe = observe;
+    DiagnosisModule.prototype.update = observe;
     clearInterval(writing);
     page.close();
     await server.close();

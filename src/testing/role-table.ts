@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { contract, isDeclared } from '../contract/contract';
 import type { Person, Rights } from '../domain/session/access/roles';
 
 /** The tables of `docs/reference/roles.md`, so that tests compare the product with its manual. */
@@ -42,3 +43,5 @@ export function manualAllows({ role, account, scopes }: Rights, row: DocumentedO
   const isInScope = scopes?.some((scope) => row.scopes.includes(scope)) ?? true;
   return row.roles.includes(role) && (account === undefined || row.byTenant) && isInScope;
 }
+
+export const operations = Object.keys(contract).filter(isDeclared);

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { afterEach, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import type { SealedCredentials } from '../engine/protocol';
+import type { SealedCredentials } from '../contract/features/sign-in';
 import { unseal } from '../engine/sign-in/seal';
 import type { EngineClient } from '../state/engine/engine-client';
 import { WallSignIn } from '../state/sign-in/wall-sign-in';

@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
+import type { TopicName, Topics } from '../contract/contract';
 import type { Person } from '../domain/session/access/roles';
 import { Codec } from '../engine/codec';
-import type { FromEngine, TopicFilter, TopicName, Topics } from '../engine/protocol';
+import type { FromEngine, TopicFilter } from '../engine/protocol';
 
 /** A page's socket to a running service, closed when the test ends. Rejects if it is refused. */
 export async function openServicePage(url: string, headers: Readonly<Record<string, string>>) {

@@ -1,4 +1,4 @@
-import type { ConnectRequest } from '../../engine/protocol';
+import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { EngineClient } from '../../state/engine/engine-client';
 import { installationSettings } from '../../state/installation';
 import type { DemoCluster } from './demo';

@@ -1,5 +1,5 @@
+import type { ClusterRow } from '../../contract/features/cluster';
 import { worstState } from '../../domain/cluster/diagnosis/worst-state';
-import type { ClusterRow } from '../../engine/protocol';
 import type { Status } from '../../sdk/protocol';
 import type { EngineState } from '../../state/engine/engine-client';
 import { stalenessOf } from '../../state/engine/use-engine-state';

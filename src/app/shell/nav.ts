@@ -17,7 +17,7 @@ import {
   Waypoints,
   type LucideIcon,
 } from 'lucide-react';
-import type { ClusterRow } from '../../engine/protocol';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { formatCount } from '../../text/format';
 import { paths } from '../../text/paths';
 

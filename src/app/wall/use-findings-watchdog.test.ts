@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { localMs } from '../../domain/base/time';
-import type { ClusterRow } from '../../engine/protocol';
 import { useFindingsWatchdog } from './use-findings-watchdog';
 
 afterEach(() => {

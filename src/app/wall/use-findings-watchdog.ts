@@ -1,5 +1,5 @@
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { DurationMs } from '../../domain/base/time';
-import type { ClusterRow } from '../../engine/protocol';
 import type { Liveness } from '../../widgets/wall/liveness';
 import { useRepeated } from './use-repeated';
 

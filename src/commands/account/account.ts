@@ -1,4 +1,4 @@
-import type { AccountInfoQueries } from '../../domain/account/queries/account';
+import type { AccountQueries } from '../../contract/contract';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -19,10 +19,10 @@ const listDeadline: DurationMs = 6_000;
  */
 const maxPages = 80;
 
-type AccountInfoResult<Name extends keyof AccountInfoQueries> = Promise<
-  Result<AccountInfoQueries[Name]['value'], AccountQueryFailure>
+type AccountInfoResult<Name extends keyof AccountQueries> = Promise<
+  Result<AccountQueries[Name]['value'], AccountQueryFailure>
 >;
-type Args<Name extends keyof AccountInfoQueries> = AccountInfoQueries[Name]['args'];
+type Args<Name extends keyof AccountQueries> = AccountQueries[Name]['args'];
 
 export async function accountStreams(
   deps: PipelineDeps,

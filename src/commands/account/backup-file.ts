@@ -1,3 +1,4 @@
+import type { AccountQueries } from '../../contract/contract';
 import { ArchiveCheck } from '../../domain/account/backup/archive-check';
 import type { ArchiveContents, ArchiveFormat } from '../../domain/account/backup/archive-reader';
 import {
@@ -5,7 +6,6 @@ import {
   maxBackupJsonBytes,
   type BackupFault,
   type BackupFolder,
-  type BackupQueries,
   type ChosenFile,
 } from '../../domain/account/backup/backup';
 import type { FileSource } from '../../domain/base/files';
@@ -24,7 +24,7 @@ const readSize = 1024 * 1024;
 
 export async function readBackup({
   files,
-}: BackupQueries['readBackup']['args']): Promise<Result<BackupQueries['readBackup']['value'], never>> {
+}: AccountQueries['readBackup']['args']): Promise<Result<AccountQueries['readBackup']['value'], never>> {
   const found = await fromDisk(() => backupsAmong(files));
   if (found.ok && found.value.length > 1) return ok({ several: found.value });
   const file = found.ok ? await openFound(found.value) : found;

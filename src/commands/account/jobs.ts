@@ -78,7 +78,12 @@ export class Jobs {
     };
     const begun = begin({ signal: abort.signal, changed, pause: (ms) => this.#pause(ms, abort.signal) });
     const job: RunningJob = {
-      ...{ begun, stop, news, revision: 1, end: null, answeredAt: 0 },
+      begun,
+      stop,
+      news,
+      revision: 1,
+      end: null,
+      answeredAt: 0,
       cancelUnread: () => undefined,
     };
     this.#jobs.set(id, job);

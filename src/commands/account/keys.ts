@@ -1,3 +1,4 @@
+import type { AccountQueries } from '../../contract/contract';
 import {
   isKey,
   isKeyFilter,
@@ -7,7 +8,7 @@ import {
   type KeyRow,
   type KeysReport,
 } from '../../domain/account/queries/buckets';
-import type { BucketArgs, ClientQueries, KeyArgs, KeyWriteArgs } from '../../domain/account/queries/client-queries';
+import type { BucketArgs, KeyArgs, KeyWriteArgs } from '../../domain/account/queries/client-queries';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { serverMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
@@ -22,8 +23,8 @@ import type { PipelineDeps } from '../deps';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket } from './own-connection';
 
-type KeyQueryResult<Name extends keyof ClientQueries> = Promise<
-  Result<ClientQueries[Name]['value'], AccountQueryFailure>
+type KeyQueryResult<Name extends keyof AccountQueries> = Promise<
+  Result<AccountQueries[Name]['value'], AccountQueryFailure>
 >;
 
 /** All revisions of a key that the bucket keeps, newest first. */

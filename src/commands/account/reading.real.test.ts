@@ -3,8 +3,8 @@ import { beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import type { AccountQueryName } from '../../contract/contract';
 import type { MessagePage, PageRequest } from '../../domain/account/queries/messages';
-import type { AccountQueryName } from '../../domain/account/queries/queries';
 import { serverMs } from '../../domain/base/time';
 import {
   ask,

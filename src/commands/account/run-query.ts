@@ -1,16 +1,30 @@
-import type {
-  AccountQueries,
-  AccountQueryFailure,
-  AccountQueryName,
-  AccountQueryRequest,
-} from '../../domain/account/queries/queries';
+import type { AccountQueries, AccountQueryName, AccountQueryRequest } from '../../contract/contract';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { streamPlace } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import { runOperation } from '../audit/run-operation';
 import type { PipelineDeps } from '../deps';
+import { accountLimits, accountStreams, streamConsumers } from './account';
 import { requestApi } from './api-request';
+import { readBackup } from './backup-file';
+import { fetchNext, settle } from './consume';
+import { requestConsumerInfo } from './consumer';
+import { deleted } from './deleted';
+import { readJob, startJob, stopJob } from './job-ops';
+import { keyHistory, keyWrite } from './keys';
+import { message } from './message';
+import { messageLines } from './message-lines';
+import { messagePage } from './message-page';
+import { messageSearch } from './message-search';
+import { objectDelete, objectList } from './objects';
+import { findOrphanedChunks, removeOrphanedChunks } from './orphaned-chunks';
+import { publish } from './publish';
+import { findRestoreLeftovers, freeRestoredName } from './restore-leftovers';
+import { planRollup } from './rollup';
+import { sequenceAt } from './sequence-at';
+import { subjects } from './subjects';
 
 type QueryResponse<Name extends AccountQueryName> = Promise<Result<AccountQueries[Name]['value'], AccountQueryFailure>>;
 type QueryHandlers = {
@@ -22,41 +36,38 @@ type QueryHandlers = {
   ) => QueryResponse<Name>;
 };
 
-/** The handler of each query. Rarely used handlers are loaded on first use. */
 const handlers: QueryHandlers = {
   streamConfig: (deps, { stream }) => {
     const place = streamPlace(stream);
     return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
   },
-  accountStreams: async (deps, args, signal) => (await import('./account')).accountStreams(deps, args, signal),
-  accountLimits: async (deps, args) => (await import('./account')).accountLimits(deps, args),
-  streamConsumers: async (deps, args, signal) => (await import('./account')).streamConsumers(deps, args, signal),
-  consumerDetail: async (deps, { consumer }) => (await import('./consumer')).requestConsumerInfo(deps, consumer),
-  publish: async (deps, args) => (await import('./publish')).publish(deps, args),
-  rollupPlan: async (deps, args) => (await import('./rollup')).planRollup(deps, args),
-  fetchNext: async (deps, args, signal) => (await import('./consume')).fetchNext(deps, args, signal),
-  settle: async (deps, args) => (await import('./consume')).settle(deps, args),
-  keyHistory: async (deps, args) => (await import('./keys')).keyHistory(deps, args),
-  keyWrite: async (deps, args) => (await import('./keys')).keyWrite(deps, args),
-  objectList: async (deps, args) => (await import('./objects')).objectList(deps, args),
-  objectDelete: async (deps, args) => (await import('./objects')).objectDelete(deps, args),
-  orphanedChunks: async (deps, args) => (await import('./orphaned-chunks')).findOrphanedChunks(deps, args),
-  removeOwnerless: async (deps, args) => (await import('./orphaned-chunks')).removeOrphanedChunks(deps, args),
-  startJob: async (deps, args, _signal, page) => (await import('./job-ops')).startJob(deps, args, page),
-  readJob: async (...asked) => (await import('./job-ops')).readJob(...asked),
-  stopJob: async (deps, args, _signal, page) => (await import('./job-ops')).stopJob(deps, args, page),
-  readBackup: async (_deps, args) => (await import('./backup-file')).readBackup(args),
-  restoreRemains: async (deps, args, _signal, page) =>
-    (await import('./restore-leftovers')).findRestoreLeftovers(deps, args, page),
-  freeRestoredName: async (deps, args, _signal, page) =>
-    (await import('./restore-leftovers')).freeRestoredName(deps, args, page),
-  message: async (deps, args) => (await import('./message')).message(deps, args),
-  messagePage: async (deps, args, signal) => (await import('./message-page')).messagePage(deps, args, signal),
-  messageSearch: async (deps, args, signal) => (await import('./message-search')).messageSearch(deps, args, signal),
-  messageLines: async (deps, args, signal) => (await import('./message-lines')).messageLines(deps, args, signal),
-  sequenceAt: async (deps, args, signal) => (await import('./sequence-at')).sequenceAt(deps, args, signal),
-  deleted: async (deps, args) => (await import('./deleted')).deleted(deps, args),
-  subjects: async (deps, args, signal) => (await import('./subjects')).subjects(deps, args, signal),
+  accountStreams,
+  accountLimits,
+  streamConsumers,
+  consumerDetail: (deps, { consumer }) => requestConsumerInfo(deps, consumer),
+  publish,
+  rollupPlan: planRollup,
+  fetchNext,
+  settle,
+  keyHistory,
+  keyWrite,
+  objectList,
+  objectDelete,
+  orphanedChunks: findOrphanedChunks,
+  removeOwnerless: (deps, args) => removeOrphanedChunks(deps, args),
+  startJob: (deps, args, _signal, page) => Promise.resolve(startJob(deps, args, page)),
+  readJob,
+  stopJob: (deps, args, _signal, page) => Promise.resolve(stopJob(deps, args, page)),
+  readBackup: (_deps, args) => readBackup(args),
+  restoreRemains: (deps, args, _signal, page) => findRestoreLeftovers(deps, args, page),
+  freeRestoredName: (deps, args, _signal, page) => freeRestoredName(deps, args, page),
+  message,
+  messagePage,
+  messageSearch,
+  messageLines,
+  sequenceAt,
+  deleted,
+  subjects,
 };
 
 /** Runs an account query, with its entry in the audit log if it has one. */

@@ -1,8 +1,8 @@
+import type { OperationEnding } from '../../contract/audit-rule';
 import type { AuditEntry, AuditRefusal } from '../../domain/actions/audit/entry';
 import { natureOf, type AuditedOperation } from '../../domain/actions/audit/operation';
 import { keep, newId, publish } from '../audited';
 import type { PipelineDeps } from '../deps';
-import type { OperationEnding } from './rule';
 
 /** An entry whose outcome is still to come. */
 export interface OpenEntry {

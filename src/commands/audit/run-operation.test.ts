@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Operation } from '../../contract/contract';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { AuditPolicy } from '../../domain/session/installation/audit-target';
@@ -7,7 +8,6 @@ import { replyOf } from '../../testing/command-session';
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import type { PipelineDeps } from '../deps';
 import { runOperation } from './run-operation';
-import type { DeclaredOperation } from './table';
 
 type Trouble = 'none' | 'diskFull' | 'diskHangs' | 'noQuorum';
 
@@ -31,7 +31,7 @@ function session(trouble: Trouble, policy: AuditPolicy = 'required') {
   const deps = { clock, audit, senders: { change } } as unknown as PipelineDeps;
   const closing = new AbortController();
   const page = { closed: closing.signal, service: null };
-  const ask = (name: DeclaredOperation, args: unknown, response: Result<unknown, AccountQueryFailure> = ok(null)) =>
+  const ask = (name: Operation, args: unknown, response: Result<unknown, AccountQueryFailure> = ok(null)) =>
     runOperation(deps, {
       name,
       args,

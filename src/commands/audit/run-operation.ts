@@ -1,16 +1,17 @@
+import { outcomeOfFailure, unconfirmed } from '../../contract/audit-rule';
+import { ruleOf, type Operation } from '../../contract/contract';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { AuditRefusal } from '../../domain/actions/audit/entry';
 import type { OpError } from '../../domain/session/access/errors';
 import { err, type Result } from '../../lib/result';
+import { lastUpdate } from '../account/job-ops';
 import type { PipelineDeps } from '../deps';
 import { openEntry } from './operation-entry';
-import { outcomeOfFailure, unconfirmed } from './rule';
 import { seriesEntry } from './series';
-import { entryRuleOf, type DeclaredOperation } from './table';
 
 export interface OperationCall<Value, Failure> {
-  readonly name: DeclaredOperation;
+  readonly name: Operation;
   readonly args: unknown;
   readonly page: QueryingPage;
   readonly run: () => Promise<Result<Value, Failure>>;
@@ -18,14 +19,14 @@ export interface OperationCall<Value, Failure> {
   readonly refuse: (reason: AuditRefusal) => Failure;
 }
 
-/** Runs an operation with the entry that the table gives it. The response does not wait until the outcome is recorded. */
+/** Runs an operation with the entry that the contract gives it. The response does not wait until the outcome is recorded. */
 export async function runOperation<Value, Failure extends AccountQueryFailure | OpError>(
   deps: PipelineDeps,
   { name, args, page, run, refuse }: OperationCall<Value, Failure>,
 ): Promise<Result<Value, Failure>> {
-  const rule = entryRuleOf(name);
-  const operation = rule?.entry(args, page);
-  if (!rule || !operation) return run();
+  const rule = ruleOf(name).audit;
+  const operation = typeof rule === 'object' && rule.entry(args, page);
+  if (!operation) return run();
   const { seriesPause } = rule;
   const entry =
     seriesPause === undefined ? openEntry(deps, operation) : seriesEntry(deps, page, operation, seriesPause);
@@ -37,7 +38,9 @@ export async function runOperation<Value, Failure extends AccountQueryFailure | 
   const response = run();
   void response
     .then((result) =>
-      result.ok ? (rule.end?.(result.value, args, page) ?? {}) : { outcome: outcomeOfFailure(result.error) },
+      result.ok
+        ? (rule.end?.(result.value, args, (job) => lastUpdate(page, job)) ?? {})
+        : { outcome: outcomeOfFailure(result.error) },
     )
     .then(entry.end, () => entry.end({ outcome: unconfirmed }));
   return response;

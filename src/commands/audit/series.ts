@@ -1,10 +1,10 @@
+import type { OperationEnding } from '../../contract/audit-rule';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
 import { compare } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
 import type { PipelineDeps } from '../deps';
 import { openEntry, type OpenEntry } from './operation-entry';
-import type { OperationEnding } from './rule';
 
 /** Each page's series that wait for their next request, by what they ask for. */
 const waiting = new WeakMap<QueryingPage, Map<string, WaitingSeries>>();

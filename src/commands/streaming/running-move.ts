@@ -61,7 +61,9 @@ export class RunningMove {
     const moves = [...this.#moves.values()];
     const isFollowing = moves.every((move) => move.isOver || move.isFollowing);
     return {
-      ...{ choices, startedAt: this.#startedAt, at: this.#endedAt ?? deps.clock.now() },
+      choices,
+      startedAt: this.#startedAt,
+      at: this.#endedAt ?? deps.clock.now(),
       phase: this.#end ?? (this.#isSwitching ? 'switching' : isFollowing ? 'following' : 'copying'),
       channels: moves.map(({ progress }) => progress),
       ...(this.isRunning ? paceOf(this.#samples) : { rate: null, timeLeft: null }),

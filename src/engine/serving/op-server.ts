@@ -1,24 +1,35 @@
+import type { OpName, Ops } from '../../contract/contract';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { OpError } from '../../domain/session/access/errors';
 import { plainJson } from '../../lib/plain-json';
 import { err, type Result } from '../../lib/result';
-import type { FromEngine, OpName, Ops, RequestMessage } from '../protocol';
+import type { FromEngine, RequestMessage } from '../protocol';
 import { describe } from '../session/fault';
 import type { SessionHolder } from '../session/session-holder';
 
+export interface OpCall {
+  readonly signal: AbortSignal;
+  /** Tells the page that its action has been sent to the servers. */
+  readonly sent: () => void;
+}
+
 export type OpHandler<Args, Value> = (
   args: Args,
-  signal: AbortSignal,
-  sent: () => void,
-) => Promise<Result<Value, OpError>>;
-
+  call: OpCall & { readonly page: QueryingPage },
+) => Result<Value, OpError> | Promise<Result<Value, OpError>>;
 export type OpHandlers = { readonly [Name in OpName]: OpHandler<Ops[Name]['args'], Ops[Name]['value']> };
 
-/** Runs one page's requests and sends the responses. An operation without a handler is not available to that page. */
+/** Answers the requests of one page. */
+export type Dispatch = (op: string, args: unknown, call: OpCall) => Promise<Result<unknown, OpError>>;
+
+export const notAvailable = err({ code: 'notAvailable' } as const);
+
+/** Runs one page's requests and sends the responses. */
 export class OpServer {
   readonly #running = new Map<number, AbortController>();
 
   constructor(
-    private readonly handlers: Partial<OpHandlers>,
+    private readonly dispatch: Dispatch,
     private readonly post: (message: FromEngine) => void,
     private readonly holder: Pick<SessionHolder, 'fault' | 'polls'>,
   ) {}
@@ -27,7 +38,8 @@ export class OpServer {
     const { fault, polls } = this.holder;
     const controller = new AbortController();
     this.#running.set(id, controller);
-    const run = (signal: AbortSignal) => this.#handle(op, args, signal, () => this.post({ type: 'sent', id }));
+    const run = (signal: AbortSignal) =>
+      this.dispatch(op, args, { signal, sent: () => this.post({ type: 'sent', id }) });
     const response =
       polls === null || every === undefined
         ? run(controller.signal)
@@ -56,13 +68,5 @@ export class OpServer {
 
   #fail(id: number, error: OpError): void {
     this.post({ type: 'res', id, ok: false, error });
-  }
-
-  async #handle(op: OpName, args: unknown, signal: AbortSignal, sent: () => void): Promise<Result<unknown, OpError>> {
-    if (!Object.hasOwn(this.handlers, op)) return err({ code: 'notAvailable' });
-    // A worker's page is of the same build, as `hello` proves, and the service has read the arguments by their type.
-    // oxlint-disable-next-line typescript/consistent-type-assertions
-    const handler = this.handlers[op] as OpHandler<unknown, unknown>;
-    return handler(args, signal, sent);
   }
 }

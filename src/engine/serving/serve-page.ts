@@ -1,6 +1,6 @@
 import type { FromEngine, ToEngine } from '../protocol';
 import type { Audience, SessionHolder } from '../session/session-holder';
-import { OpServer, type OpHandlers } from './op-server';
+import { OpServer, type Dispatch } from './op-server';
 import { WatchBoard } from './watch-board';
 
 /** The engine's side of one page. */
@@ -13,15 +13,11 @@ export interface ServedPage {
 /** Where a page gets its rows: the session's holder, or a tenant's part of it. */
 export type PageSource = Pick<SessionHolder, 'join' | 'adjustPolls' | 'fault' | 'polls'>;
 
-/** Serves one page from a session that others may share. `ops`: all that this page may request. */
-export function servePage(
-  holder: PageSource,
-  ops: Partial<OpHandlers>,
-  post: (message: FromEngine) => void,
-): ServedPage {
+/** Serves one page from a session that others may share. */
+export function servePage(holder: PageSource, dispatch: Dispatch, post: (message: FromEngine) => void): ServedPage {
   const board = new WatchBoard(post);
   const page: Audience = { board, post, isVisible: true };
-  const requests = new OpServer(ops, post, holder);
+  const requests = new OpServer(dispatch, post, holder);
   const leave = holder.join(page);
 
   function handle(message: ToEngine): void {

@@ -1,6 +1,7 @@
-import type { AccountId, StreamKey } from '../../domain/base/ids';
-import { rowsOf, type EngineView } from '../modules/cluster/cluster-row';
-import type { PatchMessage, TopicFilter, TopicName } from '../protocol';
+import type { TopicName } from '../../contract/contract';
+import type { AccountId } from '../../domain/base/ids';
+import type { PatchMessage, TopicFilter } from '../protocol';
+import type { EngineView } from '../session/engine-view';
 import { TopicWatch } from './watch';
 
 /** Maximum patches in flight, so that a frozen page does not wake up to hours of them. */
@@ -34,20 +35,11 @@ const order: readonly TopicName[] = [
 /** Topics that are still sent to a hidden page. */
 const whileHidden: readonly TopicName[] = ['cluster', 'activity'];
 
-/** The data that is on screen and is only polled while it is. */
-export interface WatchedData {
-  /** Their accounts are polled with consumers. */
-  readonly streams: readonly StreamKey[];
-  /** These are too. */
-  readonly accounts?: readonly AccountId[];
-  /** Every account is polled with consumers. */
-  readonly consumers: boolean;
-  /** The list of all consumers is on screen. */
-  readonly consumerList: boolean;
-  /** The logs of their Raft groups are polled. */
-  readonly raftLogs: readonly StreamKey[];
-  /** The links between servers are polled. */
-  readonly topology: boolean;
+export interface WatchedTopic {
+  readonly topic: TopicName;
+  readonly filter: TopicFilter;
+  /** Set for a tenant's page, which has nothing polled but this account. */
+  readonly account?: AccountId;
 }
 
 /** All watches of one page, and the flow of patches to it. */
@@ -65,7 +57,7 @@ export class WatchBoard {
   watch(id: number, topic: TopicName, filter: TopicFilter): void {
     const watch = new TopicWatch(id, topic, filter);
     this.#watches.set(id, watch);
-    if (this.#view) watch.update(rowsOf(this.#view, topic, filter));
+    if (this.#view) watch.update(this.#view.rows(topic, filter));
     this.#pump();
   }
 
@@ -73,31 +65,13 @@ export class WatchBoard {
     this.#watches.delete(id);
   }
 
-  /** The watched streams, across all topics or for one topic. */
-  watchedStreams(of?: TopicName): readonly NonNullable<TopicFilter['stream']>[] {
-    const watches = [...this.#watches.values()].filter(({ topic }) => of === undefined || topic === of);
-    return watches.flatMap(({ filter }) => (filter.stream === undefined ? [] : [filter.stream]));
-  }
-
-  /** What has to be polled because it is watched. */
-  watched(): WatchedData {
-    return {
-      streams: this.watchedStreams(),
-      consumers: this.#watchesAll('consumers'),
-      consumerList: this.#watchesAll('consumerList'),
-      raftLogs: this.watchedStreams('raftLog'),
-      topology: this.watches('topology'),
-    };
-  }
-
-  /** Whether a topic is watched. */
-  watches(topic: TopicName): boolean {
-    return [...this.#watches.values()].some((watch) => watch.topic === topic);
+  watched(): readonly WatchedTopic[] {
+    return [...this.#watches.values()];
   }
 
   show(view: EngineView): void {
     this.#view = view;
-    for (const watch of this.#watches.values()) watch.update(rowsOf(view, watch.topic, watch.filter));
+    for (const watch of this.#watches.values()) watch.update(view.rows(watch.topic, watch.filter));
     this.#pump();
   }
 
@@ -115,10 +89,6 @@ export class WatchBoard {
   setVisible(visible: boolean): void {
     this.#visible = visible;
     this.#pump();
-  }
-
-  #watchesAll(of: TopicName): boolean {
-    return [...this.#watches.values()].some(({ topic, filter }) => topic === of && filter.stream === undefined);
   }
 
   #pump(): void {

@@ -1,5 +1,6 @@
-import type { TopicRows } from '../modules/cluster/cluster-row';
-import type { PatchMessage, TopicFilter, TopicName } from '../protocol';
+import type { TopicName } from '../../contract/contract';
+import type { PatchMessage, TopicFilter } from '../protocol';
+import type { TopicRows } from '../session/engine-view';
 
 /** Maximum rows per patch. The page reads a patch in one task, which takes about 10 ms for this many streams. */
 const maxRows = 250;

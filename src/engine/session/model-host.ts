@@ -1,17 +1,12 @@
 import type { Cancel, Clock } from '../../domain/base/clock';
-import type { ServerName, StreamKey } from '../../domain/base/ids';
+import type { ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { advanceModel, initialModelState, type ModelState } from '../../domain/cluster/assembly/model-state';
 import { emptyFacts, emptyServer, type ClusterFacts } from '../../domain/cluster/facts/facts';
 import { observe } from '../../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
-import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
 import type { Observation } from '../../domain/replies/observation';
-import { Lazy } from '../lazy';
-import type { TopologyView } from '../modules/topology/topology-view';
-import type { RaftLogView } from '../raft-log-view';
 import { mergeInventories } from './merge-inventories';
 
 /** Observations that arrive within this window are assembled together (ms). */
@@ -28,7 +23,7 @@ const idle: DurationMs = 1000;
 
 export interface ModelHostDeps {
   readonly clock: Clock;
-  readonly onModel: (next: ClusterModel, previous: ClusterModel | null) => void;
+  readonly onModel: (model: ClusterModel) => void;
   readonly onInventory: (inventory: Inventory) => void;
   readonly onError: (error: unknown) => void;
 }
@@ -36,8 +31,6 @@ export interface ModelHostDeps {
 /** Folds observations into facts and assembles the model: promptly after urgent ones, and at least once a second. */
 export class ModelHost {
   readonly #deps: ModelHostDeps;
-  readonly #topology: Lazy<TopologyView>;
-  readonly #raftLog: Lazy<RaftLogView>;
   #facts = emptyFacts();
   #state: ModelState = initialModelState(emptyInventory());
   #cancel: Cancel | null = null;
@@ -47,9 +40,6 @@ export class ModelHost {
 
   constructor(deps: ModelHostDeps) {
     this.#deps = deps;
-    const lazyView = <View>(load: () => Promise<View>) => new Lazy(load, () => this.flush(), deps.onError);
-    this.#topology = lazyView(async () => new (await import('../modules/topology/topology-view')).TopologyView());
-    this.#raftLog = lazyView(async () => new (await import('../raft-log-view')).RaftLogView());
   }
 
   get facts(): ClusterFacts {
@@ -62,16 +52,6 @@ export class ModelHost {
 
   get model(): ClusterModel | null {
     return this.#state.model;
-  }
-
-  /** The topology as of a model. `null` until the code that builds it is loaded. */
-  topology(model: ClusterModel): TopologyModel | null {
-    return this.#topology.get()?.of(this.#facts, model) ?? null;
-  }
-
-  /** The Raft log positions of a stream's replicas, as of a model. */
-  raftLog(model: ClusterModel, stream: StreamKey): RaftLog | null {
-    return this.#raftLog.get()?.of(this.#facts, model, stream) ?? null;
   }
 
   take(observations: readonly Observation[], urgent: boolean): void {
@@ -129,7 +109,7 @@ export class ModelHost {
     const next = advanceModel(previous, this.#facts, this.#deps.clock.now());
     this.#state = next;
     if (next.inventory !== previous.inventory) this.#deps.onInventory(next.inventory);
-    this.#deps.onModel(next.model, previous.model);
+    this.#deps.onModel(next.model);
   }
 
   /** The earliest requested time wins. */

@@ -1,9 +1,8 @@
 import type { Tenancy } from '../../collect/access/tenancy';
+import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { Transport } from '../../transport/transport';
 import type { EngineDeps } from '../deps';
-import type { EngineView } from '../modules/cluster/cluster-row';
-import type { TrendView } from '../modules/trends/trend-view';
-import type { ConnectRequest } from '../protocol';
+import type { EngineView } from './engine-view';
 
 export interface SessionDeps {
   readonly engine: EngineDeps;
@@ -11,7 +10,6 @@ export interface SessionDeps {
   readonly request: ConnectRequest;
   /** Set if the user sees only its own account. */
   readonly tenancy?: Tenancy;
-  readonly trends?: TrendView;
   readonly onView: (view: EngineView) => void;
   /** Part of {@link EngineSession.status} changed. */
   readonly onStatus: () => void;

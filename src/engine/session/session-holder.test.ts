@@ -1,11 +1,14 @@
 import '../../testing/engine/websocket';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { TopicName } from '../../contract/contract';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
 import { startScriptedServer } from '../../testing/scripted-server/scripted-server';
 import { connectTransport } from '../../transport/connect';
 import type { EngineDeps } from '../deps';
-import type { FromEngine, TopicFilter, TopicName } from '../protocol';
+import { sessionDispatch } from '../dispatch';
+import type { FromEngine, TopicFilter } from '../protocol';
+import { notAvailable } from '../serving/op-server';
 import { servePage } from '../serving/serve-page';
 import { memoryAuditStore } from '../storage/audit-store';
 import { memoryDocumentStore } from '../storage/document-store';
@@ -39,10 +42,14 @@ async function signedIn(owner: SessionOwner | null = null) {
 /** A page that acknowledges patches unless it is frozen. */
 function openPage(holder: SessionHolder, { isFrozen = false } = {}) {
   const messages: FromEngine[] = [];
-  const page = servePage(holder, {}, (message) => {
-    messages.push(message);
-    if (message.type === 'patch' && !isFrozen) queueMicrotask(() => page.receive({ type: 'credit', n: 1 }));
-  });
+  const page = servePage(
+    holder,
+    () => Promise.resolve(notAvailable),
+    (message) => {
+      messages.push(message);
+      if (message.type === 'patch' && !isFrozen) queueMicrotask(() => page.receive({ type: 'credit', n: 1 }));
+    },
+  );
   let id = 0;
   const watch = (topic: TopicName, filter: TopicFilter = {}) =>
     page.receive({ type: 'watch', id: ++id, topic, filter });
@@ -54,6 +61,7 @@ describe('a session with several pages', () => {
   it('polls what any page watches, and no longer what only a closed page watched', async () => {
     const { holder, session } = await signedIn();
     const setWatched = vi.spyOn(session, 'setWatched');
+    const watched = () => setWatched.mock.lastCall?.[0].map(({ topic }) => topic);
     const [first, second] = [openPage(holder), openPage(holder)];
     const [a, b] = [keyOf('A'), keyOf('B')];
     first.watch('raftLog', { stream: a });
@@ -61,32 +69,13 @@ describe('a session with several pages', () => {
     second.watch('consumers', { stream: a });
     second.watch('consumers', { stream: b });
     second.watch('consumers');
-    expect(setWatched).toHaveBeenLastCalledWith({
-      streams: [a, b],
-      accounts: [],
-      raftLogs: [a],
-      consumers: true,
-      consumerList: false,
-      topology: true,
-    });
+    expect(watched()).toEqual(expect.arrayContaining(['raftLog', 'topology', 'consumers']));
     first.close();
-    expect(setWatched).toHaveBeenLastCalledWith({
-      streams: [a, b],
-      accounts: [],
-      raftLogs: [],
-      consumers: true,
-      consumerList: false,
-      topology: false,
-    });
+    expect(watched()).toContain('consumers');
+    expect(watched()).not.toContain('raftLog');
+    expect(watched()).not.toContain('topology');
     second.close();
-    expect(setWatched).toHaveBeenLastCalledWith({
-      streams: [],
-      accounts: [],
-      raftLogs: [],
-      consumers: false,
-      consumerList: false,
-      topology: false,
-    });
+    expect(watched()).toEqual([]);
     expect(holder.session).toBe(session);
   });
 
@@ -95,12 +84,12 @@ describe('a session with several pages', () => {
     ['at all times if it has an owner', { onSignIn: vi.fn(), onFault: vi.fn(), onClockSetBack: vi.fn() }, true],
   ])('polls at full rate %s', async (_what, owner, whenAllHidden) => {
     const { holder, session } = await signedIn(owner);
-    const setVisible = vi.spyOn(session, 'setVisible');
+    const setWatched = vi.spyOn(session, 'setWatched');
     const [first, second] = [openPage(holder), openPage(holder)];
     first.receive({ type: 'visible', on: false });
-    expect(setVisible).toHaveBeenLastCalledWith(true);
+    expect(setWatched).toHaveBeenLastCalledWith([], true);
     second.receive({ type: 'visible', on: false });
-    expect(setVisible).toHaveBeenLastCalledWith(whenAllHidden);
+    expect(setWatched).toHaveBeenLastCalledWith([], whenAllHidden);
   });
 
   it('gives a new page the status and the newest rows without waiting for a poll', async () => {
@@ -117,12 +106,15 @@ describe('a session with several pages', () => {
   });
 
   it('keeps serving the other pages while one is frozen and another has closed', async () => {
-    const { holder, session } = await signedIn();
+    const { holder } = await signedIn();
     const [frozen, closed, live] = [openPage(holder, { isFrozen: true }), openPage(holder), openPage(holder)];
     for (const page of [frozen, closed, live]) page.watch('cluster');
     closed.close();
     const atClose = closed.messages.length;
-    await expect.poll(() => session.refresh().then(() => live.patches().length), patient).toBeGreaterThan(4);
+    const { signal } = new AbortController();
+    const refresh = () =>
+      sessionDispatch(holder, { closed: signal, service: null })('refresh', null, { signal, sent: vi.fn() });
+    await expect.poll(() => refresh().then(() => live.patches().length), patient).toBeGreaterThan(4);
     expect(frozen.patches()).toHaveLength(2);
     expect(closed.messages).toHaveLength(atClose);
 

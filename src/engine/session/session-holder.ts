@@ -1,14 +1,16 @@
+import type { ConnectRequest, InstallationSettings } from '../../contract/features/sign-in';
 import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
 import type { Identity } from '../../domain/session/access/identity';
 import { err, ok, type Result } from '../../lib/result';
 import type { EngineDeps } from '../deps';
-import type { EngineView } from '../modules/cluster/cluster-row';
-import type { ConnectRequest, EngineStatus, FromEngine, InstallationSettings } from '../protocol';
+import type { EngineStatus, FromEngine } from '../protocol';
 import { SharedPolls } from '../serving/shared-polls';
 import type { WatchBoard } from '../serving/watch-board';
 import { AuditBacklog } from '../storage/audit-backlog';
+import { forTenant } from '../tenant/tenant-session';
 import { Beat } from './beat';
 import { EngineSession } from './engine-session';
+import type { EngineView } from './engine-view';
 import { FaultReporter } from './fault';
 import type { SessionDeps } from './session-deps';
 
@@ -98,8 +100,8 @@ export class SessionHolder {
   get status(): EngineStatus {
     const session = this.#session;
     const { identity, ...rest } = session?.status ?? { ...idleStatus, problem: this.#problem };
-    const unwritten = this.#audit.size + (session?.waitingChanges ?? 0);
-    const isUnread = this.#audit.isUnread || session?.isAuditLogUnread === true;
+    const unwritten = this.#audit.size + (session?.storage?.unwritten ?? 0);
+    const isUnread = this.#audit.isUnread || session?.storage?.isUnread === true;
     return {
       ...rest,
       identity: identity && { ...identity, readOnly: this.#settings.readOnly === true },
@@ -124,16 +126,8 @@ export class SessionHolder {
   /** Call when a page's watches or visibility change. */
   adjustPolls(): void {
     const pages = [...this.#pages];
-    const watched = pages.map(({ board }) => board.watched());
-    this.#session?.setVisible(this.#owner !== null || pages.some(({ isVisible }) => isVisible));
-    this.#session?.setWatched({
-      streams: [...new Set(watched.flatMap(({ streams }) => streams))],
-      accounts: watched.flatMap(({ accounts = [] }) => accounts),
-      raftLogs: [...new Set(watched.flatMap(({ raftLogs }) => raftLogs))],
-      consumers: watched.some(({ consumers }) => consumers),
-      consumerList: watched.some(({ consumerList }) => consumerList),
-      topology: watched.some(({ topology }) => topology),
-    });
+    const watches = pages.flatMap(({ board }) => board.watched());
+    this.#session?.setWatched(watches, this.#owner !== null || pages.some(({ isVisible }) => isVisible));
   }
 
   /** Replaces the session at a page's request. The page reports a failure itself. */
@@ -209,7 +203,7 @@ export class SessionHolder {
   /** The connection has no session yet that would close it after an error. */
   async #fitToUser(deps: SessionDeps, signal: AbortSignal): Promise<Result<SessionDeps, ConnectProblem>> {
     try {
-      return await (await import('../tenant/tenant-session')).forTenant(deps, signal);
+      return await forTenant(deps, signal);
     } catch (error) {
       deps.transport.close();
       throw error;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { ConnectRequest } from '../../contract/features/sign-in';
 import { memoryKeyStore } from '../../testing/fakes/memory-key-store';
-import type { ConnectRequest } from '../protocol';
 import { seal, unseal } from './seal';
 
 it('credentials that are sealed twice at once can both be unsealed', async () => {

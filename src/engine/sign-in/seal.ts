@@ -1,4 +1,4 @@
-import type { ConnectRequest, SealedCredentials } from '../protocol';
+import type { ConnectRequest, SealedCredentials } from '../../contract/features/sign-in';
 import type { KeyStore } from './key-store';
 
 const algorithm = 'AES-GCM';

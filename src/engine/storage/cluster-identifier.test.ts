@@ -6,11 +6,9 @@ import { aCluster, at, live, type TestCluster } from '../../testing/builders';
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import { Replay } from '../../testing/replay';
 import { Audit } from '../modules/audit/audit';
-import { SessionHistory } from '../session-history';
 import { memoryAuditStore } from './audit-store';
-import { ClusterStorage } from './cluster-storage';
+import { ClusterStorage, type StorageUser } from './cluster-storage';
 import { memoryDocumentStore } from './document-store';
-import type { HistoryStore } from './history-store';
 import { memoryInventoryStore } from './inventory-store';
 import { memoryKnownClusterStore } from './known-cluster-store';
 
@@ -32,22 +30,22 @@ const browser = () => ({
 });
 
 /** One session, and how it identifies the cluster from the models it receives. */
-function login(stores = browser(), history: HistoryStore | null = null) {
+function login(stores = browser(), history: StorageUser | null = null) {
   const clock = fakeClock(at(0));
   const onOther = vi.fn<() => void>();
   const onError = vi.fn<(error: unknown) => void>();
   const audit = new Audit({ store: stores.audit, shared: 'C1', onChange: () => undefined, onError });
   const replay = new Replay();
   const storage = new ClusterStorage({
-    engine: { clock, ...stores, history },
-    history: new SessionHistory({ since: at(-1), evacuation: () => undefined, onChange: () => undefined, onError }),
+    engine: { clock, ...stores },
+    since: at(-1),
     shared: 'C1',
-    audit,
     recall: () => undefined,
     onChange: () => undefined,
     onOther,
     onError,
   });
+  storage.users.push(audit, history ?? {});
   return {
     clock,
     stores,
@@ -193,7 +191,7 @@ describe('the history', () => {
   async function reconnected() {
     const calls: string[] = [];
     const keeper = { tick: () => void calls.push('tick'), flush: () => void calls.push('flush') };
-    const page = login(browser(), { keep: () => keeper });
+    const page = login(browser(), { keepHistory: () => keeper });
     await page.see(100, cluster.poll(0));
     await page.see(20_000, cluster.poll(19_000));
     page.link(30_000, 'reconnecting');

@@ -1,3 +1,4 @@
+import type { LocalMs } from '../../domain/base/time';
 import type { RecognitionRequest } from '../../domain/cluster/diagnosis/incident';
 import type { Inventory } from '../../domain/cluster/inventory/inventory';
 import { fingerprintOf } from '../../domain/cluster/known-clusters/fingerprint';
@@ -6,8 +7,6 @@ import { inheritLegacyInventory } from '../../domain/cluster/known-clusters/lega
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { Observation } from '../../domain/replies/observation';
 import type { EngineDeps } from '../deps';
-import type { Audit } from '../modules/audit/audit';
-import type { SessionHistory } from '../session-history';
 import { ClusterIdentifier, type Stranger } from './cluster-identifier';
 import type { ClusterDocuments } from './document-store';
 import type { HistoryKeeper } from './history-store';
@@ -15,23 +14,34 @@ import { InventorySaver } from './inventory-saver';
 import { withStorageTimeout } from './storage-timeout';
 
 export interface ClusterStorageDeps {
-  readonly engine: Pick<EngineDeps, 'clock' | 'isLabelled' | 'clusters' | 'inventory' | 'documents' | 'history'>;
-  readonly history: SessionHistory;
+  readonly engine: Pick<EngineDeps, 'clock' | 'isLabelled' | 'clusters' | 'inventory' | 'documents'>;
+  /** When the session started. */
+  readonly since: LocalMs;
   /** Key under which earlier builds stored the data of all clusters with this name. */
   readonly shared: string;
-  readonly audit: Pick<Audit, 'setCluster'>;
   /** Merges the inventory of an earlier visit into the model. */
   readonly recall: (inventory: Inventory) => void;
   /** {@link ClusterStorage.store} or {@link ClusterStorage.isUnread} changed. */
   readonly onChange: () => void;
-  /** Called before `onOther` if that cluster was never seen before, so it may be this one without its data. */
-  readonly handOver?: (to: ClusterDocuments) => Promise<void> | undefined;
   readonly onOther: () => void;
   readonly onError: (error: unknown) => void;
 }
 
+/** Something that keeps data of its own for the cluster. */
+export interface StorageUser {
+  /** What happens from now on belongs to this cluster. `null`: unknown. `isInDoubt`: the servers may be another's. */
+  setCluster?(cluster: string | null, isInDoubt?: boolean): void;
+  /** The number of entries that it holds back until the cluster is identified. */
+  readonly waiting?: number;
+  /** Called once, when the cluster is identified. */
+  keepHistory?(cluster: string): HistoryKeeper;
+  /** The address now leads to a cluster that was never seen before, so it may be this one without its data. */
+  handOver?(to: ClusterDocuments): Promise<void>;
+}
+
 /** The stored data for the connected cluster. Nothing is read or written until the cluster is identified. */
 export class ClusterStorage {
+  readonly users: StorageUser[] = [];
   readonly #deps: ClusterStorageDeps;
   readonly #recognition: ClusterIdentifier;
   #store: string | null = null;
@@ -39,7 +49,7 @@ export class ClusterStorage {
   #cluster: string | null = null;
   #documents: ClusterDocuments | null = null;
   #keeper: InventorySaver | null = null;
-  #historyKeeper: HistoryKeeper | null = null;
+  #historyKeepers: readonly HistoryKeeper[] | null = null;
   /** Something has arrived on a connection whose cluster is not identified, so the history may be of two clusters. */
   #isMixed = false;
   #isStopped = false;
@@ -51,18 +61,20 @@ export class ClusterStorage {
   #old: Inventory | null = null;
 
   constructor(deps: ClusterStorageDeps) {
-    const { engine, history, audit, onError } = deps;
+    const { engine, since, onError } = deps;
     this.#deps = deps;
     const onKnown = (cluster: KnownCluster) => this.#known(cluster);
     const onLookupFailed = (store: string) => this.#named(store);
     const onOther = ({ store }: KnownCluster, isNew: boolean) => {
       // Actions sent on this connection went to that cluster.
-      audit.setCluster(store);
-      const handed = isNew ? deps.handOver?.(this.#documentsOf(store))?.catch(onError) : undefined;
-      if (handed === undefined) deps.onOther();
-      else void withStorageTimeout(engine.clock, handed).then(() => this.#isStopped || deps.onOther());
+      for (const user of this.users) user.setCluster?.(store);
+      const handed = isNew
+        ? this.users.flatMap((user) => user.handOver?.(this.#documentsOf(store)).catch(onError) ?? [])
+        : [];
+      if (handed.length === 0) deps.onOther();
+      else void withStorageTimeout(engine.clock, Promise.all(handed)).then(() => this.#isStopped || deps.onOther());
     };
-    this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, history.since);
+    this.#recognition = new ClusterIdentifier({ ...engine, onKnown, onLookupFailed, onOther, onError }, since);
   }
 
   /**
@@ -71,6 +83,10 @@ export class ClusterStorage {
    */
   get store(): string | null {
     return this.stranger?.record.store ?? this.#store;
+  }
+
+  get unwritten(): number {
+    return this.users.reduce((sum, { waiting = 0 }) => sum + waiting, 0);
   }
 
   get stranger(): Stranger | null {
@@ -100,7 +116,7 @@ export class ClusterStorage {
 
   see(model: ClusterModel): void {
     this.#recognition.see(model);
-    if (!this.#isMixed) this.#historyKeeper?.tick(model.now);
+    if (!this.#isMixed) for (const keeper of this.#historyKeepers ?? []) keeper.tick(model.now);
     if (this.#old !== null && this.#recognition.isCertain) this.#inherit(this.#old, model);
   }
 
@@ -121,7 +137,7 @@ export class ClusterStorage {
     }
     this.#keeper?.flush();
     this.#recognition.disconnected(observation.at);
-    this.#deps.audit.setCluster(null);
+    for (const user of this.users) user.setCluster?.(null);
   }
 
   stop(): void {
@@ -133,15 +149,14 @@ export class ClusterStorage {
 
   /** Saves the history one last time, unless the cluster is identified again. */
   #leaveHistory(): void {
-    if (!this.#isMixed) this.#historyKeeper?.flush(this.#deps.engine.clock.now());
+    if (!this.#isMixed) for (const keeper of this.#historyKeepers ?? []) keeper.flush(this.#deps.engine.clock.now());
     this.#isMixed = true;
   }
 
   #known({ store, inherited }: KnownCluster): void {
-    const { engine, audit, history } = this.#deps;
-    audit.setCluster(store, this.stranger !== null);
+    for (const user of this.users) user.setCluster?.(store, this.stranger !== null);
     this.#isMixed = false;
-    this.#historyKeeper ??= engine.history?.keep(store, history) ?? null;
+    this.#historyKeepers ??= this.users.flatMap((user) => user.keepHistory?.(store) ?? []);
     if (this.#latest) this.keep(this.#latest);
     if (this.#cluster !== null) return;
     this.#cluster = store;
@@ -170,8 +185,8 @@ export class ClusterStorage {
   }
 
   #inherit(old: Inventory, model: ClusterModel): void {
-    const { engine, history, recall, onError } = this.#deps;
-    const fingerprint = fingerprintOf(model, { since: history.since, first: true });
+    const { engine, since, recall, onError } = this.#deps;
+    const fingerprint = fingerprintOf(model, { since, first: true });
     if (!fingerprint.streamsReported) return;
     this.#old = null;
     recall(inheritLegacyInventory(old, fingerprint, model.servers));

@@ -1,5 +1,5 @@
 import type { LocalMs } from '../../domain/base/time';
-import type { SessionHistory } from '../session-history';
+import type { SessionHistory } from '../modules/history/module';
 
 /** Keeps the history of each cluster across restarts. It reports its own failures, since a session can do without it. */
 export interface HistoryStore {

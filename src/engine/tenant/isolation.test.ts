@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Collector } from '../../collect/collector';
+import type { TopicName } from '../../contract/contract';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { trendKinds, type TrendKind } from '../../domain/cluster/trends/trend';
@@ -23,7 +24,8 @@ import {
   type World,
   type WorldPoll,
 } from '../../testing/tenant-worlds';
-import type { TopicFilter, TopicName } from '../protocol';
+import { ActivityModule } from '../modules/activity/module';
+import type { TopicFilter } from '../protocol';
 import { tenantOf } from './tenants';
 
 /*
@@ -100,12 +102,14 @@ async function messagesIn(world: World, opensAt: number, account: string | null)
   await advance(1100);
   let page: ReturnType<typeof recordingPage> | undefined;
   for (const [index, { observations, advisories, actions }] of polls.entries()) {
-    const { host, history } = holder.session ?? expect.unreachable('no session');
-    for (const observation of observations) history.observe(observation);
+    const { host, modules } = holder.session ?? expect.unreachable('no session');
+    for (const observation of observations) for (const module of modules!.all) module.observe?.(observation);
     host.take([live(), ...observations], true);
     advisories.forEach(transport.emit);
     for (const action of actions)
-      history.activity.action({ command: commandOf(action), basis }, outcome, clock.now(), provider.person);
+      modules!
+        .get(ActivityModule)
+        .activity.action({ command: commandOf(action), basis }, outcome, clock.now(), provider.person);
     await advance(1000);
     if (index === opensAt) {
       page = recordingPage((account === null ? holder : tenantOf(holder, accountId(account))) ?? expect.unreachable());

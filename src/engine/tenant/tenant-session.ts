@@ -1,8 +1,6 @@
 import { findTenancy } from '../../collect/access/tenancy';
-import { TrendHistory } from '../../domain/cluster/trends/history';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import { ok, type Result } from '../../lib/result';
-import { TenantTrends } from '../modules/trends/tenant-trends';
 import type { SessionDeps } from '../session/session-deps';
 import { memoryAuditStore } from '../storage/audit-store';
 import { memoryDocumentStore } from '../storage/document-store';
@@ -24,6 +22,5 @@ export async function forTenant(deps: SessionDeps, signal: AbortSignal): Promise
     documents: memoryDocumentStore(),
     history: null,
   };
-  const trends = new TenantTrends(new TrendHistory(), found.value.account.id);
-  return ok({ ...deps, engine: { ...deps.engine, ...stores }, tenancy: found.value, trends });
+  return ok({ ...deps, engine: { ...deps.engine, ...stores }, tenancy: found.value });
 }

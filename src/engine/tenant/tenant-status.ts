@@ -9,7 +9,11 @@ export function tenantStatus(status: EngineStatus, account: AccountId): EngineSt
     link,
     connectedTo: null,
     identity: identity && {
-      ...{ user: null, account, permissions: null, missing: [], expires: null },
+      user: null,
+      account,
+      permissions: null,
+      missing: [],
+      expires: null,
       role: isReadOnlyUser(identity) ? 'observer' : 'system',
       readOnly: identity.readOnly === true,
     },

@@ -8,6 +8,7 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { createCommands } from '../../commands/create-commands';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { Command } from '../../domain/actions/commands/command';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
@@ -18,7 +19,6 @@ import { leaderOf, operate } from '../../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../../testing/engine/test-page';
 import { readAccounts, readClients } from '../../testing/engine/usage';
 import { accountsWith, loginOf, tenantUsers } from '../../testing/tenant-users';
-import type { ClusterRow } from '../protocol';
 
 const [account, domain] = [accountId('ORDERS'), domainName('')];
 const keyOf = (name: string) => streamKey(domain, account, streamName(name));

@@ -1,10 +1,11 @@
+import { contract } from '../../contract/contract';
 import { streamPlace, type AccountId } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { EngineView } from '../modules/cluster/cluster-row';
 import type { EngineStatus, FromEngine } from '../protocol';
 import type { PageSource } from '../serving/serve-page';
 import { SharedPolls } from '../serving/shared-polls';
-import type { WatchedData } from '../serving/watch-board';
+import type { WatchedTopic } from '../serving/watch-board';
+import type { EngineView } from '../session/engine-view';
 import type { Audience, SessionHolder } from '../session/session-holder';
 import { tenantStatus } from './tenant-status';
 import { TenantView } from './tenant-view';
@@ -75,13 +76,10 @@ export class Tenant implements PageSource {
   }
 
   #show(whole: EngineView): void {
-    const { session } = this.#holder;
-    if (session === null) return;
-    const { host, history, diagnosis } = session;
-    const lag = history.lag.get()?.history ?? null;
-    const sources = { facts: host.facts, inventory: host.inventory, lag, rules: diagnosis?.sources ?? null };
+    const { host, modules } = this.#holder.session ?? {};
+    if (!host || !modules) return;
     this.#guarded(() => {
-      const view = (this.#maker ??= new TenantView(this.account, this.fault)).next(whole, sources);
+      const view = (this.#maker ??= new TenantView(this.account, modules)).next(whole, host);
       this.#view = view;
       for (const { board } of this.#pages) this.#guarded(() => board.show(view));
     });
@@ -103,16 +101,13 @@ export class Tenant implements PageSource {
   }
 
   /** Its pages have nothing polled but its own account. */
-  #watched(): WatchedData {
-    const watched = [...this.#pages].map(({ board }) => board.watched());
-    return {
-      streams: watched.flatMap(({ streams }) => streams).filter((key) => streamPlace(key).account === this.account),
-      accounts: watched.some(({ consumers }) => consumers) ? [this.account] : [],
-      consumers: false,
-      consumerList: watched.some(({ consumerList }) => consumerList),
-      raftLogs: [],
-      topology: false,
-    };
+  #watched(): readonly WatchedTopic[] {
+    const { account } = this;
+    return [...this.#pages]
+      .flatMap(({ board }) => board.watched())
+      .filter(({ topic }) => contract[`watch:${topic}`].access.byTenant)
+      .filter(({ filter }) => filter.stream === undefined || streamPlace(filter.stream).account === account)
+      .map(({ topic, filter }) => ({ topic, filter, account }));
   }
 
   /** A fault may quote anything, so only beats and the status are passed on. */

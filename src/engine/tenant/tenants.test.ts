@@ -5,6 +5,7 @@ import { encodedText, heldSession, recordingPage } from '../../testing/engine/he
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import { electStreamLeader } from '../../testing/scripted-server/answer';
 import { addStream, generateCluster, nodeOf, streamId } from '../../testing/scripted-server/cluster';
+import { ActivityModule } from '../modules/activity/module';
 import { tenantLinger } from './tenant';
 import { maxTenants, tenantOf } from './tenants';
 
@@ -141,7 +142,9 @@ describe('a tenant’s page', () => {
     const { open, advance, holder, clock } = await twoAccounts();
     const add = (account: string) => {
       const place = { kind: 'stream', stream: keyOf(account, 'ORDERS') } as const;
-      holder.session?.history.activity.log.add({ kind: 'streamPurged', at: clock.now(), subject: account, place });
+      holder.session?.modules
+        ?.get(ActivityModule)
+        .activity.log.add({ kind: 'streamPurged', at: clock.now(), subject: account, place });
     };
     const activity = open('ACME').watch('activity');
     const purges = async (account: string, count: number) => {

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useMemo, useState } from 'react';
+import { mayRun } from '../../contract/command-rights';
 import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
-import { mayRun } from '../../domain/actions/commands/command-rights';
 import type { ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../../domain/cluster/model/presence';

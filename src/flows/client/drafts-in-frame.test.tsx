@@ -6,9 +6,10 @@ import { afterEach, beforeAll, beforeEach, expect, it, vi, type MockInstance } f
 import { FrameRoutes } from '../../app/frame/frame-routes';
 import { FrameSession } from '../../app/frame/frame-session';
 import type { FrameView } from '../../app/frame/frame-view';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { emptyDraft } from '../../domain/account/queries/publish-draft';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import type { ClusterRow, EngineStatus } from '../../engine/protocol';
+import type { EngineStatus } from '../../engine/protocol';
 import { ok } from '../../lib/result';
 import { confineStorage } from '../../lib/storage';
 import { useJob, type JobControl } from '../../state/actions/use-job';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import * as v from 'valibot';
+import { mayStart } from '../../contract/job-rights';
 import type { ObjectRow } from '../../domain/account/queries/buckets';
-import { mayStart } from '../../domain/account/queries/job-rights';
 import { bucketOf } from '../../domain/base/bucket-names';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useOwnConnection } from '../../state/account/use-access';

@@ -1,5 +1,5 @@
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { MoveChoices, MovePlan } from '../../domain/streaming/move/move';
-import type { ClusterRow } from '../../engine/protocol';
 import type { PolledPlan } from '../../state/actions/use-move';
 import { Button } from '../../ui/button';
 import { Panel } from '../../ui/panel';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { MoveRun } from '../../domain/streaming/move/move';
 import { versionRefusal } from '../../domain/streaming/move/target-version';
 import type { StreamingSystem } from '../../domain/streaming/system/system';
-import type { ClusterRow } from '../../engine/protocol';
 import { err } from '../../lib/result';
 import { useOwnConnection } from '../../state/account/use-access';
 import { isMoving, useMovePlan, useMoveRun } from '../../state/actions/use-move';

@@ -1,7 +1,7 @@
+import type { ClusterRow } from '../../contract/features/cluster';
 import { accountId, domainName } from '../../domain/base/ids';
 import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
 import type { MoveChoices } from '../../domain/streaming/move/move';
-import type { ClusterRow } from '../../engine/protocol';
 import { Select, TextField } from '../../ui/field';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';

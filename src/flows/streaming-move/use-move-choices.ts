@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { accountId, domainName } from '../../domain/base/ids';
 import type { MoveChoices } from '../../domain/streaming/move/move';
-import type { ClusterRow } from '../../engine/protocol';
 import { preferences } from '../../lib/storage';
 import { useAccountAccess } from '../../state/account/use-access';
 

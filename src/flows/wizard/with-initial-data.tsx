@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { AccountQueries, AccountQueryName } from '../../domain/account/queries/queries';
+import type { AccountQueries, AccountQueryName } from '../../contract/contract';
 import type { AccountId } from '../../domain/base/ids';
 import { useAccountQuery } from '../../state/account/use-account-query';
 import { Notice } from '../../ui/notice';

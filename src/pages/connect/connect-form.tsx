@@ -1,5 +1,5 @@
 import { useState, type SubmitEvent } from 'react';
-import type { ConnectRequest, InstallationSettings } from '../../engine/protocol';
+import type { ConnectRequest, InstallationSettings } from '../../contract/features/sign-in';
 import { useStatus } from '../../state/engine/use-engine-state';
 import { useConnect } from '../../state/sign-in/use-connect';
 import { rememberedUrls, rememberUrls } from '../../state/stored/remembered-urls';

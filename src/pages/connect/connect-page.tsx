@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { InstallationSettings } from '../../engine/protocol';
+import type { InstallationSettings } from '../../contract/features/sign-in';
 import { literal, shorten } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
 import { ConnectForm, type ConnectFormProps } from './connect-form';

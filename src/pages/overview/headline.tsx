@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { localMs } from '../../domain/base/time';
-import type { ClusterRow } from '../../engine/protocol';
 import { useStaleness } from '../../state/engine/use-engine-state';
 import { useClusterKey } from '../../state/use-page-search';
 import { paths } from '../../text/paths';

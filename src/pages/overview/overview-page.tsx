@@ -1,6 +1,6 @@
 import * as v from 'valibot';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { isDegraded } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterRow } from '../../engine/protocol';
 import { useIncidents } from '../../state/cluster/use-incidents';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useTrendCharts } from '../../state/cluster/use-trend-charts';

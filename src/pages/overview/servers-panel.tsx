@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
 import type { TrendRange } from '../../domain/cluster/trends/trend';
-import type { ClusterRow } from '../../engine/protocol';
 import { useRowTrends } from '../../state/cluster/use-trends';
 import type { TopicListing } from '../../state/engine/row-store';
 import { useClusterKey } from '../../state/use-page-search';

@@ -3,7 +3,7 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import type { Trend } from '../../domain/cluster/trends/trend';
-import { clusterRow } from '../../engine/modules/cluster/cluster-row';
+import { clusterRow } from '../../engine/session/cluster-row';
 import { aCluster } from '../../testing/builders';
 import { loadEnglishMessages } from '../../testing/messages';
 import { modelOf } from '../../testing/replay';

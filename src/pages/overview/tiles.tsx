@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { add, type Count } from '../../domain/base/count';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { unavailableStreams } from '../../domain/cluster/model/summary';
 import type { Trend, TrendLine } from '../../domain/cluster/trends/trend';
-import type { ClusterRow } from '../../engine/protocol';
 import { useClusterKey } from '../../state/use-page-search';
 import {
   formatBytes,

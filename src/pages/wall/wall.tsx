@@ -1,6 +1,6 @@
 import { useState, type ComponentType } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { localMs } from '../../domain/base/time';
-import type { ClusterRow } from '../../engine/protocol';
 import { useIncidents } from '../../state/cluster/use-incidents';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { NameScope } from '../../ui/names/name-scope';

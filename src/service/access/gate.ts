@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { may } from '../../domain/session/access/roles';
+import { may } from '../../contract/contract';
 import type { SignInMethod } from '../../domain/session/access/sign-in';
 import { err, type Result } from '../../lib/result';
 import type { Place } from '../http/place';

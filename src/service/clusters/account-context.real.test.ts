@@ -3,6 +3,7 @@ import { startCluster, type Cluster, type ClusterOptions } from '../../../script
 import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { ActionsModule } from '../../engine/modules/actions/module';
 import { natsHome, valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';
 import { openStateFolder } from '../state/state-folder';
@@ -30,7 +31,9 @@ async function serve(main: Cluster, other: Cluster) {
   const deps = { state, label: null, build: 'test', webhook: null, terminal, url: () => '' };
   const cluster = await openCluster(setup, deps);
   valueOf(await cluster.start());
-  const accounts = (await cluster.served.holder.session?.commands())?.connections().map(({ name }) => name);
+  const accounts = (await cluster.served.holder.session?.modules?.get(ActionsModule).commands())?.accounts
+    .connections()
+    .map(({ name }) => name);
   await cluster.stop();
   await state.close();
   return { accounts, explained: JSON.stringify(terminal.explain.mock.calls) };

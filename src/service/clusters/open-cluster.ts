@@ -99,7 +99,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     },
     metrics: () => ({
       context: label,
-      view: holder.view,
+      view: session.situation.view,
       webhook,
       isStateFailing: state.fault() !== null,
       now: clock.now(),

@@ -54,10 +54,6 @@ export class PageFiles implements FileReferences {
   }
 }
 
-export function isPageFile(value: unknown): boolean {
-  return value instanceof PageFile;
-}
-
 class PageFile implements FileSource {
   constructor(
     readonly range: FileRange,

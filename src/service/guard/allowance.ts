@@ -1,6 +1,6 @@
+import type { Rate } from '../../contract/limits';
 import type { Clock } from '../../domain/base/clock';
 import type { LocalMs } from '../../domain/base/time';
-import type { Rate } from './limits';
 
 /** A token bucket. */
 export class Allowance {

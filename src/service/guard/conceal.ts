@@ -1,9 +1,10 @@
 import { createHmac, randomBytes } from 'node:crypto';
+import { may } from '../../contract/contract';
 import { groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { may, type Person } from '../../domain/session/access/roles';
+import type { Person } from '../../domain/session/access/roles';
 import type { EngineStatus, FromEngine, PatchMessage } from '../../engine/protocol';
 
 /** The values of findings that name clients. */
@@ -38,8 +39,12 @@ function anonymousStatus({ identity, problem, ...rest }: EngineStatus): EngineSt
     ...rest,
     problem: problem && { ...problem, url: null, detail: null },
     identity: identity && {
-      ...{ user: null, account: null, permissions: null },
-      ...{ role: identity.role, missing: identity.missing, expires: identity.expires },
+      user: null,
+      account: null,
+      permissions: null,
+      role: identity.role,
+      missing: identity.missing,
+      expires: identity.expires,
     },
   };
 }

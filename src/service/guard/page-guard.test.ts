@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { limitsOf } from '../../contract/limits';
 import type { StreamKey } from '../../domain/base/ids';
 import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import type { Person } from '../../domain/session/access/roles';
 import { fakeClock } from '../../testing/fakes/fake-clock';
-import { limitsOf } from './limits';
 import { PageGuard } from './page-guard';
 import { TenantGuard } from './tenant-guard';
 

@@ -1,14 +1,15 @@
+import * as v from 'valibot';
+import { isOwnStream } from '../../contract/arguments/fields';
+import { readAs } from '../../contract/arguments/reading';
+import { askedIn, may, roleNeededFor, ruleOf, type Operation } from '../../contract/contract';
+import { limitsOf, repeatEvery, type PageLimits } from '../../contract/limits';
 import type { Clock } from '../../domain/base/clock';
 import type { OpError } from '../../domain/session/access/errors';
-import { may, roleNeededFor, type Operation, type Person } from '../../domain/session/access/roles';
+import type { Person } from '../../domain/session/access/roles';
 import type { FromEngine, RequestMessage, ToEngine, TopicFilter } from '../../engine/protocol';
 import { err, ok, type Result } from '../../lib/result';
 import { Allowance } from './allowance';
-import { isOwnStream } from './fields';
-import { limitsOf, repeatEvery, type PageLimits } from './limits';
 import type { PageMessage } from './page-message';
-import { askedIn } from './read-request';
-import { readAs } from './reading';
 import type { TenantGuard } from './tenant-guard';
 
 type Asking = Exclude<PageMessage, { readonly type: 'unreadable' }>;
@@ -66,16 +67,17 @@ export class PageGuard {
   #read({ id, op, args, every }: Extract<Asking, { readonly type: 'req' }>): Result<RequestMessage, OpError> {
     const asked = askedIn(op, args);
     if (asked === null) return err({ code: 'notAvailable' });
-    const refusal = this.#refusalOf(asked.operation);
+    const refusal = this.#refusalOf(asked);
     if (refusal !== null) return err(refusal);
     if (this.#running.size >= this.#limits.runningRequests || !this.#requestRate.take())
       return err({ code: 'tooMany' });
-    const read = readAs(this.person, asked.args, args);
+    const { args: reader = v.never(), isShared } = ruleOf(asked);
+    const read = readAs(this.person, asked === op ? reader : v.object({ name: v.string(), args: reader }), args);
     if (!read.ok) return err({ code: read.error });
     const { account } = this.person;
-    if (account !== undefined && !this.tenants.take(account, asked.operation)) return err({ code: 'tooMany' });
-    const request = { type: 'req', id, op: asked.op, args: read.value } as const;
-    if (every === undefined || !asked.isShared) return ok(request);
+    if (account !== undefined && !this.tenants.take(account, asked)) return err({ code: 'tooMany' });
+    const request = { type: 'req', id, op, args: read.value } as const;
+    if (every === undefined || !isShared) return ok(request);
     return ok({ ...request, every: Math.min(Math.max(every, repeatEvery.least), repeatEvery.most) });
   }
 

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
+import { anyStream, shape, text, whole as id } from '../../contract/arguments/fields';
+import { isDeclared, type TopicName } from '../../contract/contract';
 import { trendKinds, trendRanges, type TrendQuery } from '../../domain/cluster/trends/trend';
-import { operations } from '../../domain/session/access/roles';
 import type { Codec } from '../../engine/codec';
-import type { TopicFilter, TopicName } from '../../engine/protocol';
-import { anyStream, shape, text, whole as id } from './fields';
+import type { TopicFilter } from '../../engine/protocol';
 import { hasAtMostValues } from './value-count';
 
 const filter = shape<TopicFilter>({
@@ -11,9 +11,7 @@ const filter = shape<TopicFilter>({
   trend: v.exactOptional(shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.picklist(trendRanges) })),
 });
 
-const topic = v.custom<TopicName>(
-  (name) => typeof name === 'string' && operations.some((one) => one === `watch:${name}`),
-);
+const topic = v.custom<TopicName>((name) => typeof name === 'string' && isDeclared(`watch:${name}`));
 
 const envelope = v.variant('type', [
   v.object({ type: v.literal('req'), id, op: v.string(), args: v.optional(v.unknown()), every: v.optional(id) }),

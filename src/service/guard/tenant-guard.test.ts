@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { tenantLimits } from '../../contract/limits';
 import { accountId, type StreamKey } from '../../domain/base/ids';
 import { allOpenConnections, conclaveClientName } from '../../domain/cluster/model/client-list';
 import type { Rights } from '../../domain/session/access/roles';
-import type { OpHandlers } from '../../engine/serving/op-server';
 import { ok } from '../../lib/result';
 import { fakeClock } from '../../testing/fakes/fake-clock';
-import { tenantLimits } from './limits';
 import { PageGuard } from './page-guard';
 import { TenantGuard } from './tenant-guard';
 
@@ -116,14 +115,13 @@ it('an account that has used up its actions gets no more from a new page, and ho
 });
 
 describe('a poll', () => {
-  const call = [new AbortController().signal, () => undefined] as const;
+  const call = { signal: new AbortController().signal, sent: () => undefined };
 
   it('of all accounts is made once for all tenants, and each gets its own', async () => {
     const { clock, tenants } = service();
     let polls = 0;
     const accounts = () => Promise.resolve(ok(ok({ at: (polls += 1), accounts: [{ id: own }, { id: other }] })));
-    const ask = (account: typeof own) =>
-      tenants.opsOf(account, { accounts } as unknown as OpHandlers).accounts(null, ...call);
+    const ask = (account: typeof own) => tenants.narrow(account, accounts)('accounts', null, call);
     const asked = Promise.all([own, own, other, other].map(ask));
     await clock.advance(tenantLimits.accountsEvery);
     const part = (at: number, id: string) => ok(ok({ at, accounts: [{ id }] }));
@@ -136,9 +134,10 @@ describe('a poll', () => {
   ])('of clients has neither the service’s nor a total of others (cut: %s)', async (isCut, total) => {
     const mine = { account: own, name: 'shop' };
     const found = [mine, { account: own, name: conclaveClientName }, { account: other }, { account: null }];
-    const clients = (query: object) => Promise.resolve(ok(ok({ query, clients: found, total: 900, isCut })));
-    const ops = service().tenants.opsOf(own, { clients } as unknown as OpHandlers);
+    const clients = (_: string, query: unknown) =>
+      Promise.resolve(ok(ok({ query, clients: found, total: 900, isCut })));
+    const ops = service().tenants.narrow(own, clients);
     const query = { ...allOpenConnections, account: own };
-    expect(await ops.clients(allOpenConnections, ...call)).toEqual(ok(ok({ query, clients: [mine], total, isCut })));
+    expect(await ops('clients', allOpenConnections, call)).toEqual(ok(ok({ query, clients: [mine], total, isCut })));
   });
 });

@@ -1,17 +1,17 @@
 import type { WebSocket } from 'ws';
+import { limitsOf } from '../../contract/limits';
 import type { DownloadSource } from '../../domain/account/queries/querying-page';
 import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
+import { sessionDispatch } from '../../engine/dispatch';
 import { protocolVersion, type FileMessage, type FromEngine } from '../../engine/protocol';
 import { servePage, type ServedPage } from '../../engine/serving/serve-page';
-import { sessionOps } from '../../engine/session-ops';
 import type { Tenant } from '../../engine/tenant/tenant';
 import { tenantOf } from '../../engine/tenant/tenants';
 import { holderKey } from '../access/holder';
 import { auditRoute } from '../audit-route';
 import { PageFiles } from '../files/page-files';
 import { concealFrom } from '../guard/conceal';
-import { limitsOf } from '../guard/limits';
 import { PageGuard } from '../guard/page-guard';
 import { readPageMessage, type PageMessage } from '../guard/page-message';
 import type { ServedCluster } from '../served-cluster';
@@ -73,8 +73,8 @@ class SocketPage {
       openDownload: (source: DownloadSource) =>
         downloads.openDownload(holderKey(person), () => auditRoute(holder, person, 'transferFiles', source)),
     };
-    const all = sessionOps(holder, { closed: this.#closed.signal, service });
-    const ops = tenant ? tenantGuard.opsOf(tenant.account, all) : all;
+    const all = sessionDispatch(holder, { closed: this.#closed.signal, service });
+    const ops = tenant ? tenantGuard.narrow(tenant.account, all) : all;
     this.#page = servePage(tenant ?? holder, ops, (message) => this.#fromEngine(message));
     socket.on('close', () => this.#stop());
     socket.on('message', (data) => {

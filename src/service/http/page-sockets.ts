@@ -1,13 +1,13 @@
 import { STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
+import { limitsOf, tenantLimits } from '../../contract/limits';
 import type { DurationMs } from '../../domain/base/time';
 import { frameProtocol } from '../../domain/session/access/frame-tokens';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
-import { noTenants } from '../access/refusals';
 import { holderKey, rightsKey } from '../access/holder';
-import { limitsOf, tenantLimits } from '../guard/limits';
+import { noTenants } from '../access/refusals';
 import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
 import { servePageSocket, type ClosePage } from './page-socket';

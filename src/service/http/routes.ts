@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { may, roleNeededFor, type Operation, type Person } from '../../domain/session/access/roles';
+import { may, roleNeededFor, type Operation } from '../../contract/contract';
+import type { Person } from '../../domain/session/access/roles';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey } from '../access/holder';
@@ -10,9 +11,9 @@ import { serveFileRequest } from '../files/file-requests';
 import { frameTokensPath, serveFrameTokens, type TokensRouteDeps } from '../frames/tokens-route';
 import { metricsType } from '../metrics';
 import type { ServedClusters } from '../served-cluster';
-import { serveOutsideClusters } from './cluster-paths';
 import type { Walls } from '../walls/walls';
 import { serveWalls } from '../walls/walls-route';
+import { serveOutsideClusters } from './cluster-paths';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
 import { placeOf, type HttpCall } from './place';

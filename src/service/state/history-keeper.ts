@@ -2,7 +2,7 @@ import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { IncidentLog } from '../../domain/cluster/incidents/log';
 import { saveLag } from '../../domain/cluster/lag/saved';
-import type { SessionHistory } from '../../engine/session-history';
+import type { SessionHistory } from '../../engine/modules/history/module';
 import type { HistoryKeeper } from '../../engine/storage/history-store';
 import type { HistoryFiles } from './history-files';
 import type { HistoryPart } from './history-format';
@@ -15,7 +15,7 @@ import {
   lagPart,
   leadersPart,
 } from './history-parts';
-import { readHistory, restoreHistory, type EarlierHistory, type LoadedHistory } from './history-restore';
+import { readHistory, restoreHistory, type EarlierHistory } from './history-restore';
 import { savedTrends, trendsPart } from './trends-part';
 
 /** The least time between two saves of a part (ms). */
@@ -30,8 +30,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
   readonly #saves = new Map<string, { readonly at: LocalMs; readonly sources: readonly unknown[] }>();
   /** Read, but not restored yet. */
   #earlier: EarlierHistory | null = null;
-  /** `null` until the earlier history is restored, which a save would overwrite. */
-  #history: LoadedHistory | null = null;
+  /** Until then, a save would overwrite the earlier history. */
+  #isRestored = false;
   #evacuationState: EvacuationRun['state'] | undefined;
 
   constructor(files: HistoryFiles, cluster: string, session: SessionHistory) {
@@ -50,21 +50,16 @@ export class FileHistoryKeeper implements HistoryKeeper {
     this.#save(now, { events: 0, alive: 0, trends: 0, lag: 0 });
   }
 
-  #restored(now: LocalMs): LoadedHistory | null {
-    const [session, earlier] = [this.#session, this.#earlier];
-    const [lag, incidents, trends] = [session.lag.get(), session.incidents.get(), session.trends.get()];
-    if (earlier && lag && incidents && trends) {
-      this.#earlier = null;
-      this.#history = { session, lag, incidents, trends };
-      restoreHistory(this.#history, earlier, now);
-    }
-    return this.#history;
-  }
-
   #save(now: LocalMs, intervals: Readonly<Record<keyof typeof saveIntervals, DurationMs>>): void {
-    const history = this.#restored(now);
-    if (history === null) return;
-    const { activity, failedMessages, leaderships, evacuation } = history.session;
+    const history = this.#session;
+    if (this.#earlier !== null) {
+      restoreHistory(history, this.#earlier, now);
+      this.#earlier = null;
+      this.#isRestored = true;
+    }
+    if (!this.#isRestored) return;
+    const { activity, failedMessages, leaderships } = history;
+    const evacuation = history.evacuation.run;
     const { log } = history.incidents;
     const isDue = (part: { readonly name: string }, interval: DurationMs, ...sources: readonly unknown[]) => {
       const last = this.#saves.get(part.name);

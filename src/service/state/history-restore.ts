@@ -3,10 +3,7 @@ import { localMs, type LocalMs } from '../../domain/base/time';
 import { resumeIncidents } from '../../domain/cluster/incidents/resume';
 import { restoreLag } from '../../domain/cluster/lag/saved';
 import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
-import type { IncidentView } from '../../engine/modules/incident-records/module';
-import type { LagView } from '../../engine/modules/lag/lag-view';
-import type { TrendView } from '../../engine/modules/trends/trend-view';
-import type { SessionHistory } from '../../engine/session-history';
+import type { SessionHistory } from '../../engine/modules/history/module';
 import type { HistoryFiles } from './history-files';
 import {
   activityPart,
@@ -18,14 +15,6 @@ import {
   leadersPart,
 } from './history-parts';
 import { restoreTrends, trendsPart } from './trends-part';
-
-/** A session's history once all its parts are loaded. */
-export interface LoadedHistory {
-  readonly session: SessionHistory;
-  readonly lag: LagView;
-  readonly incidents: IncidentView;
-  readonly trends: TrendView;
-}
 
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 
@@ -44,12 +33,8 @@ export async function readHistory(files: HistoryFiles, cluster: string) {
 }
 
 /** Puts an earlier run's history before what the session has seen, with the time between the two as a gap. */
-export function restoreHistory(
-  { session, lag, incidents, trends }: LoadedHistory,
-  earlier: EarlierHistory,
-  now: LocalMs,
-): void {
-  const { since } = session;
+export function restoreHistory(session: SessionHistory, earlier: EarlierHistory, now: LocalMs): void {
+  const { since, lag, incidents, trends, evacuation } = session;
   const lastAlive = lastAliveOf(earlier);
   // The gap cannot begin after this run did, even if the clock went back.
   const stoppedAt = localMs(Math.min(lastAlive ?? since, since));
@@ -76,11 +61,11 @@ export function restoreHistory(
     incidents.log = resumeIncidents({ ended: head.ended, open, watchedAt }, incidents.log);
   }
 
-  if (earlier.evacuation?.head && session.evacuation === null) {
+  if (earlier.evacuation?.head && evacuation.run === null) {
     const run = { ...earlier.evacuation.head, streams: earlier.evacuation.items, sent: [] };
-    session.earlierEvacuation = interrupted(run);
+    evacuation.earlier = interrupted(run);
     session.activity.resumeEvacuation(run);
-    session.activity.evacuation(session.earlierEvacuation, since);
+    session.activity.evacuation(evacuation.earlier, since);
   }
 
   if (earlier.trends) restoreTrends(trends.history, earlier.trends.items, now);

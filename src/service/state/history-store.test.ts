@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import {
   accountId,
@@ -12,7 +13,14 @@ import {
   streamName,
 } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import { SessionHistory } from '../../engine/session-history';
+import { Activity } from '../../engine/modules/activity/activity';
+import { FailedMessages } from '../../engine/modules/activity/failed-messages';
+import { IncidentRecordsModule } from '../../engine/modules/incident-records/module';
+import { LagModule } from '../../engine/modules/lag/module';
+import { LeadershipsModule } from '../../engine/modules/leaderships/module';
+import { TrendsModule } from '../../engine/modules/trends/module';
+import { viewOf } from '../../engine/session/engine-view';
+import type { ModuleContext } from '../../engine/session/module';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { aRun } from '../../testing/evacuate';
 import { valueAt } from '../../testing/lag';
@@ -26,35 +34,49 @@ const healthy = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 
 const lagging = healthy.changeStream('S', { positions: { n2: 60 } });
 
 /** One run of the service, which polls every 2 s from `start` (ms) on. */
-async function service(folder: string, start: number, cluster = 'prod') {
+function service(folder: string, start: number, cluster = 'prod') {
   const warnings: string[] = [];
   const store = fileHistoryStore(folder, (text) => warnings.push(text));
   const replay = new Replay();
   const driver: { run?: EvacuationRun } = {};
-  const history = new SessionHistory({
+  const history = {
     since: at(start),
-    evacuation: () => driver.run,
-    onChange: () => undefined,
-    onError: (error) => warnings.push(String(error)),
-  });
-  await expect
-    .poll(() => [history.lag.get(), history.incidents.get(), history.trends.get()], { timeout: 30_000 })
-    .not.toContain(null);
+    activity: new Activity(),
+    failedMessages: new FailedMessages(),
+    leaderships: new LeadershipsModule(),
+    incidents: new IncidentRecordsModule(),
+    lag: new LagModule(),
+    trends: new TrendsModule({} as ModuleContext),
+    evacuation: {
+      earlier: null as EvacuationRun | null,
+      get run() {
+        return driver.run ?? this.earlier;
+      },
+    },
+  };
+  const modules = [history.leaderships, history.incidents, history.lag, history.trends];
   let keeper: ReturnType<typeof store.keep> | null = null;
   let ms = start;
-  const topics = () => history.topics(replay.model);
+  const topics = () => viewOf(replay.model, {} as ClusterRow, modules);
   return {
     history,
     warnings,
     driver,
     topics,
-    activity: () => [...topics().activity.values()],
-    spans: () => [...topics().leaderships.values()].flatMap(({ spans }) => spans),
+    activity: () => [...history.activity.rows.values()],
+    spans: () => [...topics().rows('leaderships')!.values()].flatMap(({ spans }) => spans),
     lagAt: (server: string, time: number) => {
-      const series = [...topics().lagHistory(replay.stream('S')?.key).values()].find((one) => one.server === server);
+      const series = [
+        ...topics()
+          .rows('lagHistory', { stream: replay.stream('S')!.key })!
+          .values(),
+      ].find((one) => one.server === server);
       return valueAt(series!, at(time));
     },
-    rates: () => topics().trends?.trend(replay.model, { kind: 'cluster', id: '', range: 'day' }),
+    rates: () =>
+      topics()
+        .rows('trend', { trend: { kind: 'cluster', id: '', range: 'day' } })
+        ?.get(''),
     async identify() {
       keeper = store.keep(cluster, history);
       await store.settled();
@@ -64,7 +86,10 @@ async function service(folder: string, start: number, cluster = 'prod') {
     async poll(state: TestCluster, times: number) {
       for (let n = 0; n < times; n += 1, ms += 2000) {
         const previous = replay.model;
-        history.compare(replay.then(ms + 100, state.poll(ms)), previous);
+        const model = replay.then(ms + 100, state.poll(ms));
+        history.activity.compare(model, previous);
+        history.activity.evacuation(driver.run, model.now);
+        for (const module of modules) module.update(model);
         keeper?.tick(at(ms + 100));
       }
       await store.settled();
@@ -77,14 +102,14 @@ async function service(folder: string, start: number, cluster = 'prod') {
 }
 
 async function identified(folder: string, start: number, cluster?: string) {
-  const run = await service(folder, start, cluster);
+  const run = service(folder, start, cluster);
   await run.identify();
   return run;
 }
 
 describe.each([0, 3])('history that is restored after %i polls', (polls) => {
   async function restarted(folder: string, state: TestCluster, start = 100_000) {
-    const run = await service(folder, start);
+    const run = service(folder, start);
     await run.poll(state, polls);
     await run.identify();
     await run.poll(state, 5);
@@ -99,8 +124,8 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     await first.poll(healthy.kill('n3'), 5);
     await first.poll(healthy, 1);
     const second = await restarted(folder, healthy);
-    expect(first.topics().incidentRecords.size).toBe(1);
-    expect(second.topics().incidentRecords).toEqual(first.topics().incidentRecords);
+    expect(first.topics().rows('incidentRecords')!.size).toBe(1);
+    expect(second.topics().rows('incidentRecords')!).toEqual(first.topics().rows('incidentRecords')!);
     expect(second.activity()).toMatchObject([
       { kind: 'silence', subject: 'n3' },
       { kind: 'return', subject: 'n3' },
@@ -199,7 +224,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     expect(second.spans()).toMatchObject([{ leader: { server: 'n2' }, to: null }]);
     expect(second.lagAt('n2', 1_009_000)).toBe(0);
     expect(second.activity().at(-1)).toMatchObject({ kind: 'notRunning', since: at(0), at: at(0) });
-    expect([...second.topics().incidentRecords.values()]).toMatchObject([{ end: { kind: 'unseen' } }]);
+    expect([...second.topics().rows('incidentRecords')!.values()]).toMatchObject([{ end: { kind: 'unseen' } }]);
   });
 });
 
@@ -215,7 +240,7 @@ describe('an evacuation', () => {
       await latest.poll(healthy, 1);
     }
     expect(latest.warnings).toEqual([]);
-    return { run: latest.topics().evacuation.get(''), kinds: latest.activity().map(({ kind }) => kind) };
+    return { run: latest.history.evacuation.run ?? undefined, kinds: latest.activity().map(({ kind }) => kind) };
   }
   const stream = [...new Replay().then(100, healthy.poll(0)).streams.keys()][0]!;
   const failed = [{ stream, outcome: { kind: 'aborted', reason: 'noLeader' } }] as const;
@@ -246,7 +271,7 @@ describe('the files', () => {
   it('belong to one cluster', async () => {
     const other = await identified((await saved()).folder, 100_000, 'staging');
     await other.poll(healthy, 3);
-    expect([other.activity(), other.topics().incidentRecords.size]).toEqual([[], 0]);
+    expect([other.activity(), other.topics().rows('incidentRecords')!.size]).toEqual([[], 0]);
   });
 
   it.each([
@@ -260,7 +285,7 @@ describe('the files', () => {
     await run.poll(healthy, 1);
     expect(run.warnings).toEqual([expect.stringContaining(`prod.activity.json ${warning}`)]);
     expect(run.activity().map(({ kind }) => kind)).toEqual(['notRunning']);
-    expect(run.topics().incidentRecords.size).toBe(1);
+    expect(run.topics().rows('incidentRecords')!.size).toBe(1);
   });
 
   it('stay within their size by leaving out the oldest entries', async () => {

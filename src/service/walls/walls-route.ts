@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import type { AuditedWallChange } from '../../commands/audit/own-rules';
+import type { AuditedWallChange } from '../../contract/features/routes';
 import type { Person } from '../../domain/session/access/roles';
 import {
   provisionedWall,

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { Diagnosis } from '../../domain/cluster/diagnosis/diagnosis';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import type { Incidents } from '../../domain/cluster/diagnosis/incident-board';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
-import type { EngineView } from '../../engine/modules/cluster/cluster-row';
-import type { ClusterRow } from '../../engine/protocol';
 import type { StartFailure } from '../failure';
 import { covers, isAboutConnection, partsOf, placesOf, type Announcement } from './announcement';
 import { Follower, type Outlook } from './follower';
@@ -21,7 +23,12 @@ export const noSessionFor: DurationMs = 30_000;
 
 export interface Situation {
   /** `null`: there is no session. */
-  readonly view: Pick<EngineView, 'model' | 'cluster' | 'incidents' | 'findings'> | null;
+  readonly view: {
+    readonly model: ClusterModel;
+    readonly cluster: ClusterRow;
+    readonly incidents: Incidents | null;
+    readonly findings?: Pick<Diagnosis, 'allSubjects'> | null;
+  } | null;
   /** Why there is none. */
   readonly failure: StartFailure | null;
 }

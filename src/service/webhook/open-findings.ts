@@ -1,6 +1,6 @@
+import type { Diagnosis } from '../../domain/cluster/diagnosis/diagnosis';
 import type { Finding, FindingSubject } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import type { EngineView } from '../../engine/modules/cluster/cluster-row';
 
 /** Findings with the same id or the same code are about the same kind of trouble: either may change while it lasts. */
 export interface TroubleKind {
@@ -19,7 +19,7 @@ export class OpenFindings {
 
   constructor(
     incidents: readonly Incident[],
-    private readonly details: EngineView['findings'],
+    private readonly details: Pick<Diagnosis, 'allSubjects'> | null | undefined,
   ) {
     this.#open = incidents.flatMap(({ findings }) => findings.filter(({ phase }) => phase === 'open'));
   }

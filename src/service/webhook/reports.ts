@@ -1,8 +1,8 @@
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { LocalMs } from '../../domain/base/time';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { ClusterTag } from '../../domain/session/installation/served-clusters';
 import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
-import type { ClusterRow } from '../../engine/protocol';
 import { describeDeliveryFailure } from '../../text/delivery-failure';
 import { englishTranslator } from '../../text/english';
 import { describeFinding, subjectText } from '../../text/findings/finding-text';

@@ -1,9 +1,9 @@
-import { mayStart } from '../../domain/account/queries/job-rights';
+import { mayRun } from '../../contract/command-rights';
+import { may, type Operation } from '../../contract/contract';
+import { mayStart } from '../../contract/job-rights';
 import type { CommandKind } from '../../domain/actions/commands/command';
-import { mayRun } from '../../domain/actions/commands/command-rights';
 import type { ConsumerName, StreamAddress } from '../../domain/base/ids';
 import type { Need } from '../../domain/session/access/grants';
-import { may, type Operation } from '../../domain/session/access/roles';
 import { paths } from '../../text/paths';
 
 /* The actions of a stream and of a consumer, in the order of their menus. Data only, so any document may load it. */

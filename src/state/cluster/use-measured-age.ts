@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import type { ClusterRow } from '../../engine/protocol';
 import { useEngine } from '../engine/engine-context';
 
 export interface MeasuredAge {

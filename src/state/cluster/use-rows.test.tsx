@@ -1,8 +1,9 @@
 // @vitest-environment jsdom
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { TopicName } from '../../contract/contract';
 import { streamKey } from '../../domain/base/ids';
-import { protocolVersion, type FromEngine, type ToEngine, type TopicName } from '../../engine/protocol';
+import { protocolVersion, type FromEngine, type ToEngine } from '../../engine/protocol';
 import { aCluster } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
 import { EngineClient } from '../engine/engine-client';

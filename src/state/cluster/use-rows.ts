@@ -1,11 +1,11 @@
 import { useState } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { ActivityRow } from '../../domain/actions/audit/activity';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import { type ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { toStaleMeta, toStaleServer } from '../../domain/cluster/model/stale-model';
-import type { ClusterRow } from '../../engine/protocol';
 import type { TopicListing } from '../engine/row-store';
 import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
 

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ConsumerModel, MetaGroup, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { toStaleConsumer, toStaleStream } from '../../domain/cluster/model/stale-model';
-import type { ClusterRow } from '../../engine/protocol';
 import { useEngine } from '../engine/engine-context';
 import type { TopicListing } from '../engine/row-store';
 import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';

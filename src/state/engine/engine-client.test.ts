@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { Identity } from '../../domain/session/access/identity';
 import {
   protocolVersion,
-  type ConnectRequest,
   type EngineStatus,
   type FromEngine,
   type PatchMessage,

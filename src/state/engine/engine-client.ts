@@ -1,17 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { OpName, Ops, TopicName } from '../../contract/contract';
+import type { SealedCredentials } from '../../contract/features/sign-in';
 import type { DurationMs } from '../../domain/base/time';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Person } from '../../domain/session/access/roles';
-import {
-  protocolVersion,
-  type EngineStatus,
-  type FromEngine,
-  type OpName,
-  type Ops,
-  type SealedCredentials,
-  type TopicFilter,
-  type TopicName,
-} from '../../engine/protocol';
+import { protocolVersion, type EngineStatus, type FromEngine, type TopicFilter } from '../../engine/protocol';
 import { err, ok, type Result } from '../../lib/result';
 import { ClockOffset } from './clock-offset';
 import type { EngineHome } from './engine-home';

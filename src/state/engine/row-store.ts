@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { PatchMessage, TopicName, Topics } from '../../engine/protocol';
+import type { TopicName, Topics } from '../../contract/contract';
+import type { PatchMessage } from '../../engine/protocol';
 import { trust } from './trust';
 
 /** The known rows of a topic. Unchanged rows keep their identity. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { LocalMs } from '../../domain/base/time';
-import type { ClusterRow } from '../../engine/protocol';
 import { useCluster } from '../cluster/use-rows';
 
 /**

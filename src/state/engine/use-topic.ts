@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
-import type { TopicFilter, TopicName, Topics } from '../../engine/protocol';
+import type { TopicName, Topics } from '../../contract/contract';
+import type { TopicFilter } from '../../engine/protocol';
 import { useEngine } from './engine-context';
 import type { TopicListing } from './row-store';
 import { trust } from './trust';

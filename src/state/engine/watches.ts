@@ -1,4 +1,5 @@
-import type { PatchMessage, TopicFilter, TopicName } from '../../engine/protocol';
+import type { TopicName } from '../../contract/contract';
+import type { PatchMessage, TopicFilter } from '../../engine/protocol';
 import type { EngineHandle } from './engine-port';
 import { RowStore } from './row-store';
 import { trust } from './trust';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
-import type { ConnectRequest } from '../../engine/protocol';
 import { confirmInterrupt } from '../actions/work-in-progress';
 import { useEngine } from '../engine/engine-context';
 

@@ -1,9 +1,10 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { mayRun } from '../../contract/command-rights';
+import { may, type Operation } from '../../contract/contract';
 import type { CommandKind } from '../../domain/actions/commands/command';
-import { mayRun } from '../../domain/actions/commands/command-rights';
 import { lackOf, rightsOf, type Grants, type Lack, type Need } from '../../domain/session/access/grants';
-import { may, type Operation, type Person, type Rights, type Role } from '../../domain/session/access/roles';
+import type { Person, Rights, Role } from '../../domain/session/access/roles';
 import { useEngine } from '../engine/engine-context';
 import { useFrame } from '../frame';
 import { useTenant } from './use-tenant';

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { ConnectRequest, SealedCredentials } from '../../contract/features/sign-in';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { Identity } from '../../domain/session/access/identity';
-import type { ConnectRequest, SealedCredentials } from '../../engine/protocol';
 import { preferences } from '../../lib/storage';
 import type { EngineClient } from '../engine/engine-client';
 import { installationSettings } from '../installation';

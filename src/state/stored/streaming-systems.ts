@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { Ops } from '../../contract/contract';
 import type { DurationMs } from '../../domain/base/time';
-import type { Ops } from '../../engine/protocol';
 import type { EngineClient } from '../engine/engine-client';
 import { useEngine } from '../engine/engine-context';
 import { useStaleness } from '../engine/use-engine-state';

@@ -1,7 +1,9 @@
 import { vi } from 'vitest';
+import type { TopicName, Topics } from '../../contract/contract';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { Codec } from '../../engine/codec';
-import type { FromEngine, TopicFilter, TopicName, Topics } from '../../engine/protocol';
+import type { FromEngine, TopicFilter } from '../../engine/protocol';
+import { notAvailable } from '../../engine/serving/op-server';
 import { servePage, type PageSource } from '../../engine/serving/serve-page';
 import { SessionHolder } from '../../engine/session/session-holder';
 import { memoryDocumentStore } from '../../engine/storage/document-store';
@@ -45,10 +47,14 @@ export function heldSession(cluster: ScriptedCluster, clock: FakeClock, audit: r
 export function recordingPage(source: PageSource) {
   const codec = new Codec();
   const messages: FromEngine[] = [];
-  const page = servePage(source, {}, (message) => {
-    messages.push(codec.decode(codec.encode(message)) as FromEngine);
-    if (message.type === 'patch') queueMicrotask(() => page.receive({ type: 'credit', n: 1 }));
-  });
+  const page = servePage(
+    source,
+    () => Promise.resolve(notAvailable),
+    (message) => {
+      messages.push(codec.decode(codec.encode(message)) as FromEngine);
+      if (message.type === 'patch') queueMicrotask(() => page.receive({ type: 'credit', n: 1 }));
+    },
+  );
   let lastId = 0;
   /** Returns a function that gives the current rows, or `null` before the first patch. */
   function watch<Topic extends TopicName>(topic: Topic, filter: TopicFilter = {}) {

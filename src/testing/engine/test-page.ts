@@ -1,16 +1,9 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import type { OpName, Ops, TopicName, Topics } from '../../contract/contract';
+import type { ClusterRow } from '../../contract/features/cluster';
 import type { OpError } from '../../domain/session/access/errors';
 import type { EngineDeps, WorkerPort } from '../../engine/deps';
-import type {
-  ClusterRow,
-  FromEngine,
-  OpName,
-  Ops,
-  PatchMessage,
-  TopicFilter,
-  TopicName,
-  Topics,
-} from '../../engine/protocol';
+import type { FromEngine, PatchMessage, TopicFilter } from '../../engine/protocol';
 import { startEngine } from '../../engine/start-engine';
 import { memoryAuditStore } from '../../engine/storage/audit-store';
 import { memoryDocumentStore } from '../../engine/storage/document-store';

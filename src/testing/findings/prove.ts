@@ -2,11 +2,11 @@ import '../engine/websocket';
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import type { EngineDeps } from '../../engine/deps';
-import type { ConnectRequest } from '../../engine/protocol';
 import { startTestPage } from '../engine/test-page';
 import { statedTime } from '../stated-times';
 

@@ -3,7 +3,7 @@ import { onTestFinished } from 'vitest';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
 import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
-import { StreamingView } from '../../engine/modules/streaming/module';
+import { StreamingView } from '../../engine/modules/streaming/streaming-view';
 import { systemClock } from '../../engine/system-clock';
 import { connectTransport } from '../../transport/connect';
 

@@ -1,4 +1,4 @@
-import type { Command, ConfirmedPlan, Outcome } from '../../actions/commands/command';
+import type { ConfirmedPlan, Outcome } from '../../actions/commands/command';
 import type { StreamTotals } from '../../actions/commands/stream-totals';
 import type { FileSource, FinishedFile, SinkFault } from '../../base/files';
 import type { StreamKey } from '../../base/ids';
@@ -6,7 +6,6 @@ import type { ServerMs } from '../../base/time';
 import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { ArchiveContents, ArchiveFault, ArchiveFormat } from './archive-reader';
-import type { RestoreLeftovers } from './restore-leftovers';
 
 /**
  * The two files in a `nats` CLI backup folder. From 0.5 on the CLI names 2.15 data `stream.arc.s2` but accepts either
@@ -106,28 +105,6 @@ export interface BackupFacts {
   readonly format: ArchiveFormat;
   /** Compressed size of the data, in bytes. */
   readonly size: number;
-}
-
-export interface BackupQueries {
-  /** Reads `backup.json` and the start of the data, without contacting a server. */
-  readonly readBackup: {
-    readonly args: { readonly files: readonly ChosenFile[] };
-    readonly value:
-      | { readonly facts: BackupFacts }
-      /** The user must pick one, for example from the stream folders of an account backup. */
-      | { readonly several: readonly BackupFolder[] }
-      | { readonly fault: BackupFault };
-  };
-}
-
-/** Queries for the leftovers of a restore that has no outcome in the audit log. */
-export interface RestoreLeftoverQueries {
-  readonly restoreRemains: {
-    readonly args: { readonly command: Extract<Command, { kind: 'streamRestore' }> };
-    readonly value: RestoreLeftovers;
-  };
-  /** Frees a name that the servers still reserve although no stream exists. */
-  readonly freeRestoredName: { readonly args: RestoreLeftoverQueries['restoreRemains']['args']; readonly value: null };
 }
 
 export interface RestoreArgs {

@@ -1,20 +1,6 @@
-import type { AccountId, ConsumerName, DomainName, StreamKey } from '../../base/ids';
+import type { ConsumerName } from '../../base/ids';
 import type { ConsumerConfig } from '../../config/consumer/fields';
-import type { ExistingStream, Limits } from '../../config/stream/context';
-
-/** Queries for an account's assets and limits, to validate new ones against. */
-export interface AccountInfoQueries {
-  readonly accountStreams: {
-    readonly args: { readonly account: AccountId; readonly domain: DomainName };
-    readonly value: AccountStreams;
-  };
-  /** From `$JS.API.INFO`. */
-  readonly accountLimits: {
-    readonly args: { readonly account: AccountId; readonly domain: DomainName };
-    readonly value: Limits;
-  };
-  readonly streamConsumers: { readonly args: { readonly stream: StreamKey }; readonly value: StreamConsumers };
-}
+import type { ExistingStream } from '../../config/stream/context';
 
 /** The streams of an account with their configurations. */
 export interface AccountStreams {

@@ -2,31 +2,9 @@ import type { Count } from '../../base/count';
 import type { FileSource } from '../../base/files';
 import type { StreamKey } from '../../base/ids';
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backup/backup';
-import type { KeyEntry, KeysReport, ObjectList, TransferReport } from './buckets';
-import type { AckArgs, FetchArgs, FetchResult } from './consume';
-import type { PublishAck, PublishArgs, PublishManyArgs, PublishManyReport } from './publish';
+import type { KeysReport, TransferReport } from './buckets';
+import type { PublishManyArgs, PublishManyReport } from './publish';
 import type { AccountQueryFailure } from './queries';
-
-/** Queries that need the account's own connection, and otherwise fail with `needsConnection`. */
-export interface ClientQueries {
-  readonly publish: { readonly args: PublishArgs; readonly value: PublishAck };
-  /** Also works under a prefix, but messages cannot be acknowledged there. */
-  readonly fetchNext: { readonly args: FetchArgs; readonly value: FetchResult };
-  /** Confirmed by the consumer's leader. */
-  readonly settle: { readonly args: AckArgs; readonly value: null };
-  /** All retained revisions of a key, newest first. `seen`: changing it makes a page query again. */
-  readonly keyHistory: { readonly args: KeyArgs & { readonly seen?: string }; readonly value: readonly KeyEntry[] };
-  readonly keyWrite: { readonly args: KeyWriteArgs; readonly value: { readonly revision: Count | null } };
-  readonly objectList: { readonly args: BucketArgs; readonly value: ObjectList };
-  readonly objectDelete: { readonly args: BucketArgs & { readonly entry: string }; readonly value: null };
-  readonly startJob: { readonly args: JobRequest; readonly value: JobId };
-  /** Responds when there is an update newer than `after`, or after a few seconds. `null`: the job no longer exists. */
-  readonly readJob: {
-    readonly args: { readonly job: JobId; readonly after: number };
-    readonly value: JobUpdate | null;
-  };
-  readonly stopJob: { readonly args: JobId; readonly value: null };
-}
 
 export interface BucketArgs {
   /** The bucket's stream. */

@@ -7,10 +7,6 @@ import type { MessageListItem, SequenceRange, StreamFacts } from './messages';
  * Queries that read through many messages. Each is one short step, and the page asks for the next, so the engine keeps
  * nothing and nothing runs once the page has gone. They only get messages: no consumer is involved.
  */
-export interface MessageSearchQueries {
-  readonly messageSearch: { readonly args: SearchStepArgs; readonly value: SearchStep };
-  readonly messageLines: { readonly args: LinesStepArgs; readonly value: LinesStep };
-}
 
 export const maxSearchTextLength = 200;
 export const maxMatches = 1000;

@@ -6,22 +6,6 @@ import type { BodyCompression } from '../bodies/compression';
 import type { Excerpt } from '../bodies/find-text';
 import type { Preview } from '../bodies/preview';
 
-/** Queries about a stream's messages. */
-export interface MessageQueries {
-  readonly messagePage: { readonly args: PageRequest; readonly value: MessagePage };
-  /** `null`: the message does not exist, or no longer does. */
-  readonly message: {
-    readonly args: { readonly stream: StreamKey; readonly at: MessageAt };
-    readonly value: StreamMessage | null;
-  };
-  /** The first sequence stored at or after that time; `null` if there is none. */
-  readonly sequenceAt: {
-    readonly args: { readonly stream: StreamKey; readonly time: ServerMs };
-    readonly value: Count | null;
-  };
-  readonly deleted: { readonly args: { readonly stream: StreamKey }; readonly value: DeletedMap };
-}
-
 /** Selects a message. */
 export type MessageAt =
   | { readonly kind: 'sequence'; readonly seq: Count }

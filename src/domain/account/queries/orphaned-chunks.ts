@@ -1,13 +1,4 @@
 import type { DurationMs, ServerMs } from '../../base/time';
-import type { BucketArgs } from './client-queries';
-
-/** Queries for the chunks that interrupted uploads left in a store. Servers never remove them. */
-export interface ChunkQueries {
-  /** `null`: unknown, because some entries could not be parsed and may refer to chunks. */
-  readonly orphanedChunks: { readonly args: BucketArgs; readonly value: OrphanedChunks | null };
-  /** Removes those that are old enough, after checking each again. */
-  readonly removeOwnerless: { readonly args: BucketArgs; readonly value: { readonly left: number } };
-}
 
 /** Chunks that no entry refers to. */
 export interface OrphanedChunks {

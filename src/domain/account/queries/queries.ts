@@ -1,45 +1,8 @@
 import type { AuditRefusal } from '../../actions/audit/entry';
-import type { StreamKey } from '../../base/ids';
 import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { StoredData } from '../../config/stream/stored-data';
-import type { BackupQueries, RestoreLeftoverQueries } from '../backup/backup';
-import type { AccountInfoQueries } from './account';
-import type { ClientQueries } from './client-queries';
-import type { ConsumerQueries } from './consumer';
-import type { MessageSearchQueries } from './message-search';
-import type { MessageQueries } from './messages';
-import type { ChunkQueries } from './orphaned-chunks';
 import type { SubjectRefusal } from './publish-subject';
-import type { RollupArgs, RollupPlan } from './rollup';
-import type { SubjectQueries } from './subjects';
-
-/**
- * Queries on one account's data, beyond the cluster model: maps each name to its arguments and result. Handled by
- * `commands/account`, over the account's own connection or under its prefix. None changes a configuration: that takes a
- * `Command`.
- */
-export interface AccountQueries
-  extends
-    AccountInfoQueries,
-    BackupQueries,
-    ConsumerQueries,
-    ClientQueries,
-    MessageQueries,
-    MessageSearchQueries,
-    ChunkQueries,
-    RestoreLeftoverQueries,
-    SubjectQueries {
-  readonly rollupPlan: { readonly args: RollupArgs; readonly value: RollupPlan };
-  readonly streamConfig: { readonly args: { readonly stream: StreamKey }; readonly value: StreamConfigResult };
-}
-export type AccountQueryName = keyof AccountQueries;
-
-/** A query as sent to the engine. `args` has the type given in {@link AccountQueries}. */
-export interface AccountQueryRequest {
-  readonly name: AccountQueryName;
-  readonly args: unknown;
-}
 
 /** A stream's current configuration, as reported by its leader. */
 export interface StreamConfigResult {

@@ -2,11 +2,6 @@ import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 
-/** Queries about a stream's subjects. */
-export interface SubjectQueries {
-  readonly subjects: { readonly args: SubjectsRequest; readonly value: SubjectsResult };
-}
-
 export interface SubjectsRequest {
   readonly stream: StreamKey;
   /** The server-side subject filter, which may have wildcards; `>` matches all. */

@@ -11,10 +11,11 @@ import type { AccountEvent, EventChannel, RefusedLogin } from '../../../domain/r
 import { subject, tokens } from '../../../transport/subject';
 import type { Reply, Transport } from '../../../transport/transport';
 import { accountEvents, mayAuditChange, refusedLoginEvent } from '../../../wire/client-event';
-import type { SessionHistory } from '../../session-history';
+import type { Activity } from './activity';
 import { assetSubject, serverSubject, threadOf } from './activity-subject';
 import { AdvisoryCheck } from './advisory-check';
 import { AssetChanges } from './asset-changes';
+import type { FailedMessages } from './failed-messages';
 import { listPolledChanges } from './polled-changes';
 import { RecentIds } from './recent-ids';
 
@@ -27,7 +28,7 @@ type Way = Transport | string | null;
 export interface ClientActivityDeps {
   readonly transport: Transport;
   readonly clock: Clock;
-  readonly history: Pick<SessionHistory, 'since' | 'activity' | 'failedMessages'>;
+  readonly history: { readonly since: LocalMs; readonly activity: Activity; readonly failedMessages: FailedMessages };
   readonly collector: Pick<Collector, 'reaches'>;
   readonly onError: (error: unknown) => void;
 }

@@ -83,7 +83,14 @@ function tenantEntry(source: ActivityRow, id: string, tenant: AccountId): Activi
   const { at, times, since, subject, place, from, to, account, client, changes, amount, sequence } = source;
   return {
     ...eventOf(source),
-    ...{ id, at, times, since, subject, place, from, to },
+    id,
+    at,
+    times,
+    since,
+    subject,
+    place,
+    from,
+    to,
     ...(account === undefined ? {} : { account }),
     ...(client?.account === tenant && client.name !== conclaveClientName ? { client } : {}),
     ...(changes === undefined ? {} : { changes }),

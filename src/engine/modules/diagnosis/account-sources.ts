@@ -1,5 +1,4 @@
 import { requestOwnUser } from '../../../collect/access/own-user';
-import type { Collector } from '../../../collect/collector';
 import { askServer, type ScreenPollDeps } from '../../../collect/polls/screen-poll';
 import { UserJwtsPoll } from '../../../collect/polls/user-jwts-poll';
 import { Survey } from '../../../collect/rounds/survey';
@@ -7,28 +6,17 @@ import { localMs, type DurationMs } from '../../../domain/base/time';
 import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/sources';
 import { isResponding } from '../../../domain/cluster/model/presence';
 import { isPublicKey } from '../../../domain/session/access/account-route';
-import type { Identity } from '../../../domain/session/access/identity';
 import { claimsOf, isShortLived } from '../../../domain/session/access/user-keys';
 import { thresholdFor } from '../../../domain/session/installation/thresholds';
 import { calloutSubscribersBody, hasCalloutServiceReply } from '../../../wire/sign-ins';
-import type { ConnectRequest } from '../../protocol';
-import type { ClientActivity } from '../activity/client-activity';
-import type { UsageView } from '../usage/module';
-
-export interface AccountSourcesDeps {
-  readonly polls: ScreenPollDeps;
-  readonly request: ConnectRequest;
-  readonly collector: Pick<Collector, 'isVisible' | 'missing'>;
-  readonly identity: () => Identity | null;
-  /** Shared with the pages. */
-  readonly usage: () => Promise<UsageView | null>;
-  readonly clientActivity: () => ClientActivity | null;
-  readonly onError: (error: unknown) => void;
-}
+import type { ModuleContext } from '../../session/module';
+import { ActivityModule } from '../activity/module';
+import { UsageModule } from '../usage/module';
 
 /** Polls what the rules need to know about accounts and users. None of it passes through the recording. */
-export function createAccountSources(deps: AccountSourcesDeps): AccountSources {
-  const { polls, request, collector, identity, onError } = deps;
+export function createAccountSources(context: ModuleContext): AccountSources {
+  const { modules, request, collector, identity, onError } = context;
+  const { polls, accounts: usage } = modules.get(UsageModule);
   const survey = <Value>(period: DurationMs, poll: () => Promise<Value | null>) => {
     const repeated = new Survey({ period, poll, onError });
     return () => repeated.read(polls.clock.now(), collector.isVisible);
@@ -36,19 +24,19 @@ export function createAccountSources(deps: AccountSourcesDeps): AccountSources {
   const shortLived = () => thresholdFor(request.thresholds ?? {}, 'jwt-short-lived');
   const users = new UserJwtsPoll(polls);
   // The periods are a little short, because rules read them only every 10 s.
-  const accounts = survey(29_000, async () => (await deps.usage())?.surveyAccounts() ?? null);
+  const accounts = survey(29_000, () => usage.survey());
   const userJwts = survey(59_000, () =>
-    users.poll({ shortLived: shortLived(), withoutOwn: identity()?.expires != null }),
+    users.poll({ shortLived: shortLived(), withoutOwn: identity().expires !== null }),
   );
   return {
     accounts,
     userJwts: () => (accounts()?.value.accounts.some(({ id }) => isPublicKey(id)) === true ? userJwts() : null),
-    refusedSignIns: () => deps.clientActivity()?.refusedSignIns ?? null,
+    refusedSignIns: () => modules.get(ActivityModule).clients.refusedSignIns,
     hasCalloutService: survey(19_000, () => hasCalloutService(polls)),
     ownExpiry: survey(59_000, async () => {
       // An auth callout renews what it issues at each reconnect.
       const claims = claimsOf(request.credentials);
-      if (identity()?.expires == null || claims?.expires == null || isShortLived(claims, shortLived())) return 'never';
+      if (identity().expires === null || claims?.expires == null || isShortLived(claims, shortLived())) return 'never';
       // The service may have reconnected with a new file since.
       const own = await requestOwnUser(polls.transport, new AbortController().signal);
       if (!own.ok) return null;

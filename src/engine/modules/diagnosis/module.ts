@@ -18,78 +18,79 @@ import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rule
 import { extentOf, withTriage } from '../../../domain/cluster/diagnosis/triage';
 import { lossFindingId, type Loss } from '../../../domain/cluster/losses/loss';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { EngineDeps } from '../../deps';
-import type { ClusterStorage } from '../../storage/cluster-storage';
+import { ok } from '../../../lib/result';
+import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import {
+  editorOf,
+  type EngineModule,
+  type ModuleContext,
+  type TenantContext,
+  type TopicReaders,
+  type TopicSource,
+} from '../../session/module';
+import type { StorageUser } from '../../storage/cluster-storage';
 import type { ClusterDocuments } from '../../storage/document-store';
-import { ExpectedView } from '../expected/expected-view';
+import { ActivityModule } from '../activity/module';
+import { ExpectedModule } from '../expected/module';
 import { forgetBeforeRebuild } from './forget-before-rebuild';
 import { LossBook } from './loss-book';
 import { RememberedServers } from './remembered-servers';
-import { RuleSourcesReader, type RuleSourcesDeps } from './rule-sources';
-import { TriageBook, type TriageBookDeps } from './triage-book';
-
-type DiagnosisViewDeps = RuleSourcesDeps &
-  TriageBookDeps & {
-    readonly engine: Pick<EngineDeps, 'isLabelled' | 'commands'>;
-    /** `null` until its code is loaded. */
-    readonly storage: () => ClusterStorage | null;
-  };
+import { RuleSourcesReader } from './rule-sources';
+import { TenantDiagnosis } from './tenant-diagnosis';
+import { TriageBook } from './triage-book';
 
 /** Runs the rules on each model, and groups their findings into incidents. */
-export class DiagnosisView {
+export class DiagnosisModule implements EngineModule, StorageUser {
   incidents: Incidents = new Map();
   /** `null`: there is none so far, but messages may have been lost. */
   problems: ProblemCount | null = null;
   /** What the rules read last. */
   sources: RuleSources | null = null;
-  readonly expected: ExpectedView;
-  readonly #deps: DiagnosisViewDeps;
+  readonly #expected: ExpectedModule['list'];
+  readonly #deps: ModuleContext;
   readonly #triage: TriageBook;
   readonly #losses: LossBook;
   readonly #rememberedServers: RememberedServers;
   readonly #sources: RuleSourcesReader;
   readonly #diagnosis: Diagnosis;
 
-  constructor(deps: DiagnosisViewDeps) {
+  constructor(deps: ModuleContext) {
     this.#deps = deps;
-    const { collector, history, host, engine, storage } = deps;
-    this.expected = new ExpectedView({
-      ...deps,
-      activity: () => history.activity.rows,
-      freshModel: async (accounts) => {
-        for (const account of accounts) await collector.freshAccount(account);
-        host.flush();
-        return host.model;
-      },
-      onChange: () => host.flush(),
-    });
+    const { modules, engine, storage, tenancy } = deps;
+    const { activity } = modules.get(ActivityModule);
+    storage.users.push(this);
+    this.#expected = modules.get(ExpectedModule).list;
     this.#losses = new LossBook({
       ...deps,
-      takeEarlier: engine.isLabelled === true ? () => storage()?.takeEarlier() ?? null : undefined,
-      activity: () => history.activity.rows,
-      canClose: engine.commands !== null && deps.polls.tenant === undefined,
+      takeEarlier: engine.isLabelled === true ? () => storage.takeEarlier() : undefined,
+      activity: () => activity.rows,
+      canClose: engine.commands !== null && tenancy === undefined,
     });
     this.#triage = new TriageBook(deps);
     this.#rememberedServers = new RememberedServers(deps, this.#triage);
     this.#sources = new RuleSourcesReader(deps);
-    this.#diagnosis = new Diagnosis(
-      deps.polls.tenant === undefined ? createRules() : createTenantRules(),
-      deps.onError,
-    );
+    this.#diagnosis = new Diagnosis(tenancy === undefined ? createRules() : createTenantRules(), deps.onError);
   }
 
-  get losses(): ReadonlyMap<string, Loss> {
-    return this.#losses.open;
-  }
+  readonly topics: TopicReaders = { incidents: () => this.incidents, losses: () => this.#losses.open };
 
-  observe(model: ClusterModel): void {
-    this.expected.observe(model);
+  readonly operations: Partial<OpHandlers> = {
+    triage: async (request, { page }) => {
+      // Only a person ends these two incidents, so that must be possible without rights in the cluster.
+      const editor = editorOf(this.#deps, page, 'close' in request || 'cluster' in request);
+      const isStored = editor !== null && (await this.#apply(request, editor.name));
+      this.#deps.onChange();
+      return isStored ? ok(null) : notAvailable;
+    },
+  };
+
+  update(model: ClusterModel): void {
     this.#losses.observe(model, this.#deps.host.inventory);
     this.sources = {
       ...this.#sources.read(model),
-      deviations: this.expected.deviations,
-      losses: [...this.losses.values()],
-      unrecognised: this.#deps.storage()?.stranger?.missing ?? null,
+      deviations: this.#expected.deviations,
+      losses: [...this.#losses.open.values()],
+      unrecognised: this.#deps.storage.stranger?.missing ?? null,
     };
     this.#diagnosis.observe(this.sources);
     const { findings, unlisted } = this.#diagnosis;
@@ -102,20 +103,21 @@ export class DiagnosisView {
     const all = [...this.incidents.values()];
     const problems = { ...countProblems(all, unlisted), mutedServers: mutedServersOf(decisions.values(), all) };
     // The rules run after the next poll.
-    const isAwaited = this.losses.size > 0 || this.sources.unrecognised !== null;
+    const isAwaited = this.#losses.open.size > 0 || this.sources.unrecognised !== null;
     const isChecking = problems.count === 0 && (this.#losses.isChecking || (isAwaited && problems.setAside === 0));
     this.problems = isChecking ? null : keepIdentity(this.problems, problems);
+  }
+
+  get losses(): ReadonlyMap<string, Loss> {
+    return this.#losses.open;
   }
 
   async handOver(to: ClusterDocuments): Promise<void> {
     if (this.sources) await this.#losses.handOver(this.sources.model, to);
   }
 
-  /** Resolves with whether the decision was stored. */
-  async triage(request: TriageRequest, by: string | null): Promise<boolean> {
-    const isStored = await this.#apply(request, by);
-    this.#deps.host.flush();
-    return isStored;
+  forTenant(tenant: TenantContext): TopicSource {
+    return new TenantDiagnosis(tenant, this, this.#deps.onError);
   }
 
   allSubjects(id: string): ReturnType<Diagnosis['allSubjects']> {
@@ -130,7 +132,7 @@ export class DiagnosisView {
 
   async #answer({ cluster }: RecognitionRequest): Promise<boolean> {
     const { storage, host } = this.#deps;
-    const isStored = (await storage()?.answer(cluster)) === true;
+    const isStored = await storage.answer(cluster);
     if (isStored && cluster === 'rebuilt' && host.model) {
       this.#losses.giveUp(host.model);
       forgetBeforeRebuild(host, host.model);
@@ -160,8 +162,15 @@ export class DiagnosisView {
     if (process == null) return false;
     const { reason, until, assets } = mute;
     return this.#triage.decide(serverDownId(server), {
-      ...{ reason, until, by, at: this.#deps.clock.now(), planned: { server, process, assets } },
-      ...({ kind: 'muted', severity: 'P2', count: 1, critical: [] } as const),
+      reason,
+      until,
+      by,
+      at: this.#deps.clock.now(),
+      planned: { server, process, assets },
+      kind: 'muted',
+      severity: 'P2',
+      count: 1,
+      critical: [],
     });
   }
 }

@@ -4,9 +4,12 @@ import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/
 import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
 import { countProblems, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
-import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
+import type { FailureAdvisory } from '../../../domain/cluster/diagnosis/rule-input';
 import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { groupedOnce } from '../../../lib/grouped-once';
+import type { TenantContext, TopicReaders } from '../../session/module';
+import type { DiagnosisModule } from './module';
 
 const failuresIn = groupedOnce(
   (all: readonly FailureAdvisory[]) => all,
@@ -17,21 +20,34 @@ const failuresIn = groupedOnce(
 export class TenantDiagnosis {
   incidents: Incidents = new Map();
   problems: ProblemCount = countProblems([], 0);
-  readonly #account: AccountId;
   readonly #diagnosis: Diagnosis;
 
-  constructor(account: AccountId, onError: (error: unknown) => void) {
-    this.#account = account;
+  constructor(
+    private readonly tenant: TenantContext,
+    private readonly whole: Pick<DiagnosisModule, 'sources' | 'losses'>,
+    onError: (error: unknown) => void,
+  ) {
     this.#diagnosis = new Diagnosis(createTenantRules(), onError);
   }
 
-  /** `own`: the account's model with its facts. `all`: what the cluster's rules have read. */
-  observe({ model, facts }: Pick<RuleSources, 'model' | 'facts'>, all: RuleSources): void {
-    const account = this.#account;
+  readonly topics: TopicReaders = {
+    incidents: () => this.incidents,
+    losses: () => new Map([...this.whole.losses].filter(([, { held }]) => held.account === this.tenant.account)),
+  };
+
+  update(model: ClusterModel): void {
+    const { account, facts } = this.tenant;
+    const all = this.whole.sources;
+    if (all === null) return;
     this.#diagnosis.observe({
       ...accountSources(all, account),
-      ...{ model, facts, thresholds: all.thresholds },
-      ...{ trends: null, varz: null, links: () => null, deviations: [] },
+      model,
+      facts: facts(),
+      thresholds: all.thresholds,
+      trends: null,
+      varz: null,
+      links: () => null,
+      deviations: [],
       losses: all.losses.filter(({ held }) => held.account === account),
       unrecognised: null,
       failedMessages: failuresIn(all.failedMessages, account),

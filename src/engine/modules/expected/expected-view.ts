@@ -1,7 +1,15 @@
 import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import type { EditRefusal, ListEdit } from '../../../domain/actions/expected/edit';
+import { checkList } from '../../../domain/actions/expected/check';
+import { listDocument, readList, restoreTraces, tracesDocument } from '../../../domain/actions/expected/documents';
+import { editList, type EditRefusal, type ListEdit } from '../../../domain/actions/expected/edit';
 import type { ExpectedList } from '../../../domain/actions/expected/expected-list';
-import type { ExpectedAsset, ExpectedStatus } from '../../../domain/actions/expected/rows';
+import { unreadStreams } from '../../../domain/actions/expected/knowledge';
+import {
+  deviationsOf,
+  expectedAssets,
+  type ExpectedAsset,
+  type ExpectedStatus,
+} from '../../../domain/actions/expected/rows';
 import type { Clock } from '../../../domain/base/clock';
 import { keepIdentity } from '../../../domain/base/equality';
 import { streamPlace, type AccountId } from '../../../domain/base/ids';
@@ -9,7 +17,6 @@ import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { Deviation } from '../../../domain/cluster/diagnosis/expected/deviation';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { randomId } from '../../../lib/random-id';
-import type * as expectedCode from '../../expected-code';
 import type { ClusterDocuments } from '../../storage/document-store';
 import { listKind, revisionKind, tracesKind } from './expected-kinds';
 
@@ -36,8 +43,6 @@ export class ExpectedView {
   status: ExpectedStatus | null = null;
   deviations: readonly Deviation[] = [];
   readonly #deps: ExpectedViewDeps;
-  /** Set before there is a list. */
-  #code: typeof expectedCode | null = null;
   #list: ExpectedList | null = null;
   #revision: unknown = null;
   #model: ClusterModel | null = null;
@@ -62,8 +67,7 @@ export class ExpectedView {
     this.#model = model;
     if (!this.#isReading && isDue(now, this.#readAt, revisionPeriod)) this.#readSoon(documents, now);
     const list = this.#list;
-    if (list === null || this.#code === null || model.link !== 'live') return;
-    const { checkList, deviationsOf, tracesDocument } = this.#code;
+    if (list === null || model.link !== 'live') return;
     // Every model for a short list, and every 9 s for 30,000 entries.
     if (!isDue(now, this.#checkedAt, 0.3 * (list.streams.size + list.consumers.size))) return;
     this.#checkedAt = now;
@@ -83,7 +87,7 @@ export class ExpectedView {
     if (this.status === null) return null;
     if (this.#rows?.isCurrent) return this.#rows.byKey;
     const byKey = new Map<string, ExpectedAsset>();
-    for (const row of this.#code && this.#list && this.#model ? this.#code.expectedAssets(this.#list, this.#model) : [])
+    for (const row of this.#list && this.#model ? expectedAssets(this.#list, this.#model) : [])
       byKey.set(row.key, keepIdentity(this.#rows?.byKey.get(row.key), row));
     this.#rows = { byKey, isCurrent: true };
     return byKey;
@@ -93,8 +97,7 @@ export class ExpectedView {
   edit(edit: ListEdit, by: string | null): Promise<EditRefusal | null> {
     return this.#inTurn(async () => {
       const { clock, documents, freshModel, onError } = this.#deps;
-      const { editList, listDocument } = await this.#load();
-      const model = await freshModel(await this.#accountsToPoll(edit));
+      const model = await freshModel(this.#accountsToPoll(edit));
       const store = documents();
       if (store === null || model === null) return { reason: model?.link === 'live' ? 'reading' : 'notLive' };
       await this.#read(store);
@@ -114,12 +117,7 @@ export class ExpectedView {
     });
   }
 
-  async #load(): Promise<typeof expectedCode> {
-    return (this.#code ??= await import('../../expected-code'));
-  }
-
-  async #accountsToPoll(edit: ListEdit): Promise<readonly AccountId[]> {
-    const { unreadStreams } = await this.#load();
+  #accountsToPoll(edit: ListEdit): readonly AccountId[] {
     if (edit.kind === 'drop' || this.#model?.link !== 'live') return [];
     if (edit.kind === 'keep') return [streamPlace(edit.stream).account];
     const streams = [...unreadStreams(this.#model), ...this.#model.streams.values()];
@@ -158,7 +156,6 @@ export class ExpectedView {
   }
 
   async #restore(document: unknown, store: ClusterDocuments): Promise<ExpectedList> {
-    const { readList, restoreTraces, tracesDocument } = await this.#load();
     const list = readList(document);
     restoreTraces(list, await store.read(tracesKind));
     if (this.#list) restoreTraces(list, tracesDocument(this.#list));
@@ -168,7 +165,7 @@ export class ExpectedView {
   #adopt(list: ExpectedList | null): void {
     this.#list = list;
     this.status = list ? { kind: 'saved', saved: list.saved, edited: list.edited } : { kind: 'none' };
-    this.deviations = list && this.#code ? this.#code.deviationsOf(list) : [];
+    this.deviations = list ? deviationsOf(list) : [];
     this.#checkedAt = -Infinity;
     this.#rows = null;
     this.#deps.onChange();

@@ -6,16 +6,14 @@ import {
   type IncidentLog,
 } from '../../../domain/cluster/incidents/log';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import type { EngineModule, TopicReaders, TopicSource } from '../../session/module';
 
 /** The cluster's incidents, from one model to the next. */
-export class IncidentView {
+export class IncidentRecordsModule implements EngineModule {
   #log = emptyIncidentLog;
   #rows: ReadonlyMap<string, IncidentRecord> = new Map();
 
-  /** The map keeps its identity while nothing changes. */
-  get rows(): ReadonlyMap<string, IncidentRecord> {
-    return this.#rows;
-  }
+  readonly topics: TopicReaders = { incidentRecords: () => this.#rows };
 
   get log(): IncidentLog {
     return this.#log;
@@ -27,7 +25,11 @@ export class IncidentView {
     this.#log = log;
   }
 
-  observe(model: ClusterModel): void {
+  forTenant(): TopicSource {
+    return new IncidentRecordsModule();
+  }
+
+  update(model: ClusterModel): void {
     this.log = advanceIncidents(this.#log, model);
   }
 }

@@ -20,7 +20,7 @@ function started(...clusters: readonly TestCluster[]) {
   const then = (cluster: TestCluster) => {
     const model = replay.then(polls * 2_000 + 100, cluster.poll(polls * 2_000));
     polls += 1;
-    view.observe(model);
+    view.history.observe(model);
     return model;
   };
   clusters.forEach(then);

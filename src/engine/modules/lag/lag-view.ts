@@ -5,6 +5,8 @@ import { LagHistory } from '../../../domain/cluster/lag/history';
 import type { LagBoard, LagRow, LagSeries } from '../../../domain/cluster/lag/lag-model';
 import { readSeries, seriesVersion } from '../../../domain/cluster/lag/read';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+import { atMostOne } from '../../session/engine-view';
+import type { TopicReaders } from '../../session/module';
 
 /** Number of replicas whose history is charted at once. */
 const maxChartedReplicas = 5;
@@ -22,9 +24,10 @@ export class LagView {
     this.#useOf = useOf;
   }
 
-  observe(model: ClusterModel): void {
-    this.history.observe(model);
-  }
+  readonly topics: TopicReaders = {
+    lag: (model) => atMostOne(this.board(model)),
+    lagHistory: (model, { stream }) => this.series(model, stream),
+  };
 
   /** Computed on demand, once per model. */
   board(model: ClusterModel): LagBoard {

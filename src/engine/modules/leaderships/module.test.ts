@@ -3,7 +3,7 @@ import { domainName } from '../../../domain/base/ids';
 import type { Observation } from '../../../domain/replies/observation';
 import { aCluster, at, peerOf, type TestCluster } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
-import { LeadershipView } from './module';
+import { LeadershipsModule } from './module';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 const elected = (leader: string, ms: number): Observation => ({
@@ -14,11 +14,11 @@ const elected = (leader: string, ms: number): Observation => ({
 
 /** Feeds the view as the engine does: first the observations, then the resulting model. */
 function watching() {
-  const view = new LeadershipView();
+  const view = new LeadershipsModule();
   const replay = new Replay();
   const then = (ms: number, ...observations: readonly (readonly Observation[])[]) => {
     for (const observation of observations.flat()) view.observe(observation);
-    view.compare(replay.then(ms, ...observations));
+    view.update(replay.then(ms, ...observations));
   };
   const poll = (cluster: TestCluster, ms: number) => then(ms + 100, cluster.poll(ms));
   const spans = (domain = '') =>

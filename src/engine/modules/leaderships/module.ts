@@ -12,6 +12,7 @@ import {
 import { spansOf, type LeaderHistory } from '../../../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import type { Observation } from '../../../domain/replies/observation';
+import type { EngineModule, TopicReaders } from '../../session/module';
 
 /** Models arrive at least once a second. A gap this long (ms) means that the program was suspended. */
 const suspendThreshold: DurationMs = 15_000;
@@ -27,13 +28,15 @@ export interface LeaderRecords {
 }
 
 /** The leader history of the meta groups, from advisories and polls. */
-export class LeadershipView {
+export class LeadershipsModule implements EngineModule {
   readonly #evidence = new Map<DomainName, readonly LeaderEvidence[]>();
   readonly #names = new Map<PeerId, ServerName>();
   /** An advisory does not name the group, so elections wait here until a group lists the peer. */
   #waiting: readonly ElectionEvidence[] = [];
   #rows: ReadonlyMap<DomainName, LeaderHistory> = new Map();
   #lastModel: LocalMs | null = null;
+
+  readonly topics: TopicReaders = { leaderships: () => this.#rows };
 
   /** By domain. Unchanged rows keep their identity from one model to the next. */
   get rows(): ReadonlyMap<DomainName, LeaderHistory> {
@@ -59,7 +62,7 @@ export class LeadershipView {
     );
   }
 
-  compare({ metas, now }: Pick<ClusterModel, 'metas' | 'now'>): void {
+  update({ metas, now }: Pick<ClusterModel, 'metas' | 'now'>): void {
     const before = this.#lastModel;
     this.#lastModel = now;
     for (const [domain, meta] of metas) {

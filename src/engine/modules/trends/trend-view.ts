@@ -1,4 +1,3 @@
-import { configurationPeriod, placementPeriod } from '../../../collect/rounds/periods';
 import { keepMapIdentity } from '../../../domain/base/equality';
 import type { ConsumerKey, StreamKey } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
@@ -8,6 +7,8 @@ import { consumersBehind, type ConsumersBehind } from '../../../domain/cluster/t
 import { TrendHistory } from '../../../domain/cluster/trends/history';
 import { rowTrendOf, trendOf } from '../../../domain/cluster/trends/read';
 import type { RowTrend, Trend, TrendKind, TrendQuery } from '../../../domain/cluster/trends/trend';
+import { atMostOne, noRows } from '../../session/engine-view';
+import type { TopicReaders } from '../../session/module';
 
 /** What has been read from the history, for as long as a page asks for it. */
 class Reads<Value> {
@@ -43,17 +44,15 @@ export class TrendView {
     this.history = history;
   }
 
-  observe(model: ClusterModel): void {
-    const replicas = [...model.servers.values()].reduce(
-      (sum, { totals, replicaCount }) => sum + (totals?.streams ?? replicaCount ?? 0),
-      0,
-    );
-    this.history.observe(model, { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) });
-    this.forgetUnwatched();
-  }
+  readonly topics: TopicReaders = {
+    trend: (model, { trend }) => atMostOne(trend && this.trend(model, trend)),
+    rowTrends: (model, { trend }) => (trend ? this.rows(model, trend) : noRows),
+    consumerList: (model, { stream }) => this.consumers(model, stream),
+    consumersBehind: (model) => atMostOne(this.behind(model)),
+  };
 
-  /** Call once for each model. */
-  forgetUnwatched(): void {
+  /** Forgets what is no longer watched. */
+  update(): void {
     for (const reads of [this.#trends, this.#rows, this.#consumers, this.#behind]) reads.dropUnwanted();
   }
 

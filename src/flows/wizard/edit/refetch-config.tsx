@@ -1,5 +1,5 @@
 import { useLayoutEffect, type ReactNode } from 'react';
-import type { AccountQueries, AccountQueryName } from '../../../domain/account/queries/queries';
+import type { AccountQueries, AccountQueryName } from '../../../contract/contract';
 import { useAccountQueryWithLast } from '../../../state/account/use-account-query';
 import { formatClock } from '../../../text/locale';
 import { Notice } from '../../../ui/notice';

@@ -1,4 +1,4 @@
-import type { ClusterRow } from '../../../engine/protocol';
+import type { ClusterRow } from '../../../contract/features/cluster';
 import { literal } from '../../../text/literal';
 import { Select } from '../../../ui/field';
 import { useTranslation } from '../../../ui/translate';

@@ -1,0 +1,111 @@
+import type { AccountQueryFailure } from '../domain/account/queries/queries';
+import { roles, type Rights, type Role } from '../domain/session/access/roles';
+import { isRecord } from '../lib/is-record';
+import type { Result } from '../lib/result';
+import { allows, type AccessRule } from './access';
+import type { OperationRule, Typed } from './declare';
+import { accountAccessContract } from './features/account-access';
+import { actionsContract } from './features/actions';
+import { bucketsContract } from './features/buckets';
+import { clusterContract } from './features/cluster';
+import { configurationsContract } from './features/configurations';
+import { diagnosisContract } from './features/diagnosis';
+import { expectedContract } from './features/expected';
+import { historyContract } from './features/history';
+import { jobsContract } from './features/jobs';
+import { messagesContract } from './features/messages';
+import { publishingContract } from './features/publishing';
+import { restoreContract } from './features/restore';
+import { routesContract } from './features/routes';
+import { runsContract } from './features/runs';
+import { signInContract } from './features/sign-in';
+import { streamingContract } from './features/streaming';
+import { usageContract } from './features/usage';
+
+/**
+ * All that a page can ask: operations, account queries (`query:`), topics (`watch:`) and HTTP routes. The types of both
+ * sides, the service's guard, the audit log and the engine's dispatch follow from it.
+ */
+export const contract = {
+  ...accountAccessContract,
+  ...actionsContract,
+  ...bucketsContract,
+  ...clusterContract,
+  ...configurationsContract,
+  ...diagnosisContract,
+  ...expectedContract,
+  ...historyContract,
+  ...jobsContract,
+  ...messagesContract,
+  ...publishingContract,
+  ...restoreContract,
+  ...routesContract,
+  ...runsContract,
+  ...signInContract,
+  ...streamingContract,
+  ...usageContract,
+};
+
+type Contract = typeof contract;
+export type Operation = keyof Contract;
+
+type Signature<Rule> =
+  Rule extends OperationRule<infer Args, infer Value> ? { readonly args: Args; readonly value: Value } : never;
+type PlainName<Name extends Operation> = Name extends `query:${string}`
+  ? never
+  : Contract[Name] extends { readonly args: unknown }
+    ? Name
+    : never;
+
+/** The row type of each topic. */
+export type Topics = {
+  readonly [Name in Operation as Name extends `watch:${infer Topic}` ? Topic : never]: Contract[Name] extends {
+    readonly row: Typed<infer Row>;
+  }
+    ? Row
+    : never;
+};
+export type TopicName = keyof Topics;
+
+/** They read or write an account's contents, over its own connection or under its prefix. None changes a configuration. */
+export type AccountQueries = {
+  readonly [Name in Operation as Name extends `query:${infer Query}` ? Query : never]: Signature<Contract[Name]>;
+};
+export type AccountQueryName = keyof AccountQueries;
+
+export interface AccountQueryRequest {
+  readonly name: AccountQueryName;
+  readonly args: unknown;
+}
+
+/** The arguments and the result of each request. All account queries travel as one, and share their failures. */
+export type Ops = { readonly [Name in Operation as PlainName<Name>]: Signature<Contract[Name]> } & {
+  readonly accountQuery: { readonly args: AccountQueryRequest; readonly value: Result<unknown, AccountQueryFailure> };
+};
+export type OpName = keyof Ops;
+
+export function isDeclared(name: string): name is Operation {
+  return Object.hasOwn(contract, name);
+}
+
+/** A declaration without its types, for code that treats all alike. */
+export function ruleOf(name: Operation) {
+  // oxlint-disable-next-line typescript/consistent-type-assertions -- callers pair the name with its arguments
+  return contract[name] as { readonly access: AccessRule } & Partial<OperationRule<unknown, unknown>>;
+}
+
+/** What a request asks for. `null`: there is no such operation or account query. */
+export function askedIn(op: string, args: unknown): Operation | null {
+  const query = op === 'accountQuery' && isRecord(args) ? args['name'] : null;
+  const name = typeof query === 'string' ? `query:${query}` : op;
+  return !op.includes(':') && isDeclared(name) && 'args' in contract[name] ? name : null;
+}
+
+export function may(rights: Rights, operation: Operation): boolean {
+  return allows(contract[operation].access, rights);
+}
+
+/** The lowest role that has an operation within this account and these scopes. `null`: no role has. */
+export function roleNeededFor(operation: Operation, within: Omit<Rights, 'role'> = {}): Role | null {
+  return roles.find((role) => may({ ...within, role }, operation)) ?? null;
+}

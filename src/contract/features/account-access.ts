@@ -1,0 +1,66 @@
+import * as v from 'valibot';
+import type {
+  AccessReport,
+  AccountConnectionInfo,
+  AccountReachability,
+} from '../../domain/session/access/account-route';
+import type { Credentials } from '../../domain/session/access/credentials';
+import type { AccountSignIn } from '../../domain/session/access/identity';
+import { ofAccount, ofCluster } from '../access';
+import { account, byKind, list, shape, text } from '../arguments/fields';
+import { operation, typed } from '../declare';
+
+const secret = v.string();
+/** Everybody uses an account's connection, and a sign-in would tell whether a password of another account is right. */
+const signIn = ofCluster('administrator');
+
+export const accountAccessContract = {
+  /** How each account's API is reached. */
+  accountAccess: operation({
+    access: ofAccount('viewer', 'read'),
+    args: v.null(),
+    value: typed<AccessReport>(),
+    audit: 'readsOnly',
+    tenant: {
+      value: ({ pattern, accounts }, own) => ({
+        pattern,
+        accounts: accounts.filter(({ id }) => id === own).map(withoutServiceUser),
+      }),
+    },
+  }),
+  /** Opens a connection for an account until the session ends. Without the service it is the page's own, and not audited. */
+  connectAccount: operation({
+    access: signIn,
+    args: shape<AccountSignIn>({
+      account: v.nullable(account),
+      urls: list(text),
+      inboxPrefix: v.nullable(text),
+      credentials: byKind<Credentials>({
+        anonymous: {},
+        password: { user: text, password: secret },
+        token: { token: secret },
+        nkey: { seed: secret },
+        creds: { text: secret },
+        jwt: { jwt: secret },
+      }),
+    }),
+    value: typed<AccountConnectionInfo>(),
+    audit: {
+      entry: ({ account }, { service }) =>
+        service && { kind: 'accountSignIn', ...(account !== null && { name: account }) },
+    },
+  }),
+  disconnectAccount: operation({
+    access: signIn,
+    args: account,
+    value: typed<null>(),
+    audit: {
+      entry: (account, { service }) => service && { kind: 'accountSignOut', name: account },
+    },
+  }),
+};
+
+function withoutServiceUser({ own, ...reach }: AccountReachability): AccountReachability {
+  const unnamed = { user: '', anonymous: false, server: null, permissions: null };
+  return { ...reach, own: own && { account: own.account, name: own.name, state: own.state, ...unnamed } };
+}

@@ -1,0 +1,74 @@
+import * as v from 'valibot';
+import type { KeyEntry, ObjectList } from '../../domain/account/queries/buckets';
+import type { KeyWriteArgs } from '../../domain/account/queries/client-queries';
+import { nameOfEntry } from '../../domain/account/queries/object-entry';
+import type { OrphanedChunks } from '../../domain/account/queries/orphaned-chunks';
+import type { Count } from '../../domain/base/count';
+import { ofAccount } from '../access';
+import { byKind, count, shape, stream, text } from '../arguments/fields';
+import { operation, typed } from '../declare';
+
+const reading = ofAccount('operator', 'messages');
+const writing = ofAccount('operator', 'publish');
+const revision = v.nullable(count);
+const keyWrites = { put: 'keyPut', delete: 'keyDelete', purge: 'keyPurge' } as const;
+
+export const bucketsContract = {
+  /** All retained revisions of a key, newest first. `seen`: changing it makes a page query again. */
+  'query:keyHistory': operation({
+    access: reading,
+    args: v.object({ stream, key: text, seen: v.exactOptional(text) }),
+    value: typed<readonly KeyEntry[]>(),
+    audit: 'readsOnly',
+  }),
+  'query:keyWrite': operation({
+    access: writing,
+    args: shape<KeyWriteArgs>({
+      stream,
+      key: text,
+      write: byKind<KeyWriteArgs['write']>({
+        put: { value: v.instance(Uint8Array), revision },
+        delete: { revision },
+        purge: { revision },
+      }),
+    }),
+    value: typed<{ readonly revision: Count | null }>(),
+    audit: {
+      entry: ({ stream, key, write }) => ({ kind: keyWrites[write.kind], stream, item: key }),
+      end: ({ revision }) => (revision === null ? {} : { tally: { sequences: [revision, revision] } }),
+    },
+    tenant: { isLasting: true },
+  }),
+  'query:objectList': operation({
+    access: reading,
+    args: v.object({ stream }),
+    value: typed<ObjectList>(),
+    audit: 'readsOnly',
+    isShared: true,
+  }),
+  'query:objectDelete': operation({
+    access: writing,
+    args: v.object({ stream, entry: text }),
+    value: typed<null>(),
+    audit: {
+      entry: ({ stream, entry }) => ({ kind: 'objectDelete', stream, item: nameOfEntry(entry) }),
+    },
+    tenant: { isLasting: true },
+  }),
+  /** What interrupted uploads have left. `null`: unknown, because entries that could not be parsed may refer to chunks. */
+  'query:orphanedChunks': operation({
+    access: reading,
+    args: v.object({ stream }),
+    value: typed<OrphanedChunks | null>(),
+    audit: 'readsOnly',
+    isShared: true,
+  }),
+  /** Removes those that are old enough, after checking each again. */
+  'query:removeOwnerless': operation({
+    access: writing,
+    args: v.object({ stream }),
+    value: typed<{ readonly left: number }>(),
+    audit: 'actions',
+    tenant: { isLasting: true },
+  }),
+};

@@ -1,0 +1,53 @@
+import * as v from 'valibot';
+import {
+  maxReasonLength,
+  type CloseLossRequest,
+  type Incident,
+  type IncidentTriageRequest,
+  type PlannedStopRequest,
+  type RecognitionRequest,
+  type TriageDecision,
+} from '../../domain/cluster/diagnosis/incident';
+import type { Loss } from '../../domain/cluster/losses/loss';
+import { ofAccount, ofCluster } from '../access';
+import { byKind, list, localTime, server, shape, text } from '../arguments/fields';
+import { operation, topic, typed } from '../declare';
+
+const setAside = { reason: text, until: localTime };
+const decisions = { acknowledged: 'incidentAcknowledge', muted: 'incidentMute', accepted: 'incidentAccept' } as const;
+
+export const diagnosisContract = {
+  /** What is wrong now or was just resolved, one row for each cause. Includes advice. */
+  'watch:incidents': topic<Incident>(ofAccount('wall', 'read')),
+  'watch:losses': topic<Loss>(ofAccount('viewer', 'read')),
+  /** Acknowledges, mutes or accepts an incident. */
+  triage: operation({
+    access: ofCluster('operator'),
+    args: v.union([
+      shape<IncidentTriageRequest>({
+        incident: text,
+        decision: v.nullable(byKind<TriageDecision>({ acknowledged: {}, muted: setAside, accepted: setAside })),
+      }),
+      shape<PlannedStopRequest>({ server, mute: v.nullable(v.object({ ...setAside, assets: list(text) })) }),
+      shape<CloseLossRequest>({ incident: text, close: v.object({ reason: text, seenAt: localTime }) }),
+      shape<RecognitionRequest>({ cluster: v.picklist(['rebuilt', 'another']) }),
+    ]),
+    value: typed<null>(),
+    audit: {
+      entry: (request) => {
+        if ('server' in request) {
+          const { server: name, mute } = request;
+          return mute === null ? { kind: 'serverUnmute', name } : { kind: 'serverMute', name, until: mute.until };
+        }
+        if ('cluster' in request) return { kind: request.cluster === 'rebuilt' ? 'clusterRebuilt' : 'clusterAnother' };
+        // An id may contain the key of a stream, whose parts are lines.
+        const name = request.incident.replace(':\n', ':').replaceAll('\n', '/');
+        if ('close' in request)
+          return { kind: 'incidentClose', name, reason: request.close.reason.slice(0, maxReasonLength) };
+        const { decision } = request;
+        if (decision === null) return { kind: 'triageWithdraw', name };
+        return { kind: decisions[decision.kind], name, ...('until' in decision && { until: decision.until }) };
+      },
+    },
+  }),
+};

@@ -1,0 +1,38 @@
+import type { ActivityRow } from '../../domain/actions/audit/activity';
+import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
+import type { AuditEntry } from '../../domain/actions/audit/entry';
+import type { FailedMessage } from '../../domain/actions/audit/failed-message';
+import type { IncidentRecord } from '../../domain/cluster/incidents/incident';
+import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
+import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
+import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
+import type { ConsumersBehind } from '../../domain/cluster/trends/consumers-behind';
+import type { RowTrend, Trend } from '../../domain/cluster/trends/trend';
+import { ofAccount, ofCluster } from '../access';
+import { topic } from '../declare';
+
+export const historyContract = {
+  'watch:activity': topic<ActivityRow>(ofAccount('wall', 'read')),
+  /** One row for each account. While watched, the engine checks those from which it has not heard lately. */
+  'watch:advisoryCoverage': topic<AdvisoryCoverage>(ofAccount('viewer', 'read')),
+  /** Of the consumers of the stream in the filter. */
+  'watch:failedMessages': topic<FailedMessage>(ofAccount('viewer', 'read')),
+  /** Actions requested from this browser or through this service, and their outcomes. */
+  'watch:audit': topic<AuditEntry>(ofAccount('viewer', 'read')),
+  /** The latest outages, and times in which a server was down. */
+  'watch:incidentRecords': topic<IncidentRecord>(ofAccount('viewer', 'read')),
+  /** The leader history of each meta group. */
+  'watch:leaderships': topic<LeaderHistory>(ofCluster('viewer', 'read')),
+  /** One row: the lagging replicas, worst first. */
+  'watch:lag': topic<LagBoard>(ofAccount('wall', 'read')),
+  /** Lag over time, for the replicas of the stream in the filter or else the worst on the board. */
+  'watch:lagHistory': topic<LagSeries>(ofAccount('viewer', 'read')),
+  /** At most one row: the history that the filter's `trend` selects. */
+  'watch:trend': topic<Trend>(ofAccount('wall', 'read')),
+  /** One row for each subject of the kind in the filter's `trend`. */
+  'watch:rowTrends': topic<RowTrend>(ofAccount('wall', 'read')),
+  /** The same consumers as small rows with their trends. Watching all of them only shortens the usual poll's period. */
+  'watch:consumerList': topic<ConsumerRow>(ofAccount('viewer', 'read')),
+  /** One row. Watching it adds no poll. */
+  'watch:consumersBehind': topic<ConsumersBehind>(ofAccount('wall', 'read')),
+};

@@ -1,0 +1,84 @@
+import * as v from 'valibot';
+import type { BackupArgs, RestoreArgs } from '../../domain/account/backup/backup';
+import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
+import { nameOfEntry } from '../../domain/account/queries/object-entry';
+import { maxPublishCount, type PublishManyArgs } from '../../domain/account/queries/publish';
+import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
+import { confirmedPlan } from '../arguments/command-reader';
+import { byKind, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
+import { limited } from '../arguments/reading';
+import { failed, outcomeOfFailure, stopped, unconfirmed, type OperationEnding } from '../audit-rule';
+import { operation, typed } from '../declare';
+import { jobAccess, mayStart } from '../job-rights';
+import { publishedHeaders } from './publishing';
+
+type JobArgs<Kind extends JobRequest['kind']> = Extract<JobRequest, { readonly kind: Kind }>['args'];
+
+const anyJob = byKind<JobRequest>({
+  publishMany: {
+    args: shape<PublishManyArgs>({
+      stream,
+      subject: text,
+      body: v.string(),
+      headers: publishedHeaders,
+      id: v.nullable(v.string()),
+      from: whole,
+      count: upTo(maxPublishCount),
+      every: finite,
+    }),
+  },
+  keys: { args: shape<JobArgs<'keys'>>({ stream, filter: text }) },
+  upload: { args: shape<JobArgs<'upload'>>({ stream, name: text, description: v.string(), content: file }) },
+  download: { args: shape<JobArgs<'download'>>({ stream, entry: text, name: text }) },
+  backup: { args: shape<BackupArgs>({ stream, consumers: v.boolean(), check: v.boolean() }) },
+  restore: { args: shape<RestoreArgs>({ plan: confirmedPlan, files }) },
+});
+
+export const jobsContract = {
+  'query:startJob': operation({
+    access: jobAccess,
+    args: limited(anyJob, (rights, { kind }) => mayStart(rights, kind)),
+    value: typed<JobId>(),
+    audit: { entry: jobEntry, end: async (job, _, endOfJob) => jobEnding(await endOfJob(job)) },
+    tenant: { isLasting: true },
+  }),
+  /** Responds when there is an update newer than `after`, or after a few seconds. `null`: the job no longer exists. */
+  'query:readJob': operation({
+    access: jobAccess,
+    args: v.object({ job: whole, after: whole }),
+    value: typed<JobUpdate | null>(),
+    audit: 'readsOnly',
+  }),
+  /** The job's own entry says that it was stopped. */
+  'query:stopJob': operation({ access: jobAccess, args: whole, value: typed<null>(), audit: 'readsOnly' }),
+};
+
+function jobEntry({ kind, args }: JobRequest): AuditedOperation | null {
+  switch (kind) {
+    case 'publishMany':
+      return { kind, stream: args.stream, item: args.subject };
+    case 'upload':
+      return { kind: 'objectUpload', stream: args.stream, item: args.name };
+    case 'download':
+      return { kind: 'objectRead', stream: args.stream, item: nameOfEntry(args.entry) };
+    case 'backup':
+      return { kind, stream: args.stream };
+    case 'keys':
+    case 'restore':
+      return null;
+  }
+}
+
+function jobEnding(update: JobUpdate | null): OperationEnding {
+  if (update?.end == null) return { outcome: stopped };
+  const { end, report } = update;
+  const tally = jobTally(report);
+  if (end.kind !== 'done') return { tally, outcome: end.kind === 'stopped' ? stopped : outcomeOfFailure(end.failure) };
+  if (report.kind !== 'publishMany' || report.stored === report.sent) return { tally };
+  return { tally, outcome: report.unknown > 0 ? unconfirmed : failed('notAllStored') };
+}
+
+function jobTally(report: JobReport): OperationTally {
+  if (report.kind === 'publishMany') return { messages: report.stored - report.duplicates };
+  return 'bytes' in report ? { bytes: report.bytes } : {};
+}

@@ -1,0 +1,108 @@
+import * as v from 'valibot';
+import {
+  maxMatches,
+  maxSearchTextLength,
+  type LinesStep,
+  type LinesStepArgs,
+  type SearchStep,
+  type SearchStepArgs,
+} from '../../domain/account/queries/message-search';
+import type {
+  DeletedMap,
+  MessageAt,
+  MessagePage,
+  PageRequest,
+  StreamMessage,
+} from '../../domain/account/queries/messages';
+import type { SubjectsRequest, SubjectsResult } from '../../domain/account/queries/subjects';
+import { compare, subtract, type Count } from '../../domain/base/count';
+import { ofAccount } from '../access';
+import { byKind, count, finite, list, serverTime, shape, stream, text, upTo, whole } from '../arguments/fields';
+import { stopped } from '../audit-rule';
+import { operation, typed } from '../declare';
+
+const reading = ofAccount('operator', 'messages');
+/** Far more than any screen asks for at once. */
+const rows = upTo(100_000);
+const range = { stream, from: count, to: count, filter: text };
+
+export const messagesContract = {
+  /** `null`: the message does not exist, or no longer does. */
+  'query:message': operation({
+    access: reading,
+    args: v.object({
+      stream,
+      at: byKind<MessageAt>({ sequence: { seq: count }, last: { subject: text }, next: { subject: text, seq: count } }),
+    }),
+    value: typed<StreamMessage | null>(),
+    audit: 'readsOnly',
+  }),
+  'query:messagePage': operation({
+    access: reading,
+    args: shape<PageRequest>({
+      stream,
+      order: v.picklist(['newest', 'oldest']),
+      from: v.nullable(count),
+      filter: text,
+      limit: rows,
+    }),
+    value: typed<MessagePage>(),
+    audit: 'readsOnly',
+  }),
+  'query:messageSearch': operation({
+    access: reading,
+    args: shape<SearchStepArgs>({
+      ...range,
+      matchCase: v.boolean(),
+      wanted: upTo(maxMatches),
+      text: v.pipe(v.string(), v.maxLength(maxSearchTextLength)),
+    }),
+    value: typed<SearchStep>(),
+    audit: 'readsOnly',
+  }),
+  'query:messageLines': operation({
+    access: reading,
+    args: shape<LinesStepArgs>({ ...range, only: v.nullable(list(count, maxMatches)) }),
+    value: typed<LinesStep>(),
+    audit: {
+      entry: ({ stream, filter }) => ({ kind: 'messagesSave', stream, ...(filter !== '' && { item: filter }) }),
+      end: ({ next, messages, bytes, isReplaced }, { from, to }) => {
+        if (isReplaced) return { outcome: stopped };
+        const tally = { messages, bytes, sequences: [from, subtract(next, 1)] } as const;
+        return compare(next, to) > 0 ? { tally } : { tally, outcome: stopped, goesOn: true };
+      },
+      // A step's response may take this long to reach the page.
+      seriesPause: 60_000,
+    },
+  }),
+  /** The first sequence stored at or after that time; `null` if there is none. */
+  'query:sequenceAt': operation({
+    access: reading,
+    args: v.object({ stream, time: serverTime }),
+    value: typed<Count | null>(),
+    audit: 'readsOnly',
+  }),
+  'query:deleted': operation({
+    access: reading,
+    args: v.object({ stream }),
+    value: typed<DeletedMap>(),
+    audit: 'readsOnly',
+    isShared: true,
+  }),
+  'query:subjects': operation({
+    access: reading,
+    args: shape<SubjectsRequest>({
+      stream,
+      filter: text,
+      under: text,
+      search: text,
+      sort: v.picklist(['name', 'messages']),
+      offset: whole,
+      limit: rows,
+      notBefore: finite,
+      wanted: whole,
+    }),
+    value: typed<SubjectsResult>(),
+    audit: 'readsOnly',
+  }),
+};

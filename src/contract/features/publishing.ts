@@ -1,0 +1,112 @@
+import * as v from 'valibot';
+import {
+  maxFetchBatch,
+  maxFetchWaitSeconds,
+  parseAckSubject,
+  type AckArgs,
+  type AckResponse,
+  type FetchArgs,
+  type FetchEnd,
+  type FetchResult,
+} from '../../domain/account/queries/consume';
+import type { Publication, PublishAck, PublishArgs } from '../../domain/account/queries/publish';
+import { isRollup, type RollupArgs, type RollupPlan } from '../../domain/account/queries/rollup';
+import type { OperationTally } from '../../domain/actions/audit/operation';
+import { compare, type Count } from '../../domain/base/count';
+import { ofAccount } from '../access';
+import { byKind, consumer, count, finite, shape, stream, text, upTo } from '../arguments/fields';
+import { limited } from '../arguments/reading';
+import { failed, unconfirmed } from '../audit-rule';
+import { mayRun } from '../command-rights';
+import { operation, typed } from '../declare';
+
+const writing = ofAccount('operator', 'publish');
+const headers = v.array(v.tuple([v.string(), v.string()]));
+export const publishedHeaders = limited(headers, (rights, lines) => !isRollup(lines) || mayRun(rights, 'streamPurge'));
+const ordinaryEnds: readonly FetchEnd[] = ['complete', 'empty', 'expired'];
+const verdicts = { acknowledge: 'ack', negative: 'nak', terminate: 'term', inProgress: 'ackProgress' } as const;
+
+export const publishingContract = {
+  'query:publish': operation({
+    access: writing,
+    args: shape<PublishArgs>({
+      stream,
+      publication: shape<Publication>({
+        subject: text,
+        body: v.instance(Uint8Array),
+        headers: publishedHeaders,
+        id: v.nullable(v.string()),
+        lastSequence: v.nullable(count),
+        lastSubjectSequence: v.nullable(count),
+        ttl: v.nullable(v.union([finite, v.literal('never')])),
+      }),
+      rollupBasis: v.exactOptional(text),
+    }),
+    value: typed<PublishAck>(),
+    audit: {
+      entry: ({ stream, publication }) => ({
+        kind: isRollup(publication.headers) ? 'rollup' : 'publish',
+        stream,
+        item: publication.subject,
+      }),
+      end: ({ sequence, duplicate, purged }) => ({
+        tally: { ...tallyOf(duplicate ? [] : [sequence]), ...(purged !== undefined && { purged }) },
+      }),
+    },
+    tenant: { isLasting: true },
+  }),
+  'query:rollupPlan': operation({
+    access: ofAccount('operator', 'stream-delete'),
+    args: shape<RollupArgs>({ stream, subject: text, headers }),
+    value: typed<RollupPlan>(),
+    audit: 'readsOnly',
+  }),
+  /** Also works under a prefix, but messages cannot be acknowledged there. */
+  'query:fetchNext': operation({
+    access: writing,
+    args: shape<FetchArgs>({
+      consumer,
+      batch: upTo(maxFetchBatch),
+      wait: v.pipe(v.number(), v.minValue(0), v.maxValue(maxFetchWaitSeconds * 1000)),
+      group: v.nullable(v.object({ name: text, pin: v.nullable(text) })),
+    }),
+    value: typed<FetchResult>(),
+    audit: {
+      entry: ({ consumer }) => ({ kind: 'fetch', consumer }),
+      end: ({ deliveries, end }) => {
+        const tally = tallyOf(deliveries.map(({ sequence }) => sequence));
+        if (ordinaryEnds.includes(end)) return { tally };
+        return { tally, outcome: end === 'silent' || end === 'connectionLost' ? unconfirmed : failed(end) };
+      },
+    },
+    tenant: { isLasting: true },
+  }),
+  /** Confirmed by the consumer's leader. */
+  'query:settle': operation({
+    access: writing,
+    args: shape<AckArgs>({
+      consumer,
+      reply: text,
+      verdict: byKind<AckResponse>({
+        acknowledge: {},
+        inProgress: {},
+        negative: { delay: finite },
+        terminate: { reason: text },
+      }),
+    }),
+    value: typed<null>(),
+    audit: {
+      entry: ({ consumer, verdict }) => ({ kind: verdicts[verdict.kind], consumer }),
+      end: (_, { reply }) => {
+        const delivery = parseAckSubject(reply);
+        return { tally: tallyOf(delivery === null ? [] : [delivery.sequence]), goesOn: true };
+      },
+      seriesPause: 2000,
+    },
+  }),
+};
+
+function tallyOf(sequences: readonly Count[]): OperationTally {
+  const [first, ...others] = sequences.toSorted(compare);
+  return { messages: sequences.length, ...(first !== undefined && { sequences: [first, others.at(-1) ?? first] }) };
+}

@@ -1,0 +1,42 @@
+import * as v from 'valibot';
+import type { BackupFacts, BackupFault, BackupFolder } from '../../domain/account/backup/backup';
+import type { RestoreLeftovers } from '../../domain/account/backup/restore-leftovers';
+import type { Command } from '../../domain/actions/commands/command';
+import { ofAccount } from '../access';
+import { command } from '../arguments/command-reader';
+import { files } from '../arguments/fields';
+import { operation, typed } from '../declare';
+
+const restoring = ofAccount('operator', 'stream-create');
+const restore = v.pipe(
+  command,
+  v.guard((one): one is Extract<Command, { kind: 'streamRestore' }> => one.kind === 'streamRestore'),
+);
+
+export const restoreContract = {
+  /** Reads `backup.json` and the start of the data, without a server. `several`: the user must pick one. */
+  'query:readBackup': operation({
+    access: restoring,
+    args: v.object({ files }),
+    value: typed<
+      { readonly facts: BackupFacts } | { readonly several: readonly BackupFolder[] } | { readonly fault: BackupFault }
+    >(),
+    audit: 'readsOnly',
+  }),
+  /** The leftovers of a restore that has no outcome in the audit log. */
+  'query:restoreRemains': operation({
+    access: restoring,
+    args: v.object({ command: restore }),
+    value: typed<RestoreLeftovers>(),
+    audit: 'readsOnly',
+    isShared: true,
+  }),
+  /** Frees a name that the servers still reserve although no stream exists. */
+  'query:freeRestoredName': operation({
+    access: restoring,
+    args: v.object({ command: restore }),
+    value: typed<null>(),
+    audit: 'actions',
+    tenant: { isLasting: true },
+  }),
+};

@@ -1,0 +1,33 @@
+import { nameOfEntry } from '../../domain/account/queries/object-entry';
+import type { DownloadSource } from '../../domain/account/queries/querying-page';
+import type { OperationKind } from '../../domain/actions/audit/operation';
+import { ofAccount, ofCluster, type AccessRule } from '../access';
+import type { AuditRule } from '../audit-rule';
+import { jobAccess } from '../job-rights';
+
+export interface AuditedWallChange {
+  readonly kind: Extract<OperationKind, `wall${string}`>;
+  readonly wall: { readonly id: string; readonly name: string };
+}
+
+const route = <Args = null>(access: AccessRule, audit: AuditRule<Args, null>) => ({ access, audit });
+
+/** What the service does over HTTP. */
+export const routesContract = {
+  listClusters: route(ofCluster('viewer', 'read'), 'readsOnly'),
+  webhookStatus: route(ofCluster('viewer', 'read'), 'readsOnly'),
+  metrics: route(ofCluster('viewer', 'read'), 'readsOnly'),
+  testWebhook: route(ofCluster('operator'), { entry: () => ({ kind: 'webhookTest' }) }),
+  /** The entry is for a browser that fetches the file that a job has made. */
+  transferFiles: route<DownloadSource>(jobAccess, {
+    entry: ({ stream, entry }) =>
+      entry === null
+        ? { kind: 'backupDownload', stream }
+        : { kind: 'objectDownload', stream, item: nameOfEntry(entry) },
+  }),
+  /** With the id, because a wall's name can change and need not be unique. */
+  manageWalls: route<AuditedWallChange>(ofCluster('administrator'), {
+    entry: ({ kind, wall }) => ({ kind, name: `${wall.name} (${wall.id})` }),
+  }),
+  issueFrameTokens: route(ofAccount('administrator'), 'printed'),
+};

@@ -1,0 +1,49 @@
+import type { Credentials } from '../../domain/session/access/credentials';
+import type { Identity } from '../../domain/session/access/identity';
+import type { AuditTarget } from '../../domain/session/installation/audit-target';
+import type { Thresholds } from '../../domain/session/installation/thresholds';
+import { ownSession } from '../declare';
+
+/** The installation's settings, which apply to every session. */
+export interface InstallationSettings {
+  /** Account prefix pattern for `$JS.API` imports. */
+  readonly accountPrefix: string;
+  /** Where actions are recorded besides this browser. Default: nowhere. */
+  readonly audit?: AuditTarget | null;
+  /** Makes this page read-only regardless of the user's permissions. See `Identity.readOnly`. */
+  readonly readOnly?: boolean;
+  readonly thresholds?: Thresholds;
+}
+
+export interface ConnectRequest extends InstallationSettings {
+  /** `ws:` or `wss:` URLs without credentials. */
+  readonly urls: readonly string[];
+  readonly credentials: Credentials;
+  readonly inboxPrefix: string | null;
+  /** A user who cannot see the cluster sees its own account, instead of being refused. */
+  readonly asTenant?: true;
+}
+
+export interface SealedCredentials {
+  /** Name of the key in the key store. */
+  readonly keyName: string;
+  readonly iv: Uint8Array;
+  readonly data: Uint8Array;
+}
+
+export const signInContract = {
+  connect: ownSession<ConnectRequest, Identity>(),
+  /** Signs in again after an engine crash, with the sealed credentials that only an engine can decrypt. */
+  reconnectSealed: ownSession<SealedCredentials, Identity>(),
+  /** Returns the current credentials, sealed. `null` if the browser has no key store. */
+  seal: ownSession<null, SealedCredentials | null>(),
+  disconnect: ownSession<null, null>(),
+  /** The public key of an NKey that lasts as long as this engine. It signs for the JWTs that are issued for it. */
+  frameKey: ownSession<null, string>(),
+  /** Moves the session to newer credentials of the same user, without a break. Only after `frameKey`. */
+  renew: ownSession<Credentials, null>(),
+  /**
+   * Updates the installation settings. A different account prefix needs a new sign-in, so the update is then ignored.
+   */
+  settings: ownSession<InstallationSettings, null>(),
+};

@@ -1,0 +1,49 @@
+import * as v from 'valibot';
+import type { AccountId } from '../../domain/base/ids';
+import type { AccountList } from '../../domain/cluster/model/account-usage';
+import { conclaveClientName, type ClientList, type ClientQuery } from '../../domain/cluster/model/client-list';
+import type { PollFailure } from '../../domain/cluster/model/server-poll';
+import { mapValue, type Result } from '../../lib/result';
+import { ofAccount } from '../access';
+import { account, server, shape, text } from '../arguments/fields';
+import { operation, typed } from '../declare';
+import { tenantLimits } from '../limits';
+
+/** Connections, and the usage and limits of accounts. The servers are polled on each call. */
+export const usageContract = {
+  clients: operation({
+    access: ofAccount('viewer', 'read'),
+    args: shape<ClientQuery>({
+      state: v.picklist(['open', 'closed']),
+      server: v.nullable(server),
+      account: v.nullable(account),
+      subject: v.nullable(text),
+    }),
+    value: typed<Result<ClientList, PollFailure>>(),
+    audit: 'readsOnly',
+    isShared: true,
+    tenant: {
+      args: (query, own) => ({ ...query, account: own }),
+      value: (poll, own) => mapValue(poll, (list) => ownClients(list, own)),
+    },
+  }),
+  accounts: operation({
+    access: ofAccount('viewer', 'read'),
+    args: v.null(),
+    value: typed<Result<AccountList, PollFailure>>(),
+    audit: 'readsOnly',
+    isShared: true,
+    tenant: {
+      every: tenantLimits.accountsEvery,
+      value: (poll, own) =>
+        mapValue(poll, (list) => ({ ...list, accounts: list.accounts.filter(({ id }) => id === own) })),
+    },
+  }),
+};
+
+/** A server's total of closed connections includes those of other accounts. */
+function ownClients(list: ClientList, account: AccountId): ClientList {
+  // By name, because `isOwn` is not known of the service's connections that have closed.
+  const clients = list.clients.filter((client) => client.account === account && client.name !== conclaveClientName);
+  return { ...list, clients, total: list.isCut ? null : clients.length };
+}

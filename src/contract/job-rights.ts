@@ -1,0 +1,20 @@
+import type { JobRequest } from '../domain/account/queries/client-queries';
+import type { Rights } from '../domain/session/access/roles';
+import type { Scope } from '../domain/session/access/scopes';
+import { allows, ofAccount } from './access';
+
+export const jobAccess = ofAccount('operator', 'messages', 'publish', 'stream-create');
+
+const scopeOf: Readonly<Record<JobRequest['kind'], Scope>> = {
+  keys: 'messages',
+  download: 'messages',
+  backup: 'messages',
+  publishMany: 'publish',
+  upload: 'publish',
+  restore: 'stream-create',
+};
+
+/** Whether these rights allow a kind of job. Which account it is for is checked apart. */
+export function mayStart(rights: Rights, kind: JobRequest['kind']): boolean {
+  return allows(jobAccess, rights) && (rights.scopes?.includes(scopeOf[kind]) ?? true);
+}

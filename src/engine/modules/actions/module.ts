@@ -1,0 +1,133 @@
+import type { CommandDeps, Commands } from '../../../commands/deps';
+import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
+import type { OpError } from '../../../domain/session/access/errors';
+import { err, ok, type Result } from '../../../lib/result';
+import { notAvailable, type OpCall, type OpHandlers } from '../../serving/op-server';
+import { clusterKey } from '../../session/cluster-row';
+import type { EngineModule, ModuleContext } from '../../session/module';
+import { ActivityModule } from '../activity/module';
+import { actorOf } from '../audit/audit';
+import { AuditModule } from '../audit/module';
+import { LeadershipsModule } from '../leaderships/module';
+import { StreamingModule } from '../streaming/module';
+import { exclusiveRunner } from './exclusive';
+
+/** All that changes a cluster or reads an account's contents. Its code is loaded on first use, and never if read-only. */
+export class ActionsModule implements EngineModule {
+  /** `null` until first use. */
+  loaded: Commands | null = null;
+  readonly #exclusively: CommandDeps['exclusively'];
+  #isStopped = false;
+
+  constructor(private readonly context: ModuleContext) {
+    this.#exclusively = exclusiveRunner(
+      context.engine.locks,
+      () => `conclave-change-${clusterKey(context.clusterName)}`,
+    );
+    // The commands publish what earlier sessions owe the audit stream.
+    if (context.request.audit) this.commands().catch(context.onError);
+  }
+
+  readonly operations: Partial<OpHandlers> = {
+    planCommand: (command, { page }) => this.use(async ({ plan }) => ok(await plan(command, page.service?.tenant))),
+    runCommand: (plan, call) => this.run(plan, call, call.page.service ?? {}),
+    accountQuery: (request, { signal, page }) =>
+      this.use(async ({ accountQuery }) => ok(await accountQuery(request, signal, page))),
+    connectAccount: (signIn, { signal }) => this.use(({ accounts }) => accounts.connect(signIn, signal)),
+    disconnectAccount: async (account) => {
+      await this.loaded?.accounts.disconnect(account);
+      return ok(null);
+    },
+    accountAccess: () => {
+      const { tenancy, collector, request } = this.context;
+      const connections = tenancy ? [tenancy.connection()] : (this.loaded?.accounts.connections() ?? []);
+      const accounts = collector.reaches(connections).map((reach) => ({
+        ...reach,
+        own: connections.find(({ account }) => account === reach.id) ?? null,
+      }));
+      return ok({ pattern: request.accountPrefix, accounts });
+    },
+  };
+
+  /** Runs a plan, audited before and after. */
+  run(plan: ConfirmedPlan, { signal, sent }: OpCall, { person, tenant }: Asker): Promise<Result<Outcome, OpError>> {
+    const { modules, clock, onChange } = this.context;
+    return this.use(async (commands) => {
+      commands.onSent(plan, sent);
+      const ran = await commands.run(plan, signal, person, tenant);
+      if (!ran.ok) return err({ code: 'refused', reason: ran.error });
+      modules.get(ActivityModule).activity.action(plan, ran.value, clock.now(), person);
+      onChange();
+      return ran;
+    });
+  }
+
+  async use<Value>(act: (commands: Commands) => Promise<Result<Value, OpError>>): Promise<Result<Value, OpError>> {
+    const commands = await this.commands();
+    return commands ? act(commands) : notAvailable;
+  }
+
+  /** `null`: this engine or this user is read-only. */
+  async commands(): Promise<Commands | null> {
+    const { identity, request } = this.context;
+    return identity().role === 'observer' || request.readOnly === true ? null : this.load();
+  }
+
+  /** Also for a read-only user, who can close an incident and has that recorded. */
+  async load(): Promise<Commands | null> {
+    const create = await this.context.engine.commands?.();
+    return !create || this.#isStopped ? null : (this.loaded ??= create(this.commandDeps()));
+  }
+
+  commandDeps(): CommandDeps {
+    const { engine, clock, transport, tenancy, request, collector, host, identity, modules } = this.context;
+    const { log } = modules.get(AuditModule);
+    return {
+      transport,
+      clock,
+      tenant: tenancy?.account.id,
+      exclusively: this.#exclusively,
+      streaming: (name) => modules.get(StreamingModule).systems.source(name),
+      permissions: () => identity().permissions,
+      account: () => identity().account,
+      dial: ({ urls, credentials, inboxPrefix }, signal) =>
+        engine.connectTransport(
+          { urls: urls.length === 0 ? request.urls : urls, credentials, inboxPrefix },
+          clock,
+          signal,
+        ),
+      attach: (account, own) => collector.attachAccount(account, own),
+      audit: {
+        // An observer may publish nothing.
+        target: identity().role === 'observer' ? null : (request.audit ?? null),
+        cluster: () => this.context.clusterName,
+        actor: () => actorOf(identity()),
+        entries: () => log.certain,
+        keep: (entry) => log.keep(entry),
+      },
+      model: () => host.model,
+      leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
+      isReadOnly: () => identity().role === 'observer',
+      apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
+      read: async (reading) => {
+        const answered =
+          reading.kind === 'meta'
+            ? (await collector.freshSummary()).answered
+            : await collector.freshAccount(reading.account);
+        host.flush();
+        return answered;
+      },
+    };
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.loaded?.stop();
+  }
+}
+
+/** Who asks, if the service has admitted the page. */
+export interface Asker {
+  readonly person?: string;
+  readonly tenant?: ActingTenant;
+}

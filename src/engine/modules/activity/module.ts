@@ -1,0 +1,50 @@
+import { streamPlace } from '../../../domain/base/ids';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import type { Observation } from '../../../domain/replies/observation';
+import { noRows } from '../../session/engine-view';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
+import { Activity } from './activity';
+import { ClientActivity } from './client-activity';
+import { FailedMessages } from './failed-messages';
+import { TenantActivity } from './tenant-activity';
+
+/** The timeline, and the messages that consumers have given up on. */
+export class ActivityModule implements EngineModule {
+  readonly activity = new Activity();
+  readonly failedMessages = new FailedMessages();
+  readonly clients: ClientActivity;
+
+  constructor(private readonly context: ModuleContext) {
+    const { activity, failedMessages } = this;
+    this.clients = new ClientActivity({ ...context, history: { since: context.since, activity, failedMessages } });
+  }
+
+  readonly topics: TopicReaders = {
+    activity: () => this.activity.rows,
+    failedMessages: (_, { stream }) => this.failedMessages.of(stream),
+    advisoryCoverage: () => this.clients.coverage(),
+  };
+
+  observe(observation: Observation): void {
+    this.activity.observe(observation);
+  }
+
+  update(model: ClusterModel, previous: ClusterModel | null): void {
+    this.activity.compare(model, previous);
+    this.clients.see(model, this.context.collector.ownConnections);
+  }
+
+  forTenant({ account }: TenantContext): TopicSource {
+    const own = new TenantActivity(account);
+    return {
+      // Also while nobody watches, or the entries of other accounts could displace this one's unseen.
+      update: () => void own.of(this.activity.rows),
+      topics: {
+        activity: () => own.of(this.activity.rows),
+        failedMessages: (_, { stream }) =>
+          stream && streamPlace(stream).account === account ? this.failedMessages.of(stream) : noRows,
+        advisoryCoverage: () => this.clients.coverage(account),
+      },
+    };
+  }
+}

@@ -1,0 +1,19 @@
+import { clusterKey } from '../../session/cluster-row';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
+import { Audit } from './audit';
+import { tenantAudit } from './tenant-audit';
+
+export class AuditModule implements EngineModule {
+  readonly log: Audit;
+
+  constructor({ engine, clusterName, storage, onChange, onError }: ModuleContext) {
+    this.log = new Audit({ store: engine.audit, shared: clusterKey(clusterName), onChange, onError });
+    storage.users.push(this.log);
+  }
+
+  readonly topics: TopicReaders = { audit: () => this.log.entries };
+
+  forTenant({ account }: TenantContext): TopicSource {
+    return { topics: { audit: () => tenantAudit(this.log.entries, account) } };
+  }
+}

@@ -1,0 +1,41 @@
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { ok } from '../../../lib/result';
+import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import { atMostOne, noRows } from '../../session/engine-view';
+import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
+import { ActivityModule } from '../activity/module';
+import { ExpectedView } from './expected-view';
+
+export class ExpectedModule implements EngineModule {
+  readonly list: ExpectedView;
+
+  constructor(private readonly context: ModuleContext) {
+    const { modules, collector, host } = context;
+    const { activity } = modules.get(ActivityModule);
+    this.list = new ExpectedView({
+      ...context,
+      activity: () => activity.rows,
+      freshModel: async (accounts) => {
+        for (const account of accounts) await collector.freshAccount(account);
+        host.flush();
+        return host.model;
+      },
+    });
+  }
+
+  readonly topics: TopicReaders = {
+    expectedStatus: () => (this.context.tenancy ? noRows : this.list.status && atMostOne(this.list.status)),
+    expectedAssets: () => this.list.rows(),
+  };
+
+  readonly operations: Partial<OpHandlers> = {
+    editExpected: async (edit, { page }) => {
+      const editor = editorOf(this.context, page);
+      return editor ? ok(await this.list.edit(edit, editor.name)) : notAvailable;
+    },
+  };
+
+  update(model: ClusterModel): void {
+    this.list.observe(model);
+  }
+}

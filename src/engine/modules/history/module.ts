@@ -1,0 +1,37 @@
+import type { LocalMs } from '../../../domain/base/time';
+import type { EngineModule, ModuleContext } from '../../session/module';
+import { ActivityModule } from '../activity/module';
+import { EvacuationModule } from '../evacuation/module';
+import { IncidentRecordsModule } from '../incident-records/module';
+import { LagModule } from '../lag/module';
+import { LeadershipsModule } from '../leaderships/module';
+import { TrendsModule } from '../trends/module';
+
+/** What the service keeps of a session across restarts. */
+export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'failedMessages'> {
+  readonly since: LocalMs;
+  readonly leaderships: LeadershipsModule;
+  readonly incidents: IncidentRecordsModule;
+  readonly lag: LagModule;
+  readonly trends: TrendsModule;
+  readonly evacuation: Pick<EvacuationModule, 'run' | 'earlier'>;
+}
+
+export class HistoryModule implements EngineModule {
+  readonly topics = {};
+
+  constructor({ engine: { history: store }, since, storage, modules }: ModuleContext) {
+    const { activity, failedMessages } = modules.get(ActivityModule);
+    const history = {
+      since,
+      activity,
+      failedMessages,
+      leaderships: modules.get(LeadershipsModule),
+      incidents: modules.get(IncidentRecordsModule),
+      lag: modules.get(LagModule),
+      trends: modules.get(TrendsModule),
+      evacuation: modules.get(EvacuationModule),
+    };
+    if (store) storage.users.push({ keepHistory: (cluster) => store.keep(cluster, history) });
+  }
+}

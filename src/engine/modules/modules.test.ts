@@ -1,0 +1,41 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { askedIn, ruleOf } from '../../contract/contract';
+import { signInContract } from '../../contract/features/sign-in';
+import { accountId } from '../../domain/base/ids';
+import { emptyFacts } from '../../domain/cluster/facts/facts';
+import { at } from '../../testing/builders';
+import { heldSession } from '../../testing/engine/held-session';
+import { fakeClock } from '../../testing/fakes/fake-clock';
+import { operations } from '../../testing/role-table';
+import { generateCluster } from '../../testing/scripted-server/cluster';
+import type { TopicSource } from '../session/module';
+
+async function signedIn() {
+  const clock = fakeClock(at(0));
+  const { holder, advance, signIn } = heldSession(
+    generateCluster({ servers: 3, streams: 1, now: () => clock.now() }),
+    clock,
+  );
+  signIn();
+  await advance(2000);
+  onTestFinished(() => holder.stop());
+  return holder.session!.modules!.all;
+}
+
+const declaredTopics = operations.filter((name) => name.startsWith('watch:') && name !== 'watch:cluster').sort();
+const topicsOf = (sources: readonly TopicSource[]) =>
+  sources.flatMap(({ topics = {} }) => Object.keys(topics).map((name) => `watch:${name}`)).sort();
+
+it('exactly one module serves each topic and operation of the contract', async () => {
+  const modules = await signedIn();
+  expect(topicsOf(modules)).toEqual(declaredTopics);
+  const asked = operations.filter((name) => askedIn(name, null) !== null && !(name in signInContract));
+  expect(modules.flatMap((one) => Object.keys(one.operations ?? {})).sort()).toEqual([...asked, 'accountQuery'].sort());
+});
+
+it('the modules give a tenant the topics that the contract gives it, and no others', async () => {
+  const parts = (await signedIn()).flatMap(
+    (one) => one.forTenant?.({ account: accountId('A'), facts: emptyFacts }) ?? [],
+  );
+  expect(topicsOf(parts)).toEqual(declaredTopics.filter((name) => ruleOf(name).access.byTenant));
+});

@@ -1,0 +1,36 @@
+import type { ModuleClass } from '../session/module';
+import { ActionsModule } from './actions/module';
+import { ActivityModule } from './activity/module';
+import { AuditModule } from './audit/module';
+import { ClusterModule } from './cluster/module';
+import { DiagnosisModule } from './diagnosis/module';
+import { EvacuationModule } from './evacuation/module';
+import { ExpectedModule } from './expected/module';
+import { HistoryModule } from './history/module';
+import { IncidentRecordsModule } from './incident-records/module';
+import { LagModule } from './lag/module';
+import { LeadershipsModule } from './leaderships/module';
+import { RaftLogModule } from './raft-log/module';
+import { StreamingModule } from './streaming/module';
+import { TopologyModule } from './topology/module';
+import { TrendsModule } from './trends/module';
+import { UsageModule } from './usage/module';
+
+export const engineModules: readonly ModuleClass[] = [
+  ClusterModule,
+  ActivityModule,
+  AuditModule,
+  LeadershipsModule,
+  LagModule,
+  IncidentRecordsModule,
+  TrendsModule,
+  TopologyModule,
+  RaftLogModule,
+  UsageModule,
+  ExpectedModule,
+  DiagnosisModule,
+  StreamingModule,
+  ActionsModule,
+  EvacuationModule,
+  HistoryModule,
+];

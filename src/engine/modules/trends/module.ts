@@ -1,0 +1,38 @@
+import { configurationPeriod, placementPeriod } from '../../../collect/rounds/periods';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { TrendHistory } from '../../../domain/cluster/trends/history';
+import type { WatchedTopic } from '../../serving/watch-board';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '../../session/module';
+import { TenantTrends } from './tenant-trends';
+import { TrendView } from './trend-view';
+
+export class TrendsModule implements EngineModule {
+  readonly history = new TrendHistory();
+  readonly topics: TopicReaders;
+  readonly #view: TrendView;
+
+  constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector'>) {
+    const account = context.tenancy?.account.id;
+    this.#view = account === undefined ? new TrendView(this.history) : this.forTenant({ account });
+    this.topics = this.#view.topics;
+  }
+
+  update(model: ClusterModel): void {
+    const replicas = [...model.servers.values()].reduce(
+      (sum, { totals, replicaCount }) => sum + (totals?.streams ?? replicaCount ?? 0),
+      0,
+    );
+    this.history.observe(model, { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) });
+    this.#view.update();
+  }
+
+  poll(watches: readonly WatchedTopic[]): void {
+    this.context.collector.setConsumerList(
+      watches.some(({ topic, filter }) => topic === 'consumerList' && !filter.stream),
+    );
+  }
+
+  forTenant({ account }: Pick<TenantContext, 'account'>): TrendView {
+    return new TenantTrends(this.history, account);
+  }
+}
