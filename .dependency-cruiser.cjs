@@ -63,6 +63,7 @@ const domainFolders = [
   ...within('actions', 'commands preconditions audit evacuation balance rules checklists expected'),
   ...within('account', 'bodies backup queries'),
   ...within('streaming', 'system move'),
+  'runs',
 ].map((folder) => `${root}/domain/${folder}/`);
 
 function within(group, folders) {

@@ -55,7 +55,7 @@ if (only === undefined || only === 'live') {
   code ||= run.code;
 }
 
-/** @typedef {import('../src/testing/bench-results').Result} Result */
+/** @typedef {import('../src/testing/bench-results').BenchResult} Result */
 
 /** @type {Result[]} */
 const results = existsSync(file)

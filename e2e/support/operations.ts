@@ -161,7 +161,15 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     editExpected: request('editExpected', { kind: 'save' }, 'null'),
     findStreaming: request('findStreaming', null, 'connected: []'),
     streamingSystem: request('streamingSystem', 'legacy', 'null'),
-    moveRun: request('moveRun', null, 'null'),
+    // No stream is in this state, so the run stops before it sends anything.
+    startBulk: request('startBulk', {
+      action: { kind: 'streamDelete' },
+      streams: [{ stream, basis: { leader: null, members: [], asked: 'never' } }],
+      resumes: null,
+    }),
+    moveLeaders: request('moveLeaders', { server: null, steps: [] }),
+    controlRun: request('controlRun', { id: 'none', kind: 'streamDelete', control: 'cancel' }, 'false'),
+    noteMaintenance: request('noteMaintenance', { id: null, server: 'n3', search: {}, progress: { done: 1, of: 1 } }),
     // No system is connected, so the refusal is the move's own and not the role's.
     planMove: async () => {
       const response = await page.request('planMove', {

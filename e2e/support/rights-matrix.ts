@@ -109,6 +109,8 @@ export async function askForAll(page: Visitor, targets: Targets, only = (_row: s
 const attemptedAs: Answers = {
   planCommand: 'action:messageDelete',
   runCommand: 'action:messageDelete',
+  startBulk: 'action:streamDelete',
+  controlRun: 'action:streamDelete',
   'query:startJob': 'job:keys',
 };
 const notForFrames = ['listClusters', 'manageWalls', 'issueFrameTokens'];
@@ -137,7 +139,7 @@ export function manualAnswers(rights: Rights, way: 'frame' | 'person'): Answers 
 /** Whether a row's attempt names the targets' account. The others are the same for any targets. */
 export function namesAccount(row: string): boolean {
   if (['query:readBackup', 'query:readJob', 'query:stopJob'].includes(row)) return false;
-  return /^(query:|action:|job:|(plan|run)Command$|clients$|issueFrameTokens$|watch:(consumers|failedMessages|raftLog)$)/.test(
+  return /^(query:|action:|job:|(plan|run)Command$|startBulk$|clients$|issueFrameTokens$|watch:(consumers|failedMessages|raftLog)$)/.test(
     row,
   );
 }

@@ -5,6 +5,7 @@ import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
+import type { RunDriver, RunHead } from '../domain/runs/run';
 import type { AccountSignIn } from '../domain/session/access/identity';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
@@ -21,6 +22,8 @@ export interface CommandDeps {
   readonly clock: Pick<Clock, 'now' | 'after'>;
   /** `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
+  /** Shows long-running work to all who may see its subject. */
+  readonly listRun?: (head: RunHead, driver: RunDriver) => void;
   /** Of a meta group. In the service, it includes earlier runs. */
   readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */

@@ -98,6 +98,7 @@ export interface PatchMessage {
 export interface TopicFilter {
   readonly stream?: StreamKey;
   readonly trend?: TrendQuery;
+  readonly run?: string;
 }
 
 export interface EngineStatus {

@@ -19,3 +19,4 @@ export const TriageActions = lazyComponent(async () => (await import('./triage-a
 export const LossActions = lazyComponent(async () => (await import('./loss-actions')).LossActions);
 export const UnpinAction = lazyComponent(async () => (await import('./consumer-controls')).UnpinAction);
 export const WebhookTest = lazyComponent(async () => (await import('./webhook-test')).WebhookTest);
+export const ResumeRun = lazyComponent(async () => (await import('./resume-run')).ResumeRun);

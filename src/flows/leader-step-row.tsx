@@ -1,14 +1,12 @@
 import type { LeaderMove } from '../domain/actions/balance/leaders';
-import type { SequenceStep, SequenceStepState, StopReason } from '../domain/actions/balance/run-steps';
-import type { HealthMark } from '../domain/cluster/model/cluster-model';
+import type { SequenceStep, SequenceStepState } from '../domain/actions/balance/run-steps';
 import { formatRateParts, joinValueAndUnit } from '../text/format';
-import { literal } from '../text/literal';
 import { Message } from '../ui/message';
-import { useTranslation, type Translate } from '../ui/translate';
+import { useTranslation } from '../ui/translate';
 import { AccountPrefix } from '../widgets/account-prefix';
 import { Name } from '../widgets/name';
-import { describeServiceRefusal } from '../widgets/service-refusal';
 import { Status } from '../widgets/status';
+import { stepStatus } from '../widgets/step-status';
 
 export interface LeaderStepRowProps {
   readonly step: SequenceStep;
@@ -69,43 +67,4 @@ export function LeaderStepRow({ step, move, steers, state }: LeaderStepRowProps)
       </div>
     </li>
   );
-}
-
-export function stepStatus(
-  t: Translate,
-  state: SequenceStepState,
-): { readonly mark: HealthMark; readonly word: string } {
-  switch (state.kind) {
-    case 'waiting':
-      return { mark: 'unknown', word: '' };
-    case 'running':
-      return { mark: 'busy', word: t('leaders:running') };
-    case 'rateLimited':
-      return { mark: 'busy', word: t('leaders:rateLimited') };
-    case 'verified':
-      return { mark: 'ok', word: t('leaders:verified', { leader: literal(state.leader ?? '') }) };
-    case 'skipped':
-      return { mark: 'ok', word: t('leaders:skipped') };
-    case 'stopped':
-      return { mark: state.why.kind === 'failed' ? 'crit' : 'warn', word: describeStopReason(t, state.why) };
-  }
-}
-
-function describeStopReason(t: Translate, why: StopReason): string {
-  switch (why.kind) {
-    case 'refused':
-      return t(`actions:refused.${why.reason}`);
-    case 'notVerified':
-      return t(`actions:notVerified.${why.reason}`);
-    case 'failed':
-      return t('actions:failed', { description: literal(why.description) });
-    case 'silent':
-      return t('leaders:notResponding', { server: literal(why.server) });
-    case 'called':
-      return t('leaders:cancelled');
-    case 'notSent':
-      return describeServiceRefusal(t, why.error) ?? t('leaders:notSent');
-    case 'engineLost':
-      return t('actions:workerLost');
-  }
 }

@@ -11,6 +11,7 @@ import { useTranslation } from '../ui/translate';
 import { Name } from '../widgets/name';
 import { GuardedButton } from './guard/guarded-button';
 import { LeaderStepRow } from './leader-step-row';
+import { RunNotice } from './run-notice';
 import { useLeaderPlan } from './use-leader-plan';
 import { useLeaderRun, type ConfirmedRun } from './use-leader-run';
 
@@ -20,18 +21,11 @@ export interface LeadersDialogProps {
   readonly onClose: () => void;
 }
 
-/**
- * Shows the whole plan, then runs the step-downs one at a time until the first problem. Closing the dialog stops before
- * the next step.
- */
+/** Shows the whole plan, then runs the step-downs one at a time until the first problem. */
 export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const { t } = useTranslation();
   const { loaded, plan, steps, metaLeads, unread, steers } = useLeaderPlan(away);
   const { agreed, start, stop } = useLeaderRun();
-  const close = () => {
-    stop();
-    onClose();
-  };
   const shown = agreed ?? { plan, steps, states: [], ended: false };
   const refused = describeRefusal();
 
@@ -48,16 +42,16 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
         server: literal(away ?? ''),
       })}
       closeLabel={t('actions:close')}
-      onClose={close}
+      onClose={onClose}
       actions={
         <>
-          <Button onClick={close}>{t(agreed === null ? 'actions:cancel' : 'actions:close')}</Button>
+          <Button onClick={onClose}>{t(agreed === null ? 'actions:cancel' : 'actions:close')}</Button>
           {agreed === null && (
             <GuardedButton
               look="primary"
               refused={refused ?? undefined}
               question={() => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) })}
-              onConfirm={() => void start(plan, steps)}
+              onConfirm={() => void start(away, { plan, steps })}
             >
               {t('leaders:start', { count: steps.length })}
             </GuardedButton>
@@ -75,7 +69,8 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
         >
           <p>{t(away === null ? 'leaders:balanceLead' : 'leaders:awayLead')}</p>
           {refused !== null && agreed === null && <Notice tone="ok" title={refused} />}
-          {agreed?.ended === true && <Ended agreed={agreed} />}
+          <RunNotice run={agreed} />
+          {agreed?.ended === true && !agreed.trouble && <Ended agreed={agreed} />}
           <ul className="flex flex-col">
             {shown.steps.map((step, index) => (
               <LeaderStepRow
@@ -111,7 +106,7 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
 function stateOf(agreed: ConfirmedRun | null): string {
   if (agreed === null) return 'plan';
   if (!agreed.ended) return 'running';
-  return agreed.states.some(({ kind }) => kind === 'stopped') ? 'stopped' : 'done';
+  return agreed.trouble || agreed.states.some(({ kind }) => kind === 'stopped') ? 'stopped' : 'done';
 }
 
 function Ended({ agreed }: { readonly agreed: ConfirmedRun }) {

@@ -9,6 +9,7 @@ import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { Incident } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import type { Run } from '../domain/runs/run';
 import type { AccountReachability } from '../domain/session/access/account-route';
 import type { Lack, Need } from '../domain/session/access/grants';
 import type { StreamingSystem } from '../domain/streaming/system/system';
@@ -84,6 +85,7 @@ export interface Flows {
   readonly EditConsumer?: ComponentType<{ readonly consumer: ConsumerKey }>;
   /** Moves a NATS Streaming system to JetStream. */
   readonly StreamingMove?: ComponentType<{ readonly system: StreamingSystem }>;
+  readonly ResumeRun?: ComponentType<{ readonly run: Run; readonly onClose: () => void }>;
   /** Sets up wall monitors. */
   readonly WallsScreen?: ComponentType;
   /** Sends a test message to the service's webhook. */
@@ -115,8 +117,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   MetaActions: runs('metaStepDown'),
   ServerActions: runs('serverReload'),
   ClientActions: runs('clientClose'),
-  // The plan rests on the load of the servers.
-  BalanceActions: (rights) => rights.account === undefined && mayRun(rights, 'streamStepDown'),
+  BalanceActions: asks('moveLeaders'),
   FleetActions: asks('evacuate'),
   MaintenanceScreen: asks('evacuate'),
   CancelMute: asks('triage'),
@@ -141,6 +142,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   CreateConsumer: runs('consumerCreate'),
   EditConsumer: runs('consumerUpdate'),
   StreamingMove: asks('controlMove'),
+  ResumeRun: asks('startBulk'),
   WallsScreen: asks('manageWalls'),
   WebhookTest: asks('testWebhook'),
 };

@@ -90,7 +90,15 @@ function engineOf(fake: FakeMove): EngineClient {
     accounts: [{ id: 'APP', name: 'APP' }],
   };
   const server = { name: 'n2', domain: '', version: fake.version, presence: { kind: 'answering' } };
-  const listings = { cluster: { rows: [cluster], loaded: true }, servers: { rows: [server], loaded: true } };
+  const listings = {
+    cluster: { rows: [cluster], loaded: true },
+    servers: { rows: [server], loaded: true },
+    runs: { rows: [], loaded: true },
+    get move() {
+      return { rows: [fake.run], loaded: true };
+    },
+  };
+  const state = createStore(() => ({ health: 'answering', status: null, person: null }));
   const plan = (made: MoveChoices): MovePlan => ({
     ...{ choices: made, clusterId: 'stan', madeAt: localMs(0), caveats: [{ kind: 'maxAge', count: 2 }] },
     channels: fake.channels.map((one) => ({ ...one, isSkipped: made.skipped.includes(one.channel) })),
@@ -101,19 +109,19 @@ function engineOf(fake: FakeMove): EngineClient {
     if (fake.refusal !== null) return fake.refusal;
     if (request.kind === 'copy') fake.run = running({ choices: request.choices, phase: 'copying' });
     else fake.run = running({ ...fake.run, phase: request.kind === 'pause' ? 'paused' : 'switching' });
+    state.setState({});
     return null;
   };
   const ops: Readonly<Record<string, (args: never) => unknown>> = {
     accountAccess: () => ({ accounts: [{ id: 'APP', name: 'APP', own: fake.isConnected ? { state: 'live' } : null }] }),
     planMove: (made: MoveChoices) => (fake.planRefusal === null ? ok(plan(made)) : err(fake.planRefusal)),
     controlMove: control,
-    moveRun: () => fake.run,
   };
   return {
     home: fake.home,
-    state: createStore(() => ({ health: 'answering', status: null, person: null })),
+    state,
     visible: () => undefined,
-    subscribe: () => () => undefined,
+    subscribe: (_topic: string, _filter: object, listener: () => void) => state.subscribe(listener),
     rows: (topic: keyof typeof listings) => ({ listing: { getState: () => listings[topic] } }),
     request: (name: string, args: never) =>
       Promise.resolve(fake.isReachable ? ok(ops[name]?.(args)) : err({ code: 'notAvailable' })),
@@ -144,7 +152,11 @@ export async function showMove(
   await screen.findByTestId('move');
   return {
     fake,
-    poll: () => act(() => queries.invalidateQueries()),
+    poll: () =>
+      act(() => {
+        client.state.setState({ health: fake.isReachable ? 'answering' : 'silent' });
+        return queries.invalidateQueries();
+      }),
     showChannels: (at: number, channels: readonly StreamingChannel[], isComplete = true) =>
       act(() => list.setState({ at: localMs(at), isComplete, channels }, true)),
   };

@@ -26,6 +26,7 @@ import {
   StreamActions,
   TriageActions,
   LossActions,
+  ResumeRun,
   UnpinAction,
   WebhookTest,
 } from '../../flows/controls';
@@ -104,6 +105,7 @@ export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
     UnfinishedRestores,
     TriageActions,
     LossActions,
+    ResumeRun,
     UnpinAction,
     WallsScreen,
     WebhookTest,

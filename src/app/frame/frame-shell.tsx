@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { useLayoutEffect } from 'react';
 import { useFrame } from '../../state/frame';
+import { RunsButton } from '../runs/runs-button';
 import { Content } from '../shell/content';
 import { Crumbs } from '../shell/crumbs';
 import { Freshness } from '../shell/freshness';
@@ -38,6 +39,7 @@ export function FrameShell() {
       </main>
       <footer className="flex shrink-0 flex-wrap items-center justify-between gap-x-4 border-t border-line px-3 py-1 sm:px-5">
         <Freshness />
+        <RunsButton />
         <RespondingServers />
       </footer>
       <div id="announcer" aria-live="polite" className="sr-only" />

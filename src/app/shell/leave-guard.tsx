@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect } from 'react';
+import { isBulk, nameOfTask, phaseOfRun } from '../../domain/runs/run';
+import { useRuns } from '../../state/actions/use-runs';
 import { beginWork, useWorkInProgress, workInProgress } from '../../state/actions/work-in-progress';
-import { useEvacuationRun } from '../../state/cluster/use-rows';
 import { useEngine } from '../../state/engine/engine-context';
 import { useEngineState } from '../../state/engine/use-engine-state';
 import { loadPageMessages } from '../i18n/start';
@@ -26,7 +27,7 @@ export function LeaveGuard() {
     if (isBusy) loadDialog().catch(() => undefined);
     return () => removeEventListener('beforeunload', ask);
   }, [isBusy]);
-  useEvacuationWork();
+  useRunsAsWork();
   return (
     question !== null && (
       <ErrorBoundary place="leaving">
@@ -38,19 +39,19 @@ export function LeaveGuard() {
   );
 }
 
-/**
- * Registers an evacuation as a running task if the page's worker drives it. In the service it outlives the page. Its last
- * state stays visible after the worker is lost.
- */
-function useEvacuationWork() {
+/** A worker's runs end with their page. Jobs do so in the service too, and register themselves. */
+function useRunsAsWork() {
   const { home } = useEngine();
-  const run = useEvacuationRun();
+  const runs = useRuns();
   const { health, sessionLost } = useEngineState();
-  const isLost = sessionLost || health === 'restarting' || health === 'stopped';
-  const isDriven = run?.state.kind === 'running' || run?.state.kind === 'cancelling';
-  const server = home === 'worker' && isDriven && !isLost ? run.server : null;
-  useEffect(
-    () => (server === null ? undefined : beginWork({ kind: 'evacuation', name: server, account: null })),
-    [server],
-  );
+  const isDriven = home === 'worker' && !sessionLost && health !== 'restarting' && health !== 'stopped';
+  useEffect(() => {
+    const active = runs.filter((run) => isDriven && phaseOfRun(run) === 'active');
+    const ends = active.flatMap(({ task }) => {
+      if ('stream' in task || task.kind === 'maintenance') return [];
+      const account = 'choices' in task ? task.choices.account : null;
+      return beginWork({ kind: isBulk(task) ? 'streams' : task.kind, name: nameOfTask(task), account });
+    });
+    return () => ends.forEach((end) => end());
+  }, [runs, isDriven]);
 }

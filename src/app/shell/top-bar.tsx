@@ -2,6 +2,7 @@ import { useContextLabel } from '../../state/service/served-cluster';
 import { Kbd } from '../../ui/kbd';
 import { useTranslation } from '../../ui/translate';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';
+import { RunsButton } from '../runs/runs-button';
 import { Crumbs } from './crumbs';
 import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
@@ -24,6 +25,7 @@ export function TopBar({ onJump, onViews }: { readonly onJump: () => void; reado
       <header className="flex h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5 low:h-8">
         <Crumbs />
         <div className="ml-auto flex shrink-0 items-center gap-2">
+          <RunsButton />
           <div className="md:hidden">
             <Freshness />
           </div>

@@ -1,6 +1,8 @@
-import type { JobId, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
+import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import { streamPlace } from '../../domain/base/ids';
+import type { RunDriver } from '../../domain/runs/run';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import { backupJob } from './backup';
@@ -27,7 +29,16 @@ export function startJob(
 ): Result<JobId, AccountQueryFailure> {
   if (page.closed.aborted) return err({ kind: 'aborted' });
   const begin = beginOf(deps, order, page);
-  return begin.ok ? ok(jobsOf(deps, page).start(begin.value)) : begin;
+  if (!begin.ok) return begin;
+  const { person = null, tenant } = page.service ?? {};
+  const list = (driver: RunDriver, report: JobReport) => {
+    const stream = 'stream' in order.args ? order.args.stream : 'stream' in report && report.stream;
+    // Watching keys is no work, and ends with its screen.
+    if (order.kind === 'keys' || !stream) return;
+    const head = { account: streamPlace(stream).account, person, byTenant: tenant !== undefined };
+    deps.listRun?.({ ...head, task: { kind: order.kind, stream }, startedAt: deps.clock.now() }, driver);
+  };
+  return ok(jobsOf(deps, page).start(begin.value, list));
 }
 
 export async function readJob(

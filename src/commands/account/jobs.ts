@@ -1,6 +1,8 @@
 import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/queries/client-queries';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { approximate } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
+import type { RunDriver, RunStatus } from '../../domain/runs/run';
 import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
 
@@ -60,7 +62,7 @@ export class Jobs {
     });
   }
 
-  start(begin: JobStarter): JobId {
+  start(begin: JobStarter, list?: (driver: RunDriver, report: JobReport) => void): JobId {
     this.#last += 1;
     const id = this.#last;
     const abort = new AbortController();
@@ -88,6 +90,12 @@ export class Jobs {
     };
     this.#jobs.set(id, job);
     this.#expect(id, job);
+    const report = () => begun.report(job.revision).report;
+    const status = (): RunStatus => ({
+      state: job.end ? 'done' : abort.signal.aborted ? 'cancelling' : 'running',
+      progress: progressOf(report()),
+    });
+    list?.({ status, cancel: () => stop({ kind: 'stopped' }) }, report());
     const undo = begun.link.onState((link) => {
       if (link !== 'live' && link !== 'stale') stop({ kind: 'failed', failure: { kind: 'connectionLost' } });
     });
@@ -173,4 +181,10 @@ export class Jobs {
       if (signal.aborted) end();
     });
   }
+}
+
+function progressOf(report: JobReport): RunStatus['progress'] {
+  if (report.kind === 'publishMany') return { done: report.sent, of: report.count };
+  if (report.kind === 'backup') return { done: report.unpacked, of: approximate(report.holding?.bytes ?? 0) };
+  return report.kind === 'keys' ? { done: 0, of: 0 } : { done: report.bytes, of: report.size };
 }

@@ -52,16 +52,13 @@ export class Mover {
     if (request.kind === 'switch') {
       this.#person = person;
       running.switch();
-    } else {
-      running.pause();
-      await running.ended;
-    }
+    } else await running.pause();
     return null;
   }
 
   stop(): void {
     this.#stopped.abort();
-    this.#latest?.pause();
+    void this.#latest?.pause();
   }
 
   async #connectionRefusal(context: SourceContext): Promise<MoveRefusal | null> {
@@ -105,6 +102,11 @@ export class Mover {
     this.#person = person;
     const act = (command: Command) => this.#act(command);
     this.#latest = new RunningMove({ deps, source, choices, act, clusterId: plan.value.clusterId }, plan.value);
+    const task = { kind: 'streamingMove', choices } as const;
+    deps.listRun?.(
+      { task, account: null, person: person ?? null, byTenant: false, startedAt: deps.clock.now() },
+      this.#latest,
+    );
     return null;
   }
 }

@@ -1,5 +1,6 @@
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import { serverLimits } from '../../domain/config/stream/context';
+import type { RunDriver, RunStatus } from '../../domain/runs/run';
 import { blockedIn, unswitched } from '../../domain/streaming/move/hindrances';
 import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '../../domain/streaming/move/move';
 import { paceOf, withSample, type PaceSample } from '../../domain/streaming/move/pace';
@@ -16,9 +17,10 @@ const maxRoundPause: DurationMs = 5000;
 /** Between plans, which show what has come in the way of the switch (ms). Longer if they take long. */
 const planPause: DurationMs = 10_000;
 const sampleEvery: DurationMs = 500;
+const runStates = { paused: 'paused', switched: 'done', failed: 'stopped' } as const;
 
 /** One run of a move: rounds of copying, until it is paused or switched. */
-export class RunningMove {
+export class RunningMove implements RunDriver {
   readonly ended: Promise<void>;
   readonly #context: MoveContext;
   readonly #paused = new AbortController();
@@ -49,6 +51,7 @@ export class RunningMove {
       this.#end ??= this.#paused.signal.aborted ? 'paused' : 'failed';
       this.#endedAt = context.deps.clock.now();
       this.#stopSampling();
+      this.#sample();
     });
   }
 
@@ -73,10 +76,20 @@ export class RunningMove {
     };
   }
 
-  pause(): void {
+  status(): RunStatus {
+    const { copied = 0, left = 0 } = this.#samples.at(-1) ?? {};
+    const state = this.#end === null ? 'running' : runStates[this.#end];
+    return { state, progress: { done: copied, of: copied + left } };
+  }
+
+  readonly pause = (): Promise<void> => {
     this.#paused.abort();
     this.#woken.abort();
-  }
+    return this.ended;
+  };
+
+  /** What has been copied stays. */
+  readonly cancel = this.pause;
 
   /** Begins after the turns that are under way. */
   switch(): void {
@@ -180,6 +193,6 @@ export class RunningMove {
     const copied = channels.reduce((sum, channel) => sum + channel.copied, 0);
     const left = channels.reduce((sum, channel) => sum + (channel.isOver ? 0 : channel.left), 0);
     this.#samples = withSample(this.#samples, { at: clock.now(), copied, left });
-    this.#stopSampling = clock.after(sampleEvery, () => this.#sample());
+    if (this.isRunning) this.#stopSampling = clock.after(sampleEvery, () => this.#sample());
   }
 }

@@ -85,8 +85,14 @@ const anyCommand = byKind<Command>({
 
 export const command = limited(anyCommand, (rights, { kind }) => mayRun(rights, kind));
 
+export const planBasis = shape<PlanBasis>({
+  leader: v.nullable(server),
+  members: v.array(server),
+  asked: v.exactOptional(v.string()),
+});
+
 export const confirmedPlan = shape<ConfirmedPlan>({
   command,
-  basis: shape<PlanBasis>({ leader: v.nullable(server), members: v.array(server), asked: v.exactOptional(v.string()) }),
+  basis: planBasis,
   emergency: v.exactOptional(limited(v.literal(true), mayConfirmEmergency)),
 });

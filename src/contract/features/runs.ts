@@ -1,15 +1,116 @@
 import * as v from 'valibot';
+import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
+import type { SequenceStep } from '../../domain/actions/balance/run-steps';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import { ofCluster } from '../access';
-import { byKind, domain, server } from '../arguments/fields';
+import type { Run, RunStep, RunTask } from '../../domain/runs/run';
+import type { Need } from '../../domain/session/access/grants';
+import type { Result } from '../../lib/result';
+import { allows, ofAccount, ofCluster } from '../access';
+import { command, planBasis } from '../arguments/command-reader';
+import { byKind, domain, list, server, shape, stream, text, upTo, whole } from '../arguments/fields';
+import { limited } from '../arguments/reading';
+import { failed } from '../audit-rule';
+import { actionAccess, mayRun } from '../command-rights';
 import { operation, topic, typed } from '../declare';
+import { jobAccess, mayStart } from '../job-rights';
+import { maxConfigLength } from '../limits';
+
+const ofOperators = ofCluster('operator');
+
+/** Whoever may start a kind of run may pause and cancel one. A tenant only those of tenants of its account. */
+export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
+  streamStepDown: (rights) => mayRun(rights, 'streamStepDown'),
+  streamScale: (rights) => mayRun(rights, 'streamScale'),
+  streamPeerRemove: (rights) => mayRun(rights, 'streamPeerRemove'),
+  streamPurge: (rights) => mayRun(rights, 'streamPurge'),
+  streamDelete: (rights) => mayRun(rights, 'streamDelete'),
+  leaders: (rights) => allows(ofCluster('operator', 'stepdown'), rights),
+  evacuation: (rights) => allows(ofOperators, rights),
+  maintenance: (rights) => allows(ofOperators, rights),
+  streamingMove: (rights) => allows(ofOperators, rights),
+  publishMany: (rights) => mayStart(rights, 'publishMany'),
+  upload: (rights) => mayStart(rights, 'upload'),
+  download: (rights) => mayStart(rights, 'download'),
+  backup: (rights) => mayStart(rights, 'backup'),
+  restore: (rights) => mayStart(rights, 'restore'),
+};
+
+const runId = v.pipe(v.string(), v.maxLength(64));
+const anyKind = v.custom<RunTask['kind']>((kind) => typeof kind === 'string' && Object.hasOwn(controlNeeds, kind));
+const stepDown = v.pipe(
+  command,
+  v.check(({ kind }) => kind.endsWith('StepDown')),
+);
+const bulkAction = byKind<BulkAction>({
+  streamStepDown: {},
+  streamScale: { replicas: whole },
+  streamPeerRemove: { server },
+  streamPurge: {},
+  streamDelete: {},
+});
+
+/** The run's id. `taken`: someone else has started or resumed the same. */
+export type RunStart = Result<string, 'taken' | 'tooMany'>;
 
 export const runsContract = {
+  /** Those that are unfinished or have ended lately, or the one in the filter. */
+  'watch:runs': topic<Run>(ofAccount('viewer', 'read')),
+  /** Of the run in the filter, in order. */
+  'watch:runSteps': topic<RunStep>(ofAccount('viewer', 'read')),
+  /** `resumes`: the run whose remaining streams these are. */
+  startBulk: operation({
+    access: actionAccess,
+    args: v.object({
+      action: limited(bulkAction, (rights, { kind }) => mayRun(rights, kind)),
+      streams: list(v.object({ stream, basis: planBasis }), maxBulkStreams),
+      resumes: v.nullable(runId),
+    }),
+    value: typed<RunStart>(),
+    audit: 'actions',
+  }),
+  moveLeaders: operation({
+    access: ofCluster('operator', 'stepdown'),
+    args: v.object({
+      server: v.nullable(server),
+      steps: list(shape<SequenceStep>({ command: stepDown, from: server })),
+    }),
+    value: typed<RunStart>(),
+    audit: 'actions',
+  }),
+  /** `false`: there is no such run, or it does not allow this now. */
+  controlRun: operation({
+    access: ofAccount('operator', ...actionAccess.scopes, ...jobAccess.scopes),
+    args: v.object({
+      id: runId,
+      kind: limited(anyKind, (rights, kind) => controlNeeds[kind](rights)),
+      control: v.picklist(['pause', 'cancel']),
+    }),
+    value: typed<boolean>(),
+    audit: {
+      entry: ({ kind, control }) => ({ kind: control === 'pause' ? 'runPause' : 'runCancel', name: kind }),
+      end: (isDone) => (isDone ? {} : { outcome: failed('notNow') }),
+    },
+  }),
+  /** Tells colleagues where a maintenance stands. `id`: the response to this page's last note. */
+  noteMaintenance: operation({
+    access: ofOperators,
+    args: v.object({
+      id: v.nullable(runId),
+      server: v.nullable(server),
+      search: v.pipe(
+        v.record(text, v.string()),
+        v.check((all) => JSON.stringify(all).length <= maxConfigLength),
+      ),
+      progress: v.object({ done: upTo(10_000), of: upTo(10_000) }),
+    }),
+    value: typed<string | null>(),
+    audit: 'actions',
+  }),
   /** At most one row: this engine's current or most recent evacuation. */
   'watch:evacuation': topic<EvacuationRun>(ofCluster('viewer', 'read')),
   /** `null`: success. */
   evacuate: operation({
-    access: ofCluster('operator'),
+    access: ofOperators,
     args: byKind<EvacuationRequest>({
       start: { server, domain, pace: v.picklist(['paced', 'allAtOnce']) },
       pause: {},

@@ -5,9 +5,9 @@ import type { Result } from '../../lib/result';
 import { ofCluster } from '../access';
 import { account, byKind, domain, list, shape, text, upTo } from '../arguments/fields';
 import { failed } from '../audit-rule';
-import { operation, ownSession, typed } from '../declare';
+import { operation, ownSession, topic, typed } from '../declare';
 
-const choices = shape<MoveChoices>({
+const moveChoices = shape<MoveChoices>({
   system: text,
   account,
   domain,
@@ -38,14 +38,14 @@ export const streamingContract = {
   disconnectStreaming: ownSession<string, null>(),
   planMove: operation({
     access: ofCluster('operator'),
-    args: choices,
+    args: moveChoices,
     value: typed<Result<MovePlan, MoveRefusal>>(),
     audit: 'readsOnly',
   }),
   /** `null`: success. */
   controlMove: operation({
     access: ofCluster('operator'),
-    args: byKind<MoveRequest>({ copy: { choices }, pause: {}, switch: {} }),
+    args: byKind<MoveRequest>({ copy: { choices: moveChoices }, pause: {}, switch: {} }),
     value: typed<MoveRefusal | null>(),
     audit: {
       entry: (request) => ({
@@ -55,11 +55,6 @@ export const streamingContract = {
       end: (refusal) => (refusal === null ? {} : { outcome: failed(refusal.kind) }),
     },
   }),
-  moveRun: operation({
-    access: ofCluster('viewer'),
-    args: v.null(),
-    value: typed<MoveRun | null>(),
-    audit: 'readsOnly',
-    isShared: true,
-  }),
+  /** At most one row: the current or most recent move. */
+  'watch:move': topic<MoveRun>(ofCluster('viewer')),
 };

@@ -13,7 +13,7 @@ import type { TopicSource } from '../session/module';
 async function signedIn() {
   const clock = fakeClock(at(0));
   const { holder, advance, signIn } = heldSession(
-    generateCluster({ servers: 3, streams: 1, now: () => clock.now() }),
+    generateCluster({ servers: 3, streams: 1, accounts: ['A'], now: () => clock.now() }),
     clock,
   );
   signIn();

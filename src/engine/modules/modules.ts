@@ -10,8 +10,12 @@ import { HistoryModule } from './history/module';
 import { IncidentRecordsModule } from './incident-records/module';
 import { LagModule } from './lag/module';
 import { LeadershipsModule } from './leaderships/module';
+import { MaintenanceModule } from './maintenance/module';
 import { RaftLogModule } from './raft-log/module';
+import { RunsModule } from './runs/module';
+import { SequencesModule } from './sequences/module';
 import { StreamingModule } from './streaming/module';
+import { StreamingMoveModule } from './streaming-move/module';
 import { TopologyModule } from './topology/module';
 import { TrendsModule } from './trends/module';
 import { UsageModule } from './usage/module';
@@ -31,6 +35,10 @@ export const engineModules: readonly ModuleClass[] = [
   DiagnosisModule,
   StreamingModule,
   ActionsModule,
+  RunsModule,
+  SequencesModule,
+  MaintenanceModule,
+  StreamingMoveModule,
   EvacuationModule,
   HistoryModule,
 ];

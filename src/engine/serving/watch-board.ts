@@ -14,6 +14,9 @@ const order: readonly TopicName[] = [
   'cluster',
   'servers',
   'incidents',
+  // A run's end must not overtake its last steps.
+  'runSteps',
+  'runs',
   'firstStreams',
   'trend',
   'incidentRecords',
@@ -33,7 +36,7 @@ const order: readonly TopicName[] = [
   'rowTrends',
 ];
 /** Topics that are still sent to a hidden page. */
-const whileHidden: readonly TopicName[] = ['cluster', 'activity'];
+const whileHidden: readonly TopicName[] = ['cluster', 'activity', 'runSteps', 'runs'];
 
 export interface WatchedTopic {
   readonly topic: TopicName;

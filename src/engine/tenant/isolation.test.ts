@@ -40,6 +40,7 @@ const trendIds: Record<TrendKind, readonly string[]> = {
   cluster: [''],
   account: [tenant, neighbours[0]],
   server: ['n1'],
+  run: [{ run: 'none' }],
   stream: [own, foreign],
   consumer: [consumerKey(own, consumerName('C')), consumerKey(foreign, consumerName(`${marker}C`))],
 };

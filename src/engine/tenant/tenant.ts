@@ -1,6 +1,7 @@
 import { contract } from '../../contract/contract';
 import { streamPlace, type AccountId } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { EngineStatus, FromEngine } from '../protocol';
 import type { PageSource } from '../serving/serve-page';
 import { SharedPolls } from '../serving/shared-polls';
@@ -46,6 +47,12 @@ export class Tenant implements PageSource {
     return this.#view;
   }
 
+  /** A run that outlives its page keeps the model alive by asking for it. */
+  useModel(): ClusterModel | null {
+    this.#usedAt = this.#holder.engine.clock.now();
+    return this.#view?.model ?? null;
+  }
+
   get status(): EngineStatus {
     return tenantStatus(this.#holder.status, this.account);
   }
@@ -72,6 +79,7 @@ export class Tenant implements PageSource {
   /** Only while it has no pages. */
   close(): void {
     this.#leave();
+    this.#view = null;
     this.#onClosed();
   }
 

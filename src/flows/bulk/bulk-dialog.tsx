@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { bulkConfirmation, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
+import { isStepDone } from '../../domain/runs/run';
+import { useSequence } from '../../state/actions/use-sequence';
 import { literal } from '../../text/literal';
 import { joinSentences } from '../../text/locale';
 import { Button } from '../../ui/button';
@@ -10,8 +12,8 @@ import { Select, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
+import { RunNotice } from '../run-notice';
 import { isTypedAs } from '../typed-confirmation';
-import { useSequence } from '../use-sequence';
 import { LeftOut, StreamSteps } from './bulk-rows';
 import { describeBulk, detailOf, nameStreams } from './bulk-text';
 import { useBulkPlans, type BulkOrder } from './use-bulk-plans';
@@ -19,6 +21,8 @@ import { useBulkPlans, type BulkOrder } from './use-bulk-plans';
 export interface BulkDialogProps {
   readonly initial: BulkAction;
   readonly streams: readonly StreamModel[];
+  /** The run that has left these streams. */
+  readonly resumes?: string;
   readonly onClose: () => void;
 }
 
@@ -28,22 +32,25 @@ const sizes = Array.from({ length: maxStreamReplicas }, (_, at) => ({
 }));
 
 /**
- * One plan and one confirmation for many streams. They then run one at a time until the first problem; closing stops
- * before the next. A retry is a new plan for those that are left, to be confirmed again.
+ * One plan and one confirmation for many streams. They then run one at a time until the first problem.
+ * A retry is a new plan for those that are left, to be confirmed again.
  */
-export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
+export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogProps) {
   const { t } = useTranslation();
   const [order, setOrder] = useState<BulkOrder>({ action: initial, streams });
   const [typed, setTyped] = useState('');
-  const { run, start, stop, reset } = useSequence('streams');
+  const { id, run, start, stop, reset } = useSequence();
   const { action } = order;
   const planned = useBulkPlans(order);
   const isPlanned = planned.length === order.streams.length;
   const allowed = planned.flatMap(({ stream, answer }) =>
     answer.ok && answer.value.permit.kind === 'allowed' ? [{ stream, plan: answer.value }] : [],
   );
+  const confirmed = allowed.map(({ stream, plan }) => ({ stream: stream.key, basis: plan.basis }));
   const count = allowed.length;
-  const done = new Set(allowed.flatMap(({ stream }, at) => (isDone(run?.states[at]?.kind) ? [stream] : [])));
+  const done = new Set(
+    allowed.flatMap(({ stream }, at) => (run?.states[at] && isStepDone(run.states[at]) ? [stream] : [])),
+  );
   const left = order.streams.filter((stream) => !done.has(stream));
   const consequences = describeBulk(
     t,
@@ -86,13 +93,13 @@ export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
                   ),
                 ]),
               })}
-              onConfirm={() => void start(allowed.map(({ plan }) => plan))}
+              onConfirm={() => void start('startBulk', { action, streams: confirmed, resumes: id ?? resumes ?? null })}
             >
               {t(`bulk:start.${action.kind}`, { count })}
             </GuardedButton>
           )}
           {run?.ended === false && <Button onClick={stop}>{t('leaders:stop')}</Button>}
-          {run?.ended === true && left.length > 0 && (
+          {run?.ended === true && !run.trouble && left.length > 0 && (
             <Button look="primary" onClick={() => planAgain({ streams: left })}>
               {t('bulk:retry', { count: left.length })}
             </Button>
@@ -121,8 +128,11 @@ export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
             onChange={(event) => setTyped(event.target.value)}
           />
         )}
-        {run?.ended === false && <p role="status">{t('bulk:running', { done: done.size, of: count })}</p>}
-        {run?.ended === true && (
+        {run?.ended === false && !run.trouble && (
+          <p role="status">{t('bulk:running', { done: done.size, of: count })}</p>
+        )}
+        <RunNotice run={run} />
+        {run?.ended === true && !run.trouble && (
           <Notice
             tone={done.size === count ? 'ok' : 'warn'}
             title={t(done.size === count ? 'bulk:done' : 'bulk:stopped', { done: done.size, of: count })}
@@ -130,10 +140,8 @@ export function BulkDialog({ initial, streams, onClose }: BulkDialogProps) {
           />
         )}
         {isPlanned && <LeftOut planned={planned} />}
-        {isPlanned && <StreamSteps action={action} steps={allowed} states={run?.states ?? []} />}
+        {isPlanned && <StreamSteps steps={allowed} states={run?.states ?? []} />}
       </div>
     </Dialog>
   );
 }
-
-const isDone = (state: string | undefined) => state === 'verified' || state === 'skipped';

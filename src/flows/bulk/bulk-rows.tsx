@@ -1,4 +1,3 @@
-import type { BulkAction } from '../../domain/actions/balance/bulk';
 import type { SequenceStepState } from '../../domain/actions/balance/run-steps';
 import type { Plan } from '../../domain/actions/commands/command';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
@@ -7,7 +6,7 @@ import { AccountPrefix } from '../../widgets/account-prefix';
 import { Name } from '../../widgets/name';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
 import { Status } from '../../widgets/status';
-import { stepStatus } from '../leader-step-row';
+import { stepStatus } from '../../widgets/step-status';
 import { describeShare } from './bulk-text';
 import type { PlannedStream } from './use-bulk-plans';
 
@@ -47,18 +46,13 @@ function reasonOf(t: Translate, answer: PlannedStream['answer']): string | null 
 }
 
 interface StreamStepsProps {
-  readonly action: BulkAction;
   readonly steps: readonly { readonly stream: StreamModel; readonly plan: Plan }[];
   readonly states: readonly SequenceStepState[];
 }
 
 /** The streams of the run, each with its share of the consequences, and then with its progress. */
-export function StreamSteps({ action, steps, states }: StreamStepsProps) {
+export function StreamSteps({ steps, states }: StreamStepsProps) {
   const { t } = useTranslation();
-  const statusOf = (state: SequenceStepState) =>
-    state.kind === 'verified' && action.kind !== 'streamStepDown'
-      ? ({ mark: 'ok', word: t('bulk:verified') } as const)
-      : stepStatus(t, state);
   return (
     <ul className="empty:hidden">
       {steps.map(({ stream, plan }, at) => {
@@ -74,7 +68,7 @@ export function StreamSteps({ action, steps, states }: StreamStepsProps) {
             {state.kind === 'waiting' ? (
               <span className="text-text-2">{describeShare(t, plan)}</span>
             ) : (
-              <Status {...statusOf(state)} />
+              <Status {...stepStatus(t, state)} />
             )}
           </li>
         );

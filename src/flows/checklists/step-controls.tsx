@@ -1,3 +1,6 @@
+import { isSameTask, phaseOfRun } from '../../domain/runs/run';
+import { controlRun, useRuns } from '../../state/actions/use-runs';
+import { useEngine } from '../../state/engine/engine-context';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
@@ -7,6 +10,7 @@ import { ServerEvacuation } from '../evacuation/evacuation-button';
 import { GuardedButton } from '../guard/guarded-button';
 import { LeaderStepRow } from '../leader-step-row';
 import { LeadersButton } from '../leaders-button';
+import { RunNotice } from '../run-notice';
 import { useLeaderPlan, type LeaderSteps } from '../use-leader-plan';
 import { useLeaderRun } from '../use-leader-run';
 import type { MaintenanceState } from './use-maintenance';
@@ -17,11 +21,15 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const { t } = useTranslation();
   const { current, server, impact, balance, inaccessible } = state;
   const away = useLeaderPlan(server?.name ?? null);
-  const { agreed, start, stop } = useLeaderRun();
+  const { agreed, start } = useLeaderRun();
+  const engine = useEngine();
+  // Also one that was started before a reload, or by a colleague.
+  const task = { kind: 'leaders', server: current?.id === 'balance' ? null : (server?.name ?? null) } as const;
+  const moving = useRuns().find((run) => phaseOfRun(run) === 'active' && isSameTask(run.task, task));
   const isBlocked = current?.state === 'blocked';
   const [firstInaccessible] = inaccessible;
   const { isInProgress, carryOut } = useStepsInProgress(isBlocked ? null : (current?.id ?? null));
-  const id = isInProgress || current?.state === 'unknown' ? null : current?.id;
+  const id = isInProgress || moving || current?.state === 'unknown' ? null : current?.id;
   const states = agreed?.states ?? [];
   const failed = states.findIndex(({ kind }) => kind === 'stopped');
   const failure = (id === 'leaders' || id === 'balance') && agreed?.steps[failed];
@@ -36,17 +44,17 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   );
   const prepare = () =>
     carryOut(['impact', 'leaders'], async () => {
-      const [, isComplete] = await Promise.all([state.prepare(), start(away.plan, away.steps)]);
+      const [, isComplete] = await Promise.all([state.prepare(), start(server?.name ?? null, away)]);
       return isComplete;
     });
   const moveLeaders = () =>
     carryOut(['leaders'], () => {
       state.begin();
-      return start(away.plan, away.steps);
+      return start(server?.name ?? null, away);
     });
   const balanceLeaders = () =>
     carryOut(['balance'], async () => {
-      const isComplete = await start(balance.plan, balance.steps);
+      const isComplete = await start(null, balance);
       if (isComplete) state.onBalanced(balance.steps.length);
       return isComplete;
     });
@@ -54,6 +62,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const stops = impact === null ? 0 : impact.streams.length + impact.consumers.length;
   return (
     <>
+      {agreed?.trouble && <RunNotice run={agreed} />}
       {failure && (
         <ul className="max-w-2xl">
           <LeaderStepRow
@@ -82,15 +91,12 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
         {id === 'stop' && current?.state === 'open' && state.mute !== null && state.mute.kind !== 'on' && (
           <Button onClick={() => void state.prepare()}>{t('checks:mute.retry')}</Button>
         )}
-        {isInProgress && agreed !== null && agreed.steps.length > 0 && (
+        {moving && (
           <>
             <span role="status">
-              {t('checks:leaders.progress', {
-                done: states.filter(({ kind }) => kind === 'verified' || kind === 'skipped').length,
-                of: agreed.steps.length,
-              })}
+              {t('checks:leaders.progress', { done: moving.progress.done, of: moving.progress.of })}
             </span>
-            {!agreed.ended && <Button onClick={stop}>{t('leaders:stop')}</Button>}
+            <Button onClick={() => void controlRun(engine, moving, 'cancel')}>{t('leaders:stop')}</Button>
           </>
         )}
         {server !== null && (

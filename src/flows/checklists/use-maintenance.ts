@@ -15,6 +15,7 @@ import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
 import { domainName, serverName, type AccountId, type ServerName, type StreamKey } from '../../domain/base/ids';
 import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
+import type { Run } from '../../domain/runs/run';
 import { useIsAccountReachable } from '../../state/account/use-access';
 import { useEvacuationCluster } from '../../state/actions/use-evacuation';
 import { useMutedServers } from '../../state/cluster/use-muted-servers';
@@ -26,6 +27,7 @@ import { searchChoice, searchText, usePageSearch } from '../../state/use-page-se
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { useLeaderPlan, type LeaderSteps } from '../use-leader-plan';
+import { useMaintenanceRun } from './use-maintenance-run';
 
 const hour: DurationMs = 3_600_000;
 /** A maintenance that is abandoned mutes no longer than this. */
@@ -116,6 +118,9 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   useEffect(() => {
     if (verified !== null && verified !== url.verified) set({ verified });
   }, [verified, url.verified, set]);
+  const note =
+    derived?.choices.since == null ? null : { server: name, search: { ...url, mode }, progress: progressOf(derived) };
+  const cancelRun = useMaintenanceRun(note, () => set(notBegun));
   if (derived === null) return null;
   const { cluster, choices, server, impact, steps } = derived;
   const domain = server?.domain ?? choices.domain;
@@ -167,12 +172,19 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   async function cancel(): Promise<void> {
     // A mute that seemed to fail may have been stored after all.
     if (url.prepared !== '') await engine.request('triage', { server: serverName(url.prepared), mute: null });
+    await cancelRun();
     set(notBegun);
   }
 
   return {
     ...derived,
-    ...{ domain, balance, begin, onMoveSent, prepare, cancel, mutePeriod: mutePeriods[mode] },
+    domain,
+    balance,
+    begin,
+    onMoveSent,
+    prepare,
+    cancel,
+    mutePeriod: mutePeriods[mode],
     figures: { before: readFigures(url.before), now: figuresOf(cluster, name, domain) },
     /** The leaders that had to leave the server, and those that still must. */
     leaders: { all: Math.max(led ?? 0, leadersLeft), left: leadersLeft },
@@ -190,6 +202,10 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     skip: (servers: readonly ServerName[]) => set({ skip: selectionText(servers) }),
     onBalanced: (count: number | 'skipped') => set({ balanced: String(count) }),
   };
+}
+
+function progressOf({ steps, current }: Maintenance): Run['progress'] {
+  return { done: current === null ? steps.length : steps.filter(isPassed).length, of: steps.length };
 }
 
 function balanceStateOf(

@@ -3,7 +3,6 @@ import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { addMessages } from '../../app/i18n/start';
-import { workInProgress } from '../../state/actions/work-in-progress';
 import { queries } from '../../state/engine/queries';
 import { loadEnglishMessages } from '../../testing/messages';
 import {
@@ -142,20 +141,6 @@ describe('the copy', () => {
     await poll();
     await screen.findByText(/The state of the move is unknown/);
     expect(statesOf('move-copy')).toEqual(['following']);
-  });
-
-  it('is work in progress only in a worker, also after the tab is left, until it ends', async () => {
-    await openMove();
-    await press('Copy 2 channels');
-    await screen.findByTestId('move-copy');
-    expect(workInProgress.getState().works).toEqual([]);
-    closePage();
-    const { fake } = await openMove({ home: 'worker' });
-    await press('Copy 2 channels');
-    closePage();
-    expect(workInProgress.getState().works).toEqual([{ kind: 'streamingMove', name: 'old', account: 'APP' }]);
-    fake.run = null;
-    await waitFor(() => expect(workInProgress.getState().works).toEqual([]), { timeout: 20_000 });
   });
 });
 

@@ -7,12 +7,12 @@ import { err } from '../../lib/result';
 import { useOwnConnection } from '../../state/account/use-access';
 import { isMoving, useMovePlan, useMoveRun } from '../../state/actions/use-move';
 import { useCluster, useServers, useStoreKey } from '../../state/cluster/use-rows';
+import { useStaleness } from '../../state/engine/use-engine-state';
 import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
 import { ConnectionNotice } from '../client/connection-notice';
-import { describeQueryFailure } from '../client/failure-text';
 import { CopyStep } from './copy-step';
 import { MoveSteps, type MoveStep } from './move-steps';
 import { PlanStep } from './plan-step';
@@ -28,17 +28,15 @@ export function StreamingMove({ system }: { readonly system: StreamingSystem }) 
   const { t } = useTranslation();
   const cluster = useCluster();
   const store = useStoreKey();
-  const polled = useMoveRun();
-  if (cluster === null || store === null || polled === null) return <Skeleton label={t('streaming-move:loading')} />;
+  const latest = useMoveRun();
+  const isStale = useStaleness() === 'engine';
+  if (cluster === null || store === null || latest === undefined)
+    return <Skeleton label={t('streaming-move:loading')} />;
   const place = `${store}.${system.address.name}`;
   return (
     <div className="flex min-w-0 flex-col gap-4">
-      {polled.failure !== null && (
-        <Notice tone="unknown" title={t('streaming-move:stale')}>
-          {describeQueryFailure(t, polled.failure)}
-        </Notice>
-      )}
-      <Move key={place} place={place} cluster={cluster} system={system} latest={polled.run} />
+      {isStale && <Notice tone="unknown" title={t('streaming-move:stale')} />}
+      <Move key={place} place={place} cluster={cluster} system={system} latest={latest} />
     </div>
   );
 }

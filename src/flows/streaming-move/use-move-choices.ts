@@ -5,6 +5,7 @@ import { accountId, domainName } from '../../domain/base/ids';
 import type { MoveChoices } from '../../domain/streaming/move/move';
 import { preferences } from '../../lib/storage';
 import { useAccountAccess } from '../../state/account/use-access';
+import { useRuns } from '../../state/actions/use-runs';
 
 const stored = v.pipe(
   v.string(),
@@ -48,5 +49,9 @@ export function useMoveChoices(
     preferences.set(key, JSON.stringify(choices));
     setMade(choices);
   };
-  return [made ?? proposed, choose];
+  // A colleague's move that a restart of the service has interrupted.
+  const listed = useRuns().flatMap(({ task }) =>
+    'choices' in task && task.choices.system === system ? [task.choices] : [],
+  );
+  return [made ?? listed.at(-1) ?? proposed, choose];
 }

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { createHmac, randomBytes } from 'node:crypto';
 import { may } from '../../contract/contract';
 import { groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
@@ -10,6 +11,7 @@ import type { EngineStatus, FromEngine, PatchMessage } from '../../engine/protoc
 /** The values of findings that name clients. */
 const aboutClients: readonly string[] = ['client', 'user', 'users', 'address', 'addresses'];
 const concealed = '•••';
+const streamingRun = v.object({ task: v.object({ kind: v.literal('streamingMove') }) });
 const idKey = randomBytes(32);
 
 /** A message from the engine without what this person may not learn. `null`: nothing is left. */
@@ -20,6 +22,8 @@ export function concealFrom(person: Person, message: FromEngine): FromEngine | n
     return { ...message, error: { code: 'bug', detail: '' } };
   if (message.type === 'patch' && message.topic === 'audit' && !may(person, 'query:message'))
     return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: withoutItem(row) })) };
+  if (message.type === 'patch' && message.topic === 'runs' && !may(person, 'watch:move'))
+    return { ...message, rows: message.rows.filter(({ row }) => !v.is(streamingRun, row)) };
   // Whoever may not list the clients learns of no user or address in any other way.
   if (may(person, 'clients')) return message;
   if (message.type === 'status') return { ...message, status: anonymousStatus(message.status) };

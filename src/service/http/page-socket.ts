@@ -69,7 +69,13 @@ class SocketPage {
     this.#send({ type: 'beat', seq: 0, at: clock.now(), link: holder.status.link });
     const service = {
       person: person.name,
-      ...(tenant && { tenant: { account: tenant.account, model: () => tenant.view?.model ?? null } }),
+      ...(tenant && {
+        tenant: {
+          account: tenant.account,
+          model: () => tenant.useModel(),
+          admit: () => tenantGuard.take(tenant.account, 'runCommand'),
+        },
+      }),
       openDownload: (source: DownloadSource) =>
         downloads.openDownload(holderKey(person), () => auditRoute(holder, person, 'transferFiles', source)),
     };

@@ -2,6 +2,7 @@ import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { IncidentLog } from '../../domain/cluster/incidents/log';
 import { saveLag } from '../../domain/cluster/lag/saved';
+import { isBulk } from '../../domain/runs/run';
 import type { SessionHistory } from '../../engine/modules/history/module';
 import type { HistoryKeeper } from '../../engine/storage/history-store';
 import type { HistoryFiles } from './history-files';
@@ -16,6 +17,7 @@ import {
   leadersPart,
 } from './history-parts';
 import { readHistory, restoreHistory, type EarlierHistory } from './history-restore';
+import { runsPart, savedRuns } from './runs-part';
 import { savedTrends, trendsPart } from './trends-part';
 
 /** The least time between two saves of a part (ms). */
@@ -32,6 +34,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #earlier: EarlierHistory | null = null;
   /** Until then, a save would overwrite the earlier history. */
   #isRestored = false;
+  #runStates = '';
   #evacuationState: EvacuationRun['state'] | undefined;
 
   constructor(files: HistoryFiles, cluster: string, session: SessionHistory) {
@@ -69,6 +72,13 @@ export class FileHistoryKeeper implements HistoryKeeper {
       this.#saves.set(part.name, { at: now, sources });
       return true;
     };
+
+    // At once after each step of a bulk action, or a crash would offer streams again that are done.
+    const { rows: runs } = history.runs;
+    const states = [...runs.values()].map(({ task, state, progress }) => [state, isBulk(task) && progress.done]).join();
+    if (isDue(runsPart, states === this.#runStates ? intervals.events : 0, runs))
+      this.#write(runsPart, null, savedRuns(history.runs));
+    this.#runStates = states;
 
     const isNewState = evacuation?.state !== this.#evacuationState;
     this.#evacuationState = evacuation?.state;

@@ -14,12 +14,13 @@ import {
   lagPart,
   leadersPart,
 } from './history-parts';
+import { restoreRuns, runsPart } from './runs-part';
 import { restoreTrends, trendsPart } from './trends-part';
 
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 
 export async function readHistory(files: HistoryFiles, cluster: string) {
-  const [alive, activity, failed, leaders, incidents, evacuation, lag, trends] = await Promise.all([
+  const [alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs] = await Promise.all([
     files.read(cluster, alivePart),
     files.read(cluster, activityPart),
     files.read(cluster, failedMessagesPart),
@@ -28,8 +29,9 @@ export async function readHistory(files: HistoryFiles, cluster: string) {
     files.read(cluster, evacuationPart),
     files.read(cluster, lagPart),
     files.read(cluster, trendsPart),
+    files.read(cluster, runsPart),
   ]);
-  return { alive, activity, failed, leaders, incidents, evacuation, lag, trends };
+  return { alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs };
 }
 
 /** Puts an earlier run's history before what the session has seen, with the time between the two as a gap. */
@@ -68,6 +70,7 @@ export function restoreHistory(session: SessionHistory, earlier: EarlierHistory,
     session.activity.evacuation(evacuation.earlier, since);
   }
 
+  restoreRuns(session, earlier.runs?.items ?? []);
   if (earlier.trends) restoreTrends(trends.history, earlier.trends.items, now);
   if (earlier.lag) restoreLag(lag.history, { ...earlier.lag.head, entries: earlier.lag.items }, since, now);
 }

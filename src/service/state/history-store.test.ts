@@ -18,6 +18,7 @@ import { FailedMessages } from '../../engine/modules/activity/failed-messages';
 import { IncidentRecordsModule } from '../../engine/modules/incident-records/module';
 import { LagModule } from '../../engine/modules/lag/module';
 import { LeadershipsModule } from '../../engine/modules/leaderships/module';
+import { RunsModule } from '../../engine/modules/runs/module';
 import { TrendsModule } from '../../engine/modules/trends/module';
 import { viewOf } from '../../engine/session/engine-view';
 import type { ModuleContext } from '../../engine/session/module';
@@ -47,6 +48,8 @@ function service(folder: string, start: number, cluster = 'prod') {
     incidents: new IncidentRecordsModule(),
     lag: new LagModule(),
     trends: new TrendsModule({} as ModuleContext),
+    runs: new RunsModule({ onChange: () => undefined }),
+    maintenance: { cancel: () => Promise.resolve() },
     evacuation: {
       earlier: null as EvacuationRun | null,
       get run() {

@@ -2,6 +2,7 @@ import { vi } from 'vitest';
 import type { TopicName, Topics } from '../../contract/contract';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { Codec } from '../../engine/codec';
+import type { EngineDeps } from '../../engine/deps';
 import type { FromEngine, TopicFilter } from '../../engine/protocol';
 import { notAvailable } from '../../engine/serving/op-server';
 import { servePage, type PageSource } from '../../engine/serving/serve-page';
@@ -15,15 +16,29 @@ import { fakeTransport } from '../fakes/fake-transport';
 import type { ScriptedCluster } from '../scripted-server/cluster';
 
 /** A session as the service holds it, without a network and on a test's clock. */
-export function heldSession(cluster: ScriptedCluster, clock: FakeClock, audit: readonly AuditEntry[] = []) {
+export function heldSession(
+  cluster: ScriptedCluster,
+  clock: FakeClock,
+  audit: readonly AuditEntry[] = [],
+  deps: Partial<EngineDeps> = {},
+) {
   const transport = fakeTransport(cluster, clock);
   const faults: string[] = [];
   const holder = new SessionHolder(
     {
-      ...{ entry: 'full', build: 'test', clock, connectTransport: () => Promise.resolve(ok(transport)) },
-      ...{ clusters: memoryKnownClusterStore(), inventory: memoryInventoryStore(), documents: memoryDocumentStore() },
+      entry: 'full',
+      build: 'test',
+      clock,
+      connectTransport: () => Promise.resolve(ok(transport)),
+      clusters: memoryKnownClusterStore(),
+      inventory: memoryInventoryStore(),
+      documents: memoryDocumentStore(),
       audit: { load: () => Promise.resolve(audit), put: () => Promise.resolve() },
-      ...{ history: null, keys: null, locks: null, commands: null },
+      history: null,
+      keys: null,
+      locks: null,
+      commands: null,
+      ...deps,
     },
     { onSignIn: () => undefined, onClockSetBack: () => undefined, onFault: (what) => faults.push(what) },
   );

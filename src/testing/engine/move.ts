@@ -42,12 +42,14 @@ export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps[
     const tryPlan = async () => valueOf(await page.call('planMove', choices));
     const plan = () => waitFor(async () => valueOf(await tryPlan()), { what: 'a plan' });
     const until = (what: string, holds: (run: MoveRun) => boolean) => {
-      const check = async () => {
-        const run = valueOf(await page.call('moveRun', null));
+      // A new watch has no row from before the last request.
+      const watched = page.watch('move');
+      const check = () => {
+        const [run = null] = watched.rows();
         if (run === null || !holds(run)) throw new Error(JSON.stringify(run));
         return run;
       };
-      return waitFor(check, { what, timeoutMs: 100_000, intervalMs: 50 });
+      return waitFor(check, { what, timeoutMs: 100_000, intervalMs: 50 }).finally(() => watched.unwatch());
     };
     /** Waits out what a slow response can cause. */
     const copy = async (more: Partial<MoveChoices> = {}) => {

@@ -42,6 +42,7 @@ import placement from './zh-CN/placement';
 import problems from './zh-CN/problems';
 import restore from './zh-CN/restore';
 import rights from './zh-CN/rights';
+import runs from './zh-CN/runs';
 import servers from './zh-CN/servers';
 import service from './zh-CN/service';
 import shell from './zh-CN/shell';
@@ -107,6 +108,7 @@ export const chinese = {
   problems,
   restore,
   rights,
+  runs,
   servers,
   service,
   shell,

@@ -31,6 +31,7 @@ import moves from './en/moves';
 import overview from './en/overview';
 import palette from './en/palette';
 import placement from './en/placement';
+import runs from './en/runs';
 import servers from './en/servers';
 import streams from './en/streams';
 import topology from './en/topology';
@@ -75,6 +76,7 @@ export const pageMessages = {
   overview,
   palette,
   placement,
+  runs,
   servers,
   streams,
   topology,

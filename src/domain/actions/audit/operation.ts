@@ -32,6 +32,8 @@ const natures = {
   messagesSave: 'copy',
 
   streamingPause: 'own',
+  runPause: 'own',
+  runCancel: 'own',
   incidentAcknowledge: 'own',
   incidentMute: 'own',
   incidentAccept: 'own',

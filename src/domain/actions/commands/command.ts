@@ -318,6 +318,8 @@ export interface ActingTenant {
   readonly account: AccountId;
   /** Of that account alone. `null` until anything is known about the cluster. */
   readonly model: () => ClusterModel | null;
+  /** Counts one action of a run against the account's rate limit, and returns whether it may start. */
+  readonly admit?: () => boolean;
 }
 
 /** The only way to change the cluster. Implemented in `commands/` and absent from read-only builds. */

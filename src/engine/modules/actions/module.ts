@@ -9,6 +9,7 @@ import { ActivityModule } from '../activity/module';
 import { actorOf } from '../audit/audit';
 import { AuditModule } from '../audit/module';
 import { LeadershipsModule } from '../leaderships/module';
+import { RunsModule } from '../runs/module';
 import { StreamingModule } from '../streaming/module';
 import { exclusiveRunner } from './exclusive';
 
@@ -105,6 +106,7 @@ export class ActionsModule implements EngineModule {
         entries: () => log.certain,
         keep: (entry) => log.keep(entry),
       },
+      listRun: (head, driver) => void modules.get(RunsModule).add(head, driver),
       model: () => host.model,
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',

@@ -125,7 +125,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   }
 
   #apply(request: TriageRequest, by: string | null): Promise<boolean> {
-    if ('server' in request) return this.#planStop(request, by);
+    if ('server' in request) return this.planStop(request, by);
     if ('cluster' in request) return this.#answer(request);
     return 'close' in request ? this.#close(request) : this.#decide(request, by);
   }
@@ -156,7 +156,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     return this.#triage.decide(incident.findings[0].id, triage);
   }
 
-  async #planStop({ server, mute }: PlannedStopRequest, by: string | null): Promise<boolean> {
+  async planStop({ server, mute }: PlannedStopRequest, by: string | null): Promise<boolean> {
     if (mute === null) return this.#triage.decide(serverDownId(server), null);
     const process = this.sources?.model.servers.get(server)?.id;
     if (process == null) return false;

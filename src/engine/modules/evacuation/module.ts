@@ -1,15 +1,19 @@
-import type { EvacuationRun } from '../../../domain/actions/evacuation/evacuation';
+import { personOf, type EvacuationRequest, type EvacuationRun } from '../../../domain/actions/evacuation/evacuation';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import type { RunStatus } from '../../../domain/runs/run';
 import { ok } from '../../../lib/result';
 import type { OpHandlers } from '../../serving/op-server';
 import { atMostOne } from '../../session/engine-view';
 import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
 import { ActionsModule } from '../actions/module';
 import { ActivityModule } from '../activity/module';
+import { RunsModule } from '../runs/module';
 
 export class EvacuationModule implements EngineModule {
   /** Left unfinished when the service last stopped. Nothing drives it. */
   earlier: EvacuationRun | null = null;
+  /** The evacuation that is listed as a run. */
+  #listed: { run: EvacuationRun } | null = null;
   readonly #actions: ActionsModule;
 
   constructor(private readonly context: ModuleContext) {
@@ -23,19 +27,48 @@ export class EvacuationModule implements EngineModule {
   readonly topics: TopicReaders = { evacuation: () => atMostOne(this.run) };
 
   readonly operations: Partial<OpHandlers> = {
-    evacuate: (request, { page }) =>
-      this.#actions.use(async ({ evacuation }) => {
-        const refusal = await evacuation.ask(request, page.service?.person, this.earlier);
-        this.context.onChange();
-        return ok(refusal);
-      }),
-    planMove: (choices) => this.#actions.use(async ({ mover }) => ok(await mover.plan(choices))),
-    controlMove: (request, { page }) =>
-      this.#actions.use(async ({ mover }) => ok(await mover.control(request, page.service?.person))),
-    moveRun: () => ok(this.#actions.loaded?.mover.state ?? null),
+    evacuate: (request, { page }) => this.#ask(request, page.service?.person),
   };
 
   update({ now }: ClusterModel): void {
-    this.context.modules.get(ActivityModule).activity.evacuation(this.run ?? undefined, now);
+    const { run } = this;
+    if (run === null) return;
+    this.context.modules.get(ActivityModule).activity.evacuation(run, now);
+    if (this.#listed?.run.startedAt === run.startedAt) this.#listed.run = run;
+    else this.#list((this.#listed = { run }));
   }
+
+  #list(listed: { readonly run: EvacuationRun }): void {
+    const { server, domain, pace, state, startedAt } = listed.run;
+    const runs = this.context.modules.get(RunsModule);
+    const task = { kind: 'evacuation', server } as const;
+    const person = personOf(state) ?? runs.find(task)?.person ?? null;
+    const ask = (request: EvacuationRequest) => async (by: string | undefined) => {
+      const answer = await this.#ask(request, by);
+      return answer.ok && answer.value === null;
+    };
+    runs.add(
+      { task, account: null, person, byTenant: false, startedAt },
+      {
+        status: () => statusOf(listed.run, this.context.model()),
+        pause: pace === 'paced' ? ask({ kind: 'pause' }) : undefined,
+        cancel: ask({ kind: 'cancel', server, domain }),
+      },
+    );
+  }
+
+  #ask(request: EvacuationRequest, person: string | undefined) {
+    return this.#actions.use(async ({ evacuation }) => {
+      const refusal = await evacuation.ask(request, person, this.earlier);
+      this.context.onChange();
+      return ok(refusal);
+    });
+  }
+}
+
+function statusOf({ state, streams, server }: EvacuationRun, model: ClusterModel): RunStatus {
+  const left = streams.filter((key) => model.streams.get(key)?.replicas.some((one) => one.server === server));
+  const progress = { done: streams.length - left.length, of: streams.length };
+  if (state.kind === 'paused' && state.interrupted !== undefined) return { state: 'interrupted', progress };
+  return { state: state.kind === 'ended' ? 'done' : state.kind, progress };
 }

@@ -5,6 +5,8 @@ import { EvacuationModule } from '../evacuation/module';
 import { IncidentRecordsModule } from '../incident-records/module';
 import { LagModule } from '../lag/module';
 import { LeadershipsModule } from '../leaderships/module';
+import { MaintenanceModule } from '../maintenance/module';
+import { RunsModule } from '../runs/module';
 import { TrendsModule } from '../trends/module';
 
 /** What the service keeps of a session across restarts. */
@@ -14,6 +16,8 @@ export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'faile
   readonly incidents: IncidentRecordsModule;
   readonly lag: LagModule;
   readonly trends: TrendsModule;
+  readonly runs: RunsModule;
+  readonly maintenance: Pick<MaintenanceModule, 'cancel'>;
   readonly evacuation: Pick<EvacuationModule, 'run' | 'earlier'>;
 }
 
@@ -30,6 +34,8 @@ export class HistoryModule implements EngineModule {
       incidents: modules.get(IncidentRecordsModule),
       lag: modules.get(LagModule),
       trends: modules.get(TrendsModule),
+      runs: modules.get(RunsModule),
+      maintenance: modules.get(MaintenanceModule),
       evacuation: modules.get(EvacuationModule),
     };
     if (store) storage.users.push({ keepHistory: (cluster) => store.keep(cluster, history) });

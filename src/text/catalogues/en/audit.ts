@@ -79,6 +79,8 @@ export default {
     wallAddress: 'Issue wall address',
     wallToken: 'Issue wall token',
     wallRevoke: 'Revoke wall',
+    runPause: 'Pause run',
+    runCancel: 'Cancel run',
     webhookTest: 'Start webhook test',
   },
   end: {

@@ -77,6 +77,8 @@ export default {
     wallAddress: '签发大屏地址',
     wallToken: '签发大屏令牌',
     wallRevoke: '吊销大屏',
+    runPause: '暂停任务',
+    runCancel: '取消任务',
     webhookTest: '开始测试 Webhook',
   },
   end: {

@@ -4,6 +4,8 @@ export default {
   navigation: '主导航',
   breadcrumbs: '面包屑导航',
   jump: '跳转',
+  runs_zero: '任务',
+  runs_other: '{{count}} 个任务',
   views: '视图',
   more: '更多',
   moreScreens: '更多页面',

@@ -1,0 +1,39 @@
+import { useState } from 'react';
+import { phaseOfRun } from '../../domain/runs/run';
+import { useRuns } from '../../state/actions/use-runs';
+import { useStaleness } from '../../state/engine/use-engine-state';
+import { lazyComponent } from '../../ui/lazy-component';
+import { Mark } from '../../ui/mark';
+import { useTranslation } from '../../ui/translate';
+import { loadPageMessages } from '../i18n/start';
+
+const RunsDialog = lazyComponent(
+  async () => (await Promise.all([import('./runs-dialog'), loadPageMessages()]))[0].RunsDialog,
+);
+
+/** Shown on every screen while there is long-running work, whoever has started it. */
+export function RunsButton() {
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  const isStale = useStaleness() === 'engine';
+  const runs = useRuns().filter(({ state }) => state !== 'replaced');
+  const unfinished = runs.filter((run) => phaseOfRun(run) !== 'over');
+  const isHeld = unfinished.some((run) => phaseOfRun(run) === 'idle' && run.state !== 'waiting');
+  return (
+    <>
+      {runs.length > 0 && (
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          data-testid="runs"
+          onClick={() => setOpen(true)}
+          className="type-small flex h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised"
+        >
+          {unfinished.length > 0 && <Mark tone={isStale ? 'unknown' : isHeld ? 'warn' : 'busy'} />}
+          {t('shell:runs', { count: unfinished.length })}
+        </button>
+      )}
+      {isOpen && <RunsDialog runs={runs} isStale={isStale} onClose={() => setOpen(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+import { keepMapIdentity } from '../../../domain/base/equality';
+import type { AccountId } from '../../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../../domain/base/time';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import {
+  isBulk,
+  isSameTask,
+  phaseOfRun,
+  type Run,
+  type RunControl,
+  type RunDriver,
+  type RunHead,
+  type RunStep,
+  type RunTask,
+} from '../../../domain/runs/run';
+import { randomId } from '../../../lib/random-id';
+import { ok } from '../../../lib/result';
+import type { OpHandlers } from '../../serving/op-server';
+import { atMostOne, noRows, type TopicRows } from '../../session/engine-view';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
+
+/** How long a run that is over stays listed (ms). */
+const listedFor: DurationMs = 3_600_000;
+/** Of the provider, and of the tenants of each account. Those that are over make room first. */
+const maxRuns = 50;
+
+interface Entry {
+  readonly head: RunHead;
+  readonly driver: RunDriver;
+  /** Ends an idle run, which has nothing left to drive it. */
+  closedAs?: 'cancelled' | 'replaced';
+  overSince?: LocalMs | undefined;
+}
+
+/** The list of all long-running work, which any page that may see a run's subject can follow, pause and cancel. */
+export class RunsModule implements EngineModule {
+  readonly #entries = new Map<string, Entry>();
+  #rows: TopicRows<Run> = noRows;
+
+  constructor(private readonly context: Pick<ModuleContext, 'onChange'>) {}
+
+  readonly topics = this.#topicsOf((run) => run);
+
+  readonly operations: Partial<OpHandlers> = {
+    controlRun: async ({ id, kind, control }, { page }) => {
+      const { person, tenant } = page.service ?? {};
+      const run = this.rows.get(id);
+      const isOffered =
+        run?.task.kind === kind && (tenant ? seenBy(tenant.account, run) : run)?.controls.includes(control);
+      return ok(isOffered === true && (await this.control(id, control, person)));
+    },
+  };
+
+  /** Oldest first. The same map until something changes. */
+  get rows(): TopicRows<Run> {
+    const fresh = [...this.#entries].map(([id, entry]) => [id, rowOf(id, entry)] as const);
+    return (this.#rows = keepMapIdentity(this.#rows, new Map(fresh)));
+  }
+
+  /** The unfinished run of this task. */
+  find(task: RunTask): Run | undefined {
+    return [...this.rows.values()].find((run) => phaseOfRun(run) !== 'over' && isSameTask(run.task, task));
+  }
+
+  stepsOf(id: string): readonly RunStep[] {
+    return this.#entries.get(id)?.driver.steps ?? [];
+  }
+
+  /** The runs that count against the same limits as this one. */
+  siblingsOf({ byTenant, account }: RunHead): readonly Run[] {
+    return [...this.rows.values()].filter((run) => run.byTenant === byTenant && (!byTenant || run.account === account));
+  }
+
+  /** Lists a run in place of an unfinished one of the same task, and returns its id. */
+  add(head: RunHead, driver: RunDriver, id = randomId()): string {
+    this.replace(this.find(head.task)?.id);
+    this.#entries.set(id, { head, driver });
+    const siblings = this.siblingsOf(head);
+    const oldest =
+      siblings.find((run) => phaseOfRun(run) === 'over') ??
+      siblings.find(({ state }) => state === 'stopped') ??
+      siblings.find((run) => phaseOfRun(run) === 'idle' && isBulk(run.task));
+    if (oldest && siblings.length > maxRuns) this.#entries.delete(oldest.id);
+    return id;
+  }
+
+  replace(id = ''): void {
+    const entry = this.#entries.get(id);
+    if (entry) entry.closedAs = 'replaced';
+  }
+
+  async control(id: string, control: RunControl, person: string | undefined): Promise<boolean> {
+    const entry = this.#entries.get(id);
+    if (!entry || (await entry.driver[control]?.(person)) === false) return false;
+    if (control === 'cancel' && phaseOfRun(entry.driver.status()) === 'idle') entry.closedAs = 'cancelled';
+    this.context.onChange();
+    return true;
+  }
+
+  update({ now }: ClusterModel): void {
+    for (const [id, entry] of this.#entries) {
+      entry.overSince = phaseOfRun(rowOf(id, entry)) === 'over' ? (entry.overSince ?? now) : undefined;
+      // A job's outcome is its page's, and may hold a whole file.
+      const keptFor = 'stream' in entry.head.task ? 0 : listedFor;
+      if (entry.overSince !== undefined && now - entry.overSince >= keptFor) this.#entries.delete(id);
+    }
+  }
+
+  forTenant({ account }: TenantContext): TopicSource {
+    return { topics: this.#topicsOf((run) => seenBy(account, run)) };
+  }
+
+  #topicsOf(show: (run: Run) => Run | null): TopicReaders {
+    let known: TopicRows<Run> = noRows;
+    const shown = () => {
+      const runs = [...this.rows.values()].flatMap((run) => show(run) ?? []);
+      return (known = keepMapIdentity(known, new Map(runs.map((run) => [run.id, run]))));
+    };
+    return {
+      runs: (_, { run }) => (run === undefined ? shown() : atMostOne(shown().get(run))),
+      runSteps: (_, { run = '' }) =>
+        shown().has(run) ? new Map(this.stepsOf(run).map((step, index) => [String(index), step])) : noRows,
+    };
+  }
+}
+
+function rowOf(id: string, { head, driver, closedAs }: Entry): Run {
+  const { state: driven, progress } = driver.status();
+  const state = closedAs ?? driven;
+  const canPause = state === 'running' && driver.pause !== undefined;
+  const canCancel = state !== 'cancelling' && phaseOfRun({ state }) !== 'over';
+  return { ...head, id, state, progress, controls: canPause ? ['pause', 'cancel'] : canCancel ? ['cancel'] : [] };
+}
+
+/** A tenant sees what the provider does to its account alone, but not who does it, and cannot stop it. */
+function seenBy(account: AccountId, run: Run): Run | null {
+  if (run.account !== account) return null;
+  return run.byTenant ? run : { ...run, person: null, controls: [] };
+}

@@ -1,0 +1,10 @@
+import type { SequenceProgress } from '../state/actions/use-sequence';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
+
+/** Says that a run goes on without its panel, or why this page cannot show it. */
+export function RunNotice({ run }: { readonly run: SequenceProgress | null }) {
+  const { t } = useTranslation();
+  if (run?.trouble) return <Notice tone="warn" title={t(`runs:trouble.${run.trouble}`)} announce />;
+  return run?.ended === false && <p className="text-text-2">{t('runs:goesOn')}</p>;
+}

@@ -1,0 +1,80 @@
+import * as v from 'valibot';
+import { bulkCommand } from '../../domain/actions/balance/bulk';
+import { accountId } from '../../domain/base/ids';
+import { isBulk, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '../../domain/runs/run';
+import type { SessionHistory } from '../../engine/modules/history/module';
+import type { RunsModule } from '../../engine/modules/runs/module';
+import { mebibyte, saved } from './history-format';
+
+const { time, count, server, domain, stream } = saved;
+const account = v.pipe(v.string(), v.transform(accountId));
+const choices = v.object({
+  system: v.string(),
+  account,
+  domain,
+  replicas: count,
+  prefix: v.string(),
+  skipped: v.pipe(v.array(v.string()), v.readonly()),
+});
+
+const stepStates = {
+  waiting: { kind: 'waiting' },
+  verified: { kind: 'verified', leader: null },
+  skipped: { kind: 'skipped' },
+  unknown: { kind: 'stopped', why: { kind: 'notVerified', reason: 'connectionLost' } },
+} as const;
+
+const savedRun = v.object({
+  id: v.string(),
+  task: v.variant('kind', [
+    v.object({ kind: v.picklist(['streamStepDown', 'streamPurge', 'streamDelete']) }),
+    v.object({ kind: v.literal('streamScale'), replicas: count }),
+    v.object({ kind: v.picklist(['streamPeerRemove', 'evacuation']), server }),
+    v.object({ kind: v.literal('leaders'), server: v.nullable(server) }),
+    v.object({ kind: v.literal('maintenance'), server: v.nullable(server), search: v.record(v.string(), v.string()) }),
+    v.object({ kind: v.literal('streamingMove'), choices }),
+  ]),
+  account: v.nullable(account),
+  person: v.nullable(v.string()),
+  byTenant: v.boolean(),
+  startedAt: time,
+  state: v.picklist(['paused', 'stopped', 'interrupted']),
+  progress: v.object({ done: count, of: count }),
+  /** Of a bulk action. Leaders are planned anew from where they are. */
+  steps: v.array(v.tuple([stream, v.picklist(['waiting', 'verified', 'skipped', 'unknown'])])),
+});
+type SavedRun = v.InferOutput<typeof savedRun>;
+
+/** The unfinished runs. No confirmed plan is saved, so nothing can be sent without being confirmed again. */
+export const runsPart = { name: 'runs', maxBytes: 8 * mebibyte, head: v.null(), item: savedRun };
+
+/** Those of tenants come last, where the file may be cut. */
+export function* savedRuns(runs: RunsModule): Generator<SavedRun> {
+  const all = [...runs.rows.values()].sort((a, b) => Number(a.byTenant) - Number(b.byTenant));
+  for (const { controls: _controls, task, state, ...run } of all) {
+    if ('stream' in task || phaseOfRun({ state }) === 'over') continue;
+    const steps = isBulk(task) ? runs.stepsOf(run.id).flatMap(savedStep) : [];
+    yield { ...run, task, steps, state: state === 'paused' || state === 'stopped' ? state : 'interrupted' };
+  }
+}
+
+function savedStep({ command, state }: RunStep): SavedRun['steps'] {
+  if (!('stream' in command)) return [];
+  if (state.kind === 'verified' || state.kind === 'skipped') return [[command.stream, state.kind]];
+  const mayBeSent = state.kind === 'running' || (state.kind === 'stopped' && state.why.kind === 'notVerified');
+  return [[command.stream, mayBeSent ? 'unknown' : 'waiting']];
+}
+
+export function restoreRuns({ runs, maintenance }: SessionHistory, items: readonly SavedRun[]): void {
+  for (const { id, state, progress, steps, ...head } of items) {
+    const task: RunTask = head.task;
+    const driver: RunDriver = {
+      status: () => ({ state, progress }),
+      steps: isBulk(task)
+        ? steps.map(([key, was]) => ({ command: bulkCommand(task, key), state: stepStates[was] }))
+        : [],
+      cancel: () => (task.kind === 'maintenance' ? maintenance.cancel(task) : undefined),
+    };
+    if (!runs.find(task)) runs.add(head, driver, id);
+  }
+}

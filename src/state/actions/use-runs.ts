@@ -1,0 +1,20 @@
+import type { Run, RunControl, RunStep } from '../../domain/runs/run';
+import type { EngineClient } from '../engine/engine-client';
+import type { TopicListing } from '../engine/row-store';
+import { useSelected, whole } from '../engine/use-topic';
+import { useMay } from '../sign-in/use-person';
+
+/** All long-running work that this page may see, oldest first. */
+export function useRuns(): readonly Run[] {
+  return useSelected('runs', useMay('watch:runs') ? {} : null, whole).rows;
+}
+
+export function useRunSteps(run: string): TopicListing<RunStep> {
+  return useSelected('runSteps', { run }, whole);
+}
+
+/** Resolves with whether the engine has taken the request. */
+export async function controlRun(engine: EngineClient, { id, task }: Run, control: RunControl): Promise<boolean> {
+  const answer = await engine.request('controlRun', { id, kind: task.kind, control });
+  return answer.ok && answer.value;
+}

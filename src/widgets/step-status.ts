@@ -1,0 +1,47 @@
+import type { SequenceStepState, StopReason } from '../domain/actions/balance/run-steps';
+import type { HealthMark } from '../domain/cluster/model/cluster-model';
+import { literal } from '../text/literal';
+import type { Translate } from '../text/translator';
+import { describeServiceRefusal } from './service-refusal';
+
+export function stepStatus(
+  t: Translate,
+  state: SequenceStepState,
+): { readonly mark: HealthMark; readonly word: string } {
+  switch (state.kind) {
+    case 'waiting':
+      return { mark: 'unknown', word: '' };
+    case 'running':
+      return { mark: 'busy', word: t('leaders:running') };
+    case 'rateLimited':
+      return { mark: 'busy', word: t('leaders:rateLimited') };
+    case 'verified':
+      return {
+        mark: 'ok',
+        word: state.leader === null ? t('bulk:verified') : t('leaders:verified', { leader: literal(state.leader) }),
+      };
+    case 'skipped':
+      return { mark: 'ok', word: t('leaders:skipped') };
+    case 'stopped':
+      return { mark: state.why.kind === 'failed' ? 'crit' : 'warn', word: describeStopReason(t, state.why) };
+  }
+}
+
+function describeStopReason(t: Translate, why: StopReason): string {
+  switch (why.kind) {
+    case 'refused':
+      return t(`actions:refused.${why.reason}`);
+    case 'notVerified':
+      return t(`actions:notVerified.${why.reason}`);
+    case 'failed':
+      return t('actions:failed', { description: literal(why.description) });
+    case 'silent':
+      return t('leaders:notResponding', { server: literal(why.server) });
+    case 'called':
+      return t('leaders:cancelled');
+    case 'notSent':
+      return describeServiceRefusal(t, why.error) ?? t('leaders:notSent');
+    case 'engineLost':
+      return t('actions:workerLost');
+  }
+}
