@@ -1,5 +1,6 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { sha256 } from './sha256';
 
 /** Storage for small preferences. Never for secrets. */
 export interface PreferenceStorage {
@@ -64,7 +65,9 @@ export const tabStorage = within(() => places.tab, '');
 export function confineStorage(holder: string | null): () => void {
   const before = { confined, places };
   const prefix =
-    holder === null ? null : `conclave.frame.${btoa(String.fromCharCode(...sha256(holder).slice(0, 12)))}.`;
+    holder === null
+      ? null
+      : `conclave.frame.${btoa(String.fromCharCode(...sha256(utf8ToBytes(holder)).slice(0, 12)))}.`;
   confined = prefix === null ? null : { prefix, drafts: new Map(takeCarriedOver(prefix)) };
   places = {
     lasting: prefix === null ? inMemory() : within(() => browser.lasting, prefix),

@@ -1,4 +1,5 @@
-import { sha256 } from '../../../lib/sha256';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { peerId, type PeerId, type ServerName } from '../../base/ids';
 
 const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
@@ -13,7 +14,8 @@ const cache = new Map<ServerName, PeerId>();
 export function peerIdOf(name: ServerName): PeerId {
   const known = cache.get(name);
   if (known !== undefined) return known;
-  const id = peerId(Array.from(sha256(name).subarray(0, length), (byte) => digits[byte % digits.length]).join(''));
+  const hash = sha256(utf8ToBytes(name));
+  const id = peerId(Array.from(hash.subarray(0, length), (byte) => digits[byte % digits.length]).join(''));
   cache.set(name, id);
   return id;
 }

@@ -1,4 +1,5 @@
-import { sha256 } from '../../../lib/sha256';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
 /** Servers allow 255 bytes, but use the name for a folder and in subjects with others. */
 const maxLength = 120;
@@ -26,7 +27,7 @@ export function distinctNames(wishes: readonly { readonly text: string; readonly
 }
 
 function shortHash(text: string): string {
-  return [...sha256(text).subarray(0, 4)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return bytesToHex(sha256(utf8ToBytes(text)).subarray(0, 4));
 }
 
 /** Where the copy publishes. On the channel's own subject, subscribers would get it and publishers could slip in. */
