@@ -101,3 +101,32 @@ test('totals and exports say when a server is missing, and when the connection i
   expect(stale.stale).toBe(true);
   expect(stale.rows[0]).toMatchObject({ server: 'n1', state: 'unknown', healthy: null });
 });
+
+test(
+  'popovers and tooltips stay inside the window, in each of its corners',
+  { tag: '@verify' },
+  async ({ page, start }) => {
+    await openHealthy(page, await start(), 'servers');
+    await page.setViewportSize({ width: 1100, height: 300 });
+    const overlays = [
+      { anchor: columnsButton(page).locator('..'), overlay: page.getByRole('dialog') },
+      {
+        anchor: page.locator('[aria-describedby]', { has: page.getByTestId('answered') }),
+        overlay: page.getByRole('tooltip'),
+      },
+    ];
+    for (const { anchor, overlay } of overlays) {
+      for (const inset of ['0 auto auto 0', '0 0 auto auto', 'auto 0 0 auto', 'auto auto 0 0']) {
+        await anchor.evaluate(
+          ({ style }, to) => void Object.assign(style, { position: 'fixed', zIndex: 99, inset: to }),
+          inset,
+        );
+        await anchor.click();
+        await expect(overlay).toBeInViewport({ ratio: 0.999 });
+        await page.keyboard.press('Escape');
+        await expect(overlay).toBeHidden();
+      }
+      await anchor.evaluate((element) => element.removeAttribute('style'));
+    }
+  },
+);

@@ -1,3 +1,4 @@
+import { autoUpdate } from '@floating-ui/react-dom';
 import { clsx } from 'clsx';
 import {
   useId,
@@ -8,6 +9,7 @@ import {
   type KeyboardEventHandler,
   type ReactNode,
 } from 'react';
+import { fitHeight, place } from './place';
 
 export interface PopoverProps {
   readonly label: string;
@@ -33,17 +35,11 @@ export function Popover(props: PopoverProps) {
   const popover = useRef<HTMLDivElement>(null);
   const [isOpen, setOpen] = useState(false);
   useLayoutEffect(() => {
-    if (!isOpen) return;
-    const follow = () => {
-      if (popover.current && frame.current) place(popover.current, frame.current.getBoundingClientRect(), align);
-    };
-    follow();
-    addEventListener('resize', follow);
-    addEventListener('scroll', follow, true);
-    return () => {
-      removeEventListener('resize', follow);
-      removeEventListener('scroll', follow, true);
-    };
+    const anchor = frame.current;
+    const panel = popover.current;
+    if (!isOpen || anchor === null || panel === null) return;
+    const placement = align === 'left' ? 'bottom-start' : 'bottom-end';
+    return autoUpdate(anchor, panel, () => void place(panel, anchor, placement, fitHeight));
   }, [isOpen, align]);
   return (
     <div ref={frame} className={clsx('flex', className)}>
@@ -66,27 +62,10 @@ export function Popover(props: PopoverProps) {
           if (relatedTarget?.matches(':focus-visible') && !frame.current?.contains(relatedTarget))
             currentTarget.hidePopover();
         }}
-        style={{ width }}
-        className="type-body fixed inset-auto m-0 overflow-y-auto rounded-panel border border-line-strong bg-panel p-1 text-text shadow-overlay empty:invisible"
+        className="type-body fixed inset-auto m-0 w-[256px] max-w-[calc(100%-16px)] overflow-y-auto rounded-panel border border-line-strong bg-panel p-1 text-text shadow-overlay empty:invisible"
       >
         {isOpen && children?.(() => document.getElementById(id)?.hidePopover())}
       </div>
     </div>
   );
-}
-
-/** In px. */
-const width = 256;
-const margin = 8;
-const enoughHeight = 320;
-
-/** Aligns the popover with an edge of its button, below it unless there is little room, and inside the window. */
-function place({ style }: HTMLElement, anchor: DOMRect, align: PopoverProps['align']) {
-  const px = (length: number) => `${String(length)}px`;
-  const below = innerHeight - anchor.bottom;
-  const isBelow = below >= Math.min(enoughHeight, anchor.top);
-  style.left = px(Math.max(align === 'left' ? anchor.left : anchor.right - width, margin));
-  style.top = isBelow ? px(anchor.bottom + 4) : 'auto';
-  style.bottom = isBelow ? 'auto' : px(innerHeight - anchor.top + 4);
-  style.maxHeight = px((isBelow ? below : anchor.top) - 4 - margin);
 }

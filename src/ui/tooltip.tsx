@@ -1,4 +1,5 @@
 import { useId, useRef, type ReactNode } from 'react';
+import { place } from './place';
 
 export interface TooltipProps {
   /** Shown on hover and focus. */
@@ -17,12 +18,12 @@ export function Tooltip({ text, children, focusable = true }: TooltipProps) {
     const element = bubble.current;
     if (element === null || element.matches(':popover-open')) return;
     element.showPopover();
-    place(element, anchor.getBoundingClientRect());
+    void place(element, anchor, 'bottom-start');
   };
   const hide = () => bubble.current?.hidePopover();
   return (
     <span
-      {...(focusable ? { tabIndex: 0 } : {})}
+      tabIndex={focusable ? 0 : undefined}
       aria-describedby={id}
       className="inline-flex max-w-full items-center rounded-control"
       onPointerEnter={(event) => {
@@ -43,20 +44,10 @@ export function Tooltip({ text, children, focusable = true }: TooltipProps) {
         id={id}
         role="tooltip"
         popover="manual"
-        className="type-small pointer-events-none fixed m-0 max-w-80 rounded-control wrap-anywhere whitespace-pre-line border border-line-strong bg-raised px-2 py-1 text-text shadow-overlay"
+        className="type-small pointer-events-none fixed m-0 w-max max-w-[min(20rem,100%-16px)] rounded-control wrap-anywhere whitespace-pre-line border border-line-strong bg-raised px-2 py-1 text-text shadow-overlay"
       >
         {text}
       </span>
     </span>
   );
-}
-
-/** Places the tooltip below the anchor, or above if there is no room, and always inside the window. */
-function place(element: HTMLElement, anchor: DOMRect) {
-  const { offsetWidth: width, offsetHeight: height } = element;
-  const below = anchor.bottom + 4;
-  const top = below + height > innerHeight ? anchor.top - height - 4 : below;
-  const left = Math.min(Math.max(anchor.left, 4), Math.max(innerWidth - width - 4, 4));
-  element.style.top = `${String(top)}px`;
-  element.style.left = `${String(left)}px`;
 }
