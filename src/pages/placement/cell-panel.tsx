@@ -1,4 +1,4 @@
-import { memo, useSyncExternalStore } from 'react';
+import { memo } from 'react';
 import type { StreamKey } from '../../domain/base/ids';
 import { consumerCells } from '../../domain/cluster/placement/cell';
 import { explain } from '../../domain/cluster/placement/explain';
@@ -8,7 +8,7 @@ import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { FailureImpactLink } from '../../widgets/failure-impact/failure-impact-link';
-import type { HoverStore, MatrixCellRef } from '../../widgets/placement/cell-ref';
+import { useHoveredCell, type HoverStore, type MatrixCellRef } from '../../widgets/placement/cell-ref';
 import { ExplanationPanel } from '../../widgets/placement/explanation-panel';
 import type { Expanded } from '../../widgets/placement/matrix-lines';
 import type { Placement } from './use-placement';
@@ -27,7 +27,7 @@ export const CellPanel = memo(function CellPanel(props: CellPanelProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { ReplicaActions } = useFlows();
-  const spot = useSyncExternalStore(pointing.subscribe, pointing.get) ?? selected;
+  const spot = useHoveredCell(pointing) ?? selected;
   const row = spot === null ? undefined : placement.rows.find(({ stream }) => stream.key === spot.stream);
   if (spot === null || row === undefined) return null;
   const isOpen = expanded?.stream === spot.stream;

@@ -16,7 +16,7 @@ import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { ZonePicks } from '../../widgets/failure-impact/zone-picks';
 import { useHasOneAccount } from '../../widgets/one-account';
-import { HoverStore } from '../../widgets/placement/cell-ref';
+import { createHoverStore } from '../../widgets/placement/cell-ref';
 import { Legend } from '../../widgets/placement/legend';
 import { Matrix, type MatrixHandle } from '../../widgets/placement/matrix';
 import { ShareBars } from '../../widgets/placement/share-bars';
@@ -52,7 +52,7 @@ export function MatrixView({ placement, values, set, chosen, choose }: ViewProps
 
   const [spot, select] = useDebouncedParam(values.at, parseCellRef, encodeCellRef, (at) => set({ at }));
   const [zoom, zoomTo] = useDebouncedParam(values.zoom, zoomOf, String, (text) => set({ zoom: zoomOf(text) }));
-  const [pointing] = useState(() => new HoverStore());
+  const [pointing] = useState(createHoverStore);
   const opened = streamOf(values.consumers);
   const consumers = useConsumers(opened);
   const expanded = useMemo(

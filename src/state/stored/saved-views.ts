@@ -1,5 +1,6 @@
-import { useMemo, useSyncExternalStore } from 'react';
+import { useMemo } from 'react';
 import * as v from 'valibot';
+import { createStore, useStore } from 'zustand';
 import { compareNames } from '../../lib/compare-names';
 import { preferences } from '../../lib/storage';
 import { useStoreKey } from '../cluster/use-rows';
@@ -37,16 +38,10 @@ export function viewHref(cluster: string, { place }: SavedView): string {
   return `#/c/${encodeURIComponent(cluster)}/${place}`;
 }
 
-const listeners = new Set<() => void>();
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  addEventListener('storage', listener);
-  return () => {
-    listeners.delete(listener);
-    removeEventListener('storage', listener);
-  };
-}
+/** Only counts: the views themselves are read from the storage, which other tabs write too. */
+const changes = createStore(() => 0);
+const noteChange = () => changes.setState((count) => count + 1);
+if (typeof window !== 'undefined') addEventListener('storage', noteChange);
 
 interface SavedViews {
   /** By name. */
@@ -59,7 +54,7 @@ interface SavedViews {
 export function useSavedViews(): SavedViews {
   const store = useStoreKey();
   const key = store === null ? null : `conclave.views.${store}`;
-  const stored = useSyncExternalStore(subscribe, () => (key === null ? null : preferences.get(key)));
+  const stored = useStore(changes, () => (key === null ? null : preferences.get(key)));
   return useMemo(() => {
     const views = parseViews(stored);
     if (key === null) return { views, change: null };
@@ -67,7 +62,7 @@ export function useSavedViews(): SavedViews {
       const others = parseViews(preferences.get(key)).filter((view) => view.name !== name);
       const next = place === null ? others : [...others, { name, place }];
       preferences.set(key, JSON.stringify(next.toSorted((a, b) => compareNames(a.name, b.name))));
-      for (const listener of listeners) listener();
+      noteChange();
     };
     return { views, change };
   }, [key, stored]);

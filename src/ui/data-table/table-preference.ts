@@ -1,4 +1,4 @@
-import { useSyncExternalStore } from 'react';
+import { createStore, useStore } from 'zustand';
 import { isRecord } from '../../lib/is-record';
 import { onHolderChange, preferences } from '../../lib/storage';
 
@@ -8,12 +8,7 @@ export function tablePreference<Value>(prefix: string, isValue: (value: unknown)
   // Shared by all tables of one name, and still right if the browser's storage is full.
   const byTable = new Map<string, Values>();
   onHolderChange(() => byTable.clear());
-  const listeners = new Set<() => void>();
-
-  const subscribe = (listener: () => void) => {
-    listeners.add(listener);
-    return () => void listeners.delete(listener);
-  };
+  const saves = createStore(() => 0);
 
   const read = (table: string): Values => {
     const stored = () => entriesOf(preferences.get(prefix + table));
@@ -26,10 +21,10 @@ export function tablePreference<Value>(prefix: string, isValue: (value: unknown)
     byTable.set(table, values);
     if (values.size === 0) preferences.remove(prefix + table);
     else preferences.set(prefix + table, JSON.stringify(Object.fromEntries(values)));
-    for (const listener of listeners) listener();
+    saves.setState((count) => count + 1);
   };
 
-  const useValues = (table: string): Values => useSyncExternalStore(subscribe, () => read(table));
+  const useValues = (table: string): Values => useStore(saves, () => read(table));
   return { useValues, save };
 }
 

@@ -1,3 +1,4 @@
+import { createStore, useStore, type StoreApi } from 'zustand';
 import type { ConsumerName, ServerName, StreamKey } from '../../domain/base/ids';
 import type { MatrixLine } from './matrix-lines';
 
@@ -24,20 +25,12 @@ export function isSameCell(a: MatrixCellRef | null, b: MatrixCellRef | null): bo
 }
 
 /** Holds the hovered cell, so that only its subscribers re-render. */
-export class HoverStore {
-  #spot: MatrixCellRef | null = null;
-  readonly #listeners = new Set<() => void>();
+export type HoverStore = StoreApi<MatrixCellRef | null>;
 
-  readonly get = (): MatrixCellRef | null => this.#spot;
+export const createHoverStore = (): HoverStore => createStore<MatrixCellRef | null>(() => null);
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+export const useHoveredCell = (store: HoverStore): MatrixCellRef | null => useStore(store);
 
-  set(spot: MatrixCellRef | null): void {
-    if (isSameCell(spot, this.#spot)) return;
-    this.#spot = spot;
-    for (const listener of this.#listeners) listener();
-  }
+export function hoverCell(store: HoverStore, spot: MatrixCellRef | null): void {
+  if (!isSameCell(spot, store.getState())) store.setState(spot, true);
 }

@@ -18,7 +18,7 @@ import { literal } from '../../text/literal';
 import { useListEntry } from '../../ui/data-table/use-list-entry';
 import { useTranslation } from '../../ui/translate';
 import { widthInCharacters } from '../text-width';
-import { cellRefOn, isAt, isSameCell, type HoverStore, type MatrixCellRef } from './cell-ref';
+import { cellRefOn, hoverCell, isAt, isSameCell, type HoverStore, type MatrixCellRef } from './cell-ref';
 import { MatrixAriaGrid } from './matrix-aria-grid';
 import { CellCodes } from './matrix-codes';
 import { MatrixDrawing, renderMatrixPng } from './matrix-drawing';
@@ -286,13 +286,13 @@ export function Matrix(props: MatrixProps) {
           onKeyDown={onKeyDown}
           onPointerMove={(event) => {
             const { number, spot, onCell } = spotAt(event);
-            pointing.set(onCell ? spot : null);
+            hoverCell(pointing, onCell ? spot : null);
             if (hover.current === number) return;
             hover.current = number;
             look();
           }}
           onPointerLeave={() => {
-            pointing.set(null);
+            hoverCell(pointing, null);
             hover.current = -1;
             look();
           }}

@@ -1,19 +1,15 @@
-import { useSyncExternalStore } from 'react';
+import { createStore, useStore } from 'zustand';
 import { preferences } from '../../../lib/storage';
 import { hostKinds, type HostKind } from '../../../text/findings/guides/host-commands';
 import { useTranslation } from '../../../ui/translate';
 
 const key = 'conclave.host';
-const listeners = new Set<() => void>();
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
-}
+/** Only counts: the choice itself is read from the storage, which changes with a frame's holder. */
+const choices = createStore(() => 0);
 
 /** How the servers are run, as last chosen in any {@link HostChoice}. */
 export function useHostKind(): HostKind {
-  return useSyncExternalStore(subscribe, () => hostKinds.find((kind) => kind === preferences.get(key)) ?? 'systemd');
+  return useStore(choices, () => hostKinds.find((kind) => kind === preferences.get(key)) ?? 'systemd');
 }
 
 export function HostChoice() {
@@ -25,7 +21,7 @@ export function HostChoice() {
       className="type-small h-6 rounded-control bg-panel text-text-2"
       onChange={({ target }) => {
         preferences.set(key, target.value);
-        for (const listener of listeners) listener();
+        choices.setState((count) => count + 1);
       }}
     >
       {hostKinds.map((kind) => (
