@@ -1,8 +1,9 @@
-import { useSyncExternalStore } from 'react';
+import { useQuery } from '@tanstack/react-query';
+import { useEffect, useMemo } from 'react';
 import * as v from 'valibot';
-import { deepEqual } from '../../domain/base/equality';
 import type { DurationMs } from '../../domain/base/time';
 import { listedClusterSchema, type ListedCluster } from '../../domain/session/installation/served-clusters';
+import { queries } from '../engine/queries';
 import { askService } from './service-request';
 
 const every: DurationMs = 2000;
@@ -15,55 +16,40 @@ export interface ClusterList {
   readonly isStale: boolean;
 }
 
-const listeners = new Set<() => void>();
-let latest: ClusterList = { clusters: [], isStale: false };
-let confirmedAt = 0;
-let isAsking = false;
-let timer: ReturnType<typeof setInterval> | undefined;
-
 /** The service's clusters with their states. Polled while shown, which costs the clusters nothing. */
 export function useClusterList(isWanted = true): ClusterList {
-  return useSyncExternalStore(isWanted ? subscribe : subscribeToNothing, () => latest);
-}
-
-const subscribeToNothing = () => () => undefined;
-
-function subscribe(listener: () => void): () => void {
-  if (listeners.size === 0) {
-    timer = setInterval(poll, every);
+  const query = useQuery(
+    {
+      queryKey: ['clusters'],
+      queryFn: listClusters,
+      enabled: isWanted,
+      refetchInterval: every,
+      refetchIntervalInBackground: true,
+      staleTime: maxAge,
+      gcTime: Infinity,
+    },
+    queries,
+  );
+  const { data, refetch } = query;
+  useEffect(() => {
+    if (!isWanted) return undefined;
     // Browsers slow down or stop the timers of a hidden tab.
+    const poll = () => void refetch({ cancelRefetch: false });
     document.addEventListener('visibilitychange', poll);
     poll();
-  }
-  listeners.add(listener);
-  return () => {
-    listeners.delete(listener);
-    if (listeners.size > 0) return;
-    clearInterval(timer);
-    document.removeEventListener('visibilitychange', poll);
-  };
+    return () => document.removeEventListener('visibilitychange', poll);
+  }, [isWanted, refetch]);
+  // Without a list, the library forgets its error during each new attempt.
+  const isStale = data === undefined ? query.errorUpdateCount > 0 : query.isError || query.isStale;
+  return useMemo(() => {
+    const clusters = data ?? [];
+    return { clusters: isStale ? clusters.map(withoutState) : clusters, isStale };
+  }, [data, isStale]);
 }
 
-function poll(): void {
-  if (latest.clusters.length > 0 && Math.abs(Date.now() - confirmedAt) > maxAge) show(null);
-  if (isAsking) return;
-  isAsking = true;
-  void askService('clusters', { signal: AbortSignal.timeout(maxAge) })
-    .then(async (reply) => v.parse(v.array(listedClusterSchema), await reply.json()))
-    .catch(() => null)
-    .then((clusters) => {
-      isAsking = false;
-      show(clusters);
-    });
-}
+const withoutState = (cluster: ListedCluster): ListedCluster => ({ ...cluster, mark: 'unknown', problems: null });
 
-function show(clusters: readonly ListedCluster[] | null): void {
-  if (clusters !== null) confirmedAt = Date.now();
-  const next: ClusterList = {
-    clusters: clusters ?? latest.clusters.map((one) => ({ ...one, mark: 'unknown', problems: null })),
-    isStale: clusters === null,
-  };
-  if (deepEqual(next, latest)) return;
-  latest = next;
-  for (const listener of listeners) listener();
+async function listClusters(): Promise<readonly ListedCluster[]> {
+  const reply = await askService('clusters', { signal: AbortSignal.timeout(maxAge) });
+  return v.parse(v.array(listedClusterSchema), await reply.json());
 }

@@ -1,22 +1,32 @@
-import { useSyncExternalStore } from 'react';
+import { useQuery } from '@tanstack/react-query';
 import * as v from 'valibot';
 import type { DurationMs } from '../../domain/base/time';
 import { webhookStatusSchema, type WebhookStatus } from '../../domain/session/installation/webhook-status';
 import { engineHome } from '../engine/engine-home';
+import { queries } from '../engine/queries';
 import { askService } from './service-request';
 
 const every: DurationMs = 5000;
+const queryKey = ['webhook'];
 
 /** `none`: there is no webhook. `unknown`: the service did not respond. */
 export type WebhookState = WebhookStatus | 'none' | 'unknown';
 
-const listeners = new Set<() => void>();
-let timer: ReturnType<typeof setInterval> | undefined;
-let latest: WebhookState | null = null;
-
 /** Polled while shown, which costs the cluster nothing. `null` until the first response. */
 export function useWebhook(): WebhookState | null {
-  return useSyncExternalStore(subscribe, () => latest);
+  const hasService = engineHome() !== 'worker';
+  const { data } = useQuery(
+    {
+      queryKey,
+      queryFn: () => requestWebhook('GET', every),
+      enabled: hasService,
+      refetchInterval: every,
+      refetchIntervalInBackground: true,
+      gcTime: 0,
+    },
+    queries,
+  );
+  return hasService ? (data ?? null) : 'none';
 }
 
 /** Updates the state. POST has the service send a test message first. */
@@ -24,22 +34,7 @@ export async function requestWebhook(method: 'GET' | 'POST', timeout: DurationMs
   const state = await askService('webhook', { method, signal: AbortSignal.timeout(timeout) })
     .then(async (reply) => v.parse(v.nullable(webhookStatusSchema), await reply.json()) ?? ('none' as const))
     .catch(() => 'unknown' as const);
-  latest = state;
-  for (const listener of listeners) listener();
+  // Only while shown: a late response must not be kept for the next visit.
+  queries.setQueriesData({ queryKey }, state);
   return state;
-}
-
-function subscribe(listener: () => void): () => void {
-  if (engineHome() === 'worker') latest = 'none';
-  else if (listeners.size === 0) {
-    const poll = () => void requestWebhook('GET', every);
-    latest = null;
-    timer = setInterval(poll, every);
-    poll();
-  }
-  listeners.add(listener);
-  return () => {
-    listeners.delete(listener);
-    if (listeners.size === 0) clearInterval(timer);
-  };
 }
