@@ -1,4 +1,4 @@
-import type { KV, KvEntry, NatsConnection } from 'nats.ws';
+import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
 import { bucketOf } from '../domain/base/bucket-names';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
@@ -9,26 +9,49 @@ import type { Transport } from './transport';
 /** One revision of a key, as returned by the client library. */
 export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
 
-/** In place of the library's own checks, which refuse keys that servers accept and other clients write. */
-const keyChecks = {
-  validateKey: tokens,
-  validateSearchKey: (filter: string) => tokens(filter.replace(/[*>]/g, '_')),
-};
+type KeyWriteOptions = Partial<KvPutOptions>;
+
+/** The keys of a bucket. The library's own methods refuse keys that servers accept and other clients write. */
+function keysOf(client: JetStreamClient, { api, bucket }: BucketAddress, streamName: string) {
+  const prefix = api === '$JS.API' ? '$KV' : `${api}.$KV`;
+  const write = async (key: string, marks: Record<string, string[]>, options: KeyWriteOptions, value?: Uint8Array) => {
+    const headers = MsgHdrsImpl.fromRecord(marks);
+    const expect = options.previousSeq === undefined ? {} : { lastSubjectSequence: options.previousSeq };
+    const ack = await client.publish([prefix, bucket, ...tokens(key)].join('.'), value, { headers, expect });
+    return ack.seq;
+  };
+  return {
+    put: (key: string, value: Uint8Array, options: KeyWriteOptions) => write(key, {}, options, value),
+    delete: (key: string, options: KeyWriteOptions) => write(key, { 'KV-Operation': ['DEL'] }, options),
+    purge: (key: string, options: KeyWriteOptions) =>
+      write(key, { 'KV-Operation': ['PURGE'], 'Nats-Rollup': ['sub'] }, options),
+    /** A view in which {@link standIn} means `filter`. */
+    matching(filter: string): Promise<Pick<KV, 'watch' | 'history'>> {
+      tokens(filter.replace(/[*>]/g, '_'));
+      const codec = { key: { encode: () => filter, decode: same }, value: { encode: same, decode: same } };
+      return client.views.kv(bucket, { bindOnly: true, streamName, codec });
+    },
+  };
+}
+
+type BucketKeys = ReturnType<typeof keysOf>;
+
+/** The library checks a filter before its codec encodes it, so it gets this one and the codec supplies the real one. */
+const standIn = 'filter';
+const same = <T>(value: T) => value;
 
 /** Runs an operation on a key-value bucket. Never creates one: a missing bucket is an error. */
 export async function withKeys<T>(
   transport: Transport,
   place: BucketAddress,
   intent: Intent,
-  run: (keys: KV) => Promise<T>,
+  run: (keys: BucketKeys) => Promise<T>,
 ): Promise<Result<T, StoreFault>> {
   // A separate read, so that a missing response means that nothing was changed.
   const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place, intent));
   if (!found.ok) return found;
-  const { api, bucket } = found.value;
-  const options = { bindOnly: true, streamName: streamOf(place) };
-  return runStoreOperation(transport, intent, async (native) =>
-    run(Object.assign(await jetstream(native, api).views.kv(bucket, options), keyChecks)),
+  return runStoreOperation(transport, intent, (native) =>
+    run(keysOf(jetstream(native, found.value.api), found.value, streamOf(place))),
   );
 }
 
@@ -59,8 +82,9 @@ export async function watchKeys(
   for (;;) {
     const { link } = transport;
     const watched = await withKeys(transport, place, 'read', async (keys) => {
-      const options = { key: filter, headers_only: true, initializedFn: listener.complete, resumeFromRevision };
-      const watch = await keys.watch(options);
+      const options = { key: standIn, headers_only: true, initializedFn: listener.complete, resumeFromRevision };
+      const view = await keys.matching(filter);
+      const watch = await view.watch(options);
       const stop = () => watch.stop();
       signal.addEventListener('abort', stop);
       if (signal.aborted) stop();
@@ -77,9 +101,10 @@ export async function watchKeys(
 }
 
 /** All retained revisions of a key, oldest first. */
-export async function keyHistory(keys: KV, key: string): Promise<readonly StoredKey[]> {
+export async function keyHistory(keys: BucketKeys, key: string): Promise<readonly StoredKey[]> {
   const entries: StoredKey[] = [];
-  for await (const entry of await keys.history({ key })) entries.push(entry);
+  const view = await keys.matching(key);
+  for await (const entry of await view.history({ key: standIn })) entries.push(entry);
   return entries;
 }
 
