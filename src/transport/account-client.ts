@@ -3,7 +3,7 @@ import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import type { ServerLink } from './link';
-import { headers as newHeaders } from './nats-library';
+import { headers as newHeaders, MsgHdrsImpl } from './nats-library';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
@@ -217,11 +217,20 @@ export function headersOf(message: Msg): MsgHdrs | null {
 }
 
 function headersOption(lines: ClientHeaderLines): { readonly headers?: MsgHdrs } {
-  if (lines.length === 0) return {};
-  const headers = newHeaders();
-  // The library checks each line here. Its own encoding would trim the values and group repeated names.
-  for (const [name, value] of lines) headers.append(name, value);
-  return { headers: Object.assign(headers, { encode: () => headerBlockOf(lines) }) };
+  return lines.length === 0 ? {} : { headers: new VerbatimHeaders(lines) };
+}
+
+/** The library's own encoding would trim the values and group repeated names. */
+class VerbatimHeaders extends MsgHdrsImpl {
+  constructor(private readonly lines: ClientHeaderLines) {
+    super();
+    // The library checks each line here.
+    for (const [name, value] of lines) this.append(name, value);
+  }
+
+  override encode(): Uint8Array {
+    return headerBlockOf(this.lines);
+  }
 }
 
 function headerBlockOf(lines: ClientHeaderLines): Uint8Array {
