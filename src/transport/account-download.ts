@@ -1,7 +1,12 @@
-import type { JetStreamClient, JsMsg } from 'nats.ws';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { JsMsg } from 'nats.ws';
+import { urlSafeBase64 } from '../domain/account/queries/object-entry';
+import { isRecord } from '../lib/is-record';
 import type { Result } from '../lib/result';
-import { rawInfo, storeAt, unlessStalled, type Upload } from './account-objects';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
+import { consumerOpts } from './nats-library';
+import { chunksIdOf, chunksSubject, entryFields, readInOrder } from './object-entries';
 import type { Transport } from './transport';
 
 /**
@@ -11,59 +16,36 @@ import type { Transport } from './transport';
 export function getObject(
   transport: Transport,
   { api, bucket }: BucketAddress,
-  { entry, name }: Pick<Upload, 'entry' | 'name'>,
+  { entry }: { readonly entry: string },
   take: (chunk: Uint8Array, size: number) => Promise<void>,
   signal: AbortSignal,
 ): Promise<Result<{ readonly info: unknown } | null, StoreFault>> {
   return runStoreOperation(transport, 'read', async (native) => {
-    const client = jetstream(native, api);
-    const objects = await storeAt(client, bucket, entry);
-    const found = await objects.info(name);
-    if (found === null || found.deleted) return null;
-    // The library would create the linked bucket if it did not exist.
-    if (found.options?.link) throw new Error('a link to another object');
-    interceptChunks(client, (chunk) => take(chunk, found.size), signal);
-    const object = await objects.get(name);
-    if (object === null) return null;
-    // This reports the same failure as the data stream.
-    object.error.catch(() => undefined);
-    const reader = object.data.getReader();
-    for (;;) {
-      const next = await unlessStalled(reader.read(), signal);
-      if (next === null) {
-        void reader.cancel();
-        throw new Error('the download stood still');
-      }
-      if (next.done) return { info: rawInfo(object.info) };
+    const info = await entryFields(jetstream(native, api), bucket, entry);
+    if (info === null || info['deleted']) return null;
+    const { options, digest, size } = info;
+    if (isRecord(options) && options['link']) throw new Error('a link to another object');
+    if (typeof digest !== 'string' || !digest.startsWith(digestType)) throw new Error('unknown digest type');
+    if (size === 0) return { info };
+    const hash = sha256.create();
+    const takeChunk = async ({ data }: JsMsg) => {
+      hash.update(data);
+      await take(data, Number(size ?? 0));
+      return true;
+    };
+    const subject = chunksSubject(bucket, chunksIdOf(info));
+    await readInOrder(native, { api, bucket }, subject, consumerOpts(), takeChunk, signal);
+    if (!isDigest(digest.slice(digestType.length), hash.digest())) {
+      throw new Error('received a corrupt object, digests do not match');
     }
+    return { info };
   });
 }
 
-/**
- * The library's data stream buffers without limit. Taking each chunk before the library sees it also delays its
- * responses to flow control, so the server sends no faster than the chunks are stored.
- */
-function interceptChunks(
-  client: JetStreamClient,
-  take: (chunk: Uint8Array) => Promise<void>,
-  signal: AbortSignal,
-): void {
-  // oxlint-disable-next-line typescript/no-deprecated
-  const subscribe = client.subscribe.bind(client);
-  Object.assign(client, {
-    async subscribe(...args: Parameters<typeof subscribe>) {
-      // oxlint-disable-next-line typescript/no-deprecated
-      const subscription = await subscribe(...args);
-      return {
-        unsubscribe: () => subscription.unsubscribe(),
-        async *[Symbol.asyncIterator](): AsyncGenerator<JsMsg> {
-          for await (const message of subscription) {
-            if (signal.aborted) return;
-            await take(message.data);
-            yield message;
-          }
-        },
-      };
-    },
-  });
+const digestType = 'SHA-256=';
+
+/** Clients write a digest in hex or in either alphabet of Base64, with or without padding. */
+function isDigest(text: string, digest: Uint8Array): boolean {
+  const plain = (base64: string) => base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return text.toLowerCase() === bytesToHex(digest) || plain(text) === plain(urlSafeBase64(digest));
 }

@@ -1,6 +1,8 @@
-import { MsgHdrsImpl, NatsError, type JetStreamClient } from 'nats.ws';
+import { createHash } from 'node:crypto';
+import { MsgHdrsImpl, NatsError } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
 import { FakeLink } from '../testing/fakes/fake-link';
+import { getObject } from './account-download';
 import { keyHistory, operationOf, withKeys, type StoredKey } from './account-keys';
 import { putObject } from './account-objects';
 import type { Transport } from './transport';
@@ -9,31 +11,35 @@ const place = { api: '$JS.API', bucket: 'b' };
 const never = new AbortController().signal;
 
 /** A live transport with a fake client library. */
-function world(views: object) {
+function world(views: object, info: object | null = null) {
   const link = new FakeLink();
   const purged: string[] = [];
+  let entry = info === null ? null : JSON.stringify(info);
+  const missing = new NatsError('no message found', '404');
+  missing.api_error = { code: 404, err_code: 10037, description: missing.message };
   const streams = {
     info: () => Promise.resolve({ config: {} }),
+    getMessage: () => (entry === null ? Promise.reject(missing) : Promise.resolve({ data: Buffer.from(entry) })),
     purge: (_: string, { filter }: { filter: string }) => Promise.resolve(void purged.push(filter)),
   };
-  const client = { publish: () => Promise.resolve(), jetstreamManager: () => Promise.resolve({ streams }), views };
-  Object.defineProperty(link, 'native', { value: { jetstream: () => client } });
+  const publish = vi.fn((_: string, body: Uint8Array | string) => {
+    if (typeof body === 'string') entry = body;
+    return Promise.resolve();
+  });
+  const reading = {
+    unsubscribe: () => undefined,
+    async *[Symbol.asyncIterator]() {
+      yield await Promise.resolve({ data: Buffer.from('x'), info: { pending: 0 } });
+    },
+  };
+  const subscribe = () => Promise.resolve(reading);
+  const client = { publish, subscribe, jetstreamManager: () => Promise.resolve({ streams }), views };
+  Object.defineProperty(link, 'native', { value: { jetstream: () => client, isClosed: () => false } });
   return { link, client, purged, transport: { state: 'live', link } as unknown as Transport };
 }
 
 const keysWorld = (keys: object = {}) => world({ kv: () => Promise.resolve(keys) });
-
-function objectsWorld(info: object | null) {
-  const calls: string[] = [];
-  const objects = {
-    info: () => Promise.resolve(info),
-    put: ({ name }: { name: string }) => {
-      calls.push(`put ${name}`);
-      return Promise.resolve({ digest: 'd' });
-    },
-  };
-  return { calls, ...world({ os: () => Promise.resolve(objects) }) };
-}
+const objectsWorld = (info: object | null) => world({}, info);
 
 describe('a bucket operation', () => {
   it('leaves no listener on the connection, however it ends', async () => {
@@ -126,39 +132,46 @@ const unreported = { begun: () => undefined, acknowledged: () => undefined };
 const upload = { entry: 'YQ==', name: 'a', description: '', content: new Blob(['x']) };
 
 it('a failed upload leaves its chunks for the caller to clean up, because an entry may refer to them', async () => {
-  const objects = {
-    info: () => Promise.resolve(null),
-    put: async () => {
-      // As the client library does.
-      const library = client as unknown as JetStreamClient;
-      const { streams } = await library.jetstreamManager();
-      await library.publish('$O.b.C.new', 'x');
-      await streams.purge('OBJ_b', { filter: '$O.b.C.old' });
-      await streams.purge('OBJ_b', { filter: '$O.b.C.new' });
-      throw new NatsError('no acknowledgement', 'TIMEOUT');
-    },
-  };
-  const { client, purged, transport } = world({ os: () => Promise.resolve(objects) });
+  const { client, purged, transport } = objectsWorld({ nuid: 'old' });
+  client.publish.mockResolvedValueOnce().mockRejectedValueOnce(new NatsError('no acknowledgement', 'TIMEOUT'));
   const begun: string[] = [];
   const put = await putObject(transport, place, upload, { ...unreported, begun: (one) => void begun.push(one) }, never);
   expect(put).toEqual({ ok: false, error: { code: 'outcomeUnknown' } });
-  expect(begun).toEqual(['$O.b.C.new']);
-  expect(purged).toEqual(['$O.b.C.old']);
+  expect(begun).toEqual([client.publish.mock.calls[0]?.[0]]);
+  expect(purged).toEqual([]);
+});
+
+it('an upload whose chunks are refused stops after those in flight', async () => {
+  const { client, transport } = objectsWorld(null);
+  client.publish.mockRejectedValue(new Error('full'));
+  const large = { ...upload, content: new Blob([new Uint8Array(4_000_000)]) };
+  expect(await putObject(transport, place, large, unreported, never)).toMatchObject({ error: { description: 'full' } });
+  expect(client.publish).toHaveBeenCalledTimes(8);
+});
+
+it.each(['hex', 'base64', 'base64url'] as const)('a download is checked against a digest in %s', async (encoding) => {
+  const download = (content: string) => {
+    const digest = `SHA-256=${createHash('sha256').update(content).digest(encoding)}`;
+    const { transport } = objectsWorld({ nuid: 'id', size: 1, digest });
+    return getObject(transport, place, upload, () => Promise.resolve(), never);
+  };
+  expect(await download('x')).toMatchObject({ ok: true });
+  expect(await download('y')).toMatchObject({ ok: false, error: { code: 'refused' } });
 });
 
 describe('an object whose entry could match the chunks of other objects', () => {
   it.each(['>', '*', 'a.>', '', ['>'], 7, null])('is not replaced: %j', async (nuid) => {
-    const { calls, transport } = objectsWorld({ nuid });
+    const { client, transport } = objectsWorld({ nuid });
     const put = await putObject(transport, place, upload, unreported, never);
     expect(put).toMatchObject({ ok: false, error: { code: 'refused' } });
-    expect(calls).toEqual([]);
+    expect(client.publish).not.toHaveBeenCalled();
   });
 
   it('is distinguished from one with its own chunks and from a link, which has none', async () => {
     for (const info of [{ nuid: 'O2kqx8Lz' }, {}, null]) {
-      const { calls, transport } = objectsWorld(info);
-      await putObject(transport, place, upload, unreported, never);
-      expect(calls).toEqual(['put a']);
+      const { purged, transport } = objectsWorld(info);
+      expect(await putObject(transport, place, upload, unreported, never)).toMatchObject({ ok: true });
+      expect(purged).toEqual(info?.nuid === undefined ? [] : ['$O.b.C.O2kqx8Lz']);
     }
   });
 });

@@ -11,6 +11,7 @@ export {
   NatsError,
   nkeyAuthenticator,
   nkeys,
+  nuid,
   tokenAuthenticator,
   usernamePasswordAuthenticator,
 } from 'nats.ws';

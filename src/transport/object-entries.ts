@@ -1,13 +1,16 @@
-import type { JetStreamClient } from 'nats.ws';
+import type { ConsumerOptsBuilder, JetStreamClient, JetStreamPublishOptions, JsMsg, NatsConnection } from 'nats.ws';
+import type { DurationMs } from '../domain/base/time';
+import { isRecord } from '../lib/is-record';
 import type { Result } from '../lib/result';
-import { chunksSubject, entrySubject, unlessStalled } from './account-objects';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
 import { consumerOpts, headers, NatsError } from './nats-library';
+import { isToken } from './subject';
 import type { Transport } from './transport';
 
 /*
  * Reads and writes object store entries directly, because the client library's own code does not validate them: a
- * malformed entry could close its connection or make it purge the wrong chunks.
+ * malformed entry could close its connection or make it purge the wrong chunks. It also misplaces the entries of names
+ * outside ASCII, and creates a store that is missing.
  */
 
 /** An object's entry, as stored. */
@@ -20,6 +23,15 @@ export interface StoredEntry {
 
 const streamOf = (bucket: string) => `OBJ_${bucket}`;
 
+/** Subject of one object's entry, or of all with `>`. */
+export const entrySubject = (bucket: string, entry: string) => `$O.${bucket}.M.${entry}`;
+
+/** Subject of one object's chunks, or of all with `*`. */
+export const chunksSubject = (bucket: string, chunks: string) => `$O.${bucket}.C.${chunks}`;
+
+/** A reading that stalls for this long (ms) will not resume. */
+const stallTimeout: DurationMs = 20_000;
+
 /** Calls `take` with the latest entry of each object, until there are no more or it returns false. */
 export function listEntries(
   transport: Transport,
@@ -30,25 +42,46 @@ export function listEntries(
     const client = jetstream(native, api);
     const all = entrySubject(bucket, '>');
     if ((await newest(client, bucket, all)) === null) return null;
-    const options = consumerOpts().bindStream(streamOf(bucket)).orderedConsumer().deliverLastPerSubject();
-    // Uses a push consumer, like the library's own buckets. A pull consumer stalls if its first request arrives before
-    // it exists.
-    // oxlint-disable-next-line typescript/no-deprecated
-    const reading = await client.subscribe(all, options);
-    const messages = reading[Symbol.asyncIterator]();
-    try {
-      for (;;) {
-        const next = await unlessStalled(messages.next(), new AbortController().signal);
-        if (next === null) throw new Error('the store stood still');
-        if (next.done) throw new Error('the reading ended');
-        const { subject, data, info } = next.value;
-        const wantsMore = take({ entry: subject.slice(all.length - 1), body: data });
-        if (!wantsMore || info.pending === 0) return null;
-      }
-    } finally {
-      if (!native.isClosed()) reading.unsubscribe();
-    }
+    const latest = consumerOpts().deliverLastPerSubject();
+    await readInOrder(native, { api, bucket }, all, latest, ({ subject, data }) =>
+      take({ entry: subject.slice(all.length - 1), body: data }),
+    );
+    return null;
   });
+}
+
+/**
+ * Calls `take` with each message on a subject, until there are no more or it returns false. Responses to flow control
+ * wait for it, so the server sends no faster than the messages are taken.
+ */
+export async function readInOrder(
+  native: NatsConnection,
+  { api, bucket }: BucketAddress,
+  subject: string,
+  options: ConsumerOptsBuilder,
+  take: (message: JsMsg) => boolean | Promise<boolean>,
+  signal = new AbortController().signal,
+): Promise<void> {
+  const ordered = options.bindStream(streamOf(bucket)).orderedConsumer();
+  // Uses a push consumer, like the library's own buckets. A pull consumer stalls if its first request arrives before
+  // it exists.
+  // oxlint-disable-next-line typescript/no-deprecated
+  const reading = await jetstream(native, api).subscribe(subject, ordered);
+  const messages = reading[Symbol.asyncIterator]();
+  const takeNext = async () => {
+    const next = await messages.next();
+    if (next.done || signal.aborted) throw new Error('the reading ended');
+    return (await take(next.value)) && next.value.info.pending > 0;
+  };
+  try {
+    for (;;) {
+      const hasMore = await unlessStalled(takeNext(), signal);
+      if (hasMore === null) throw new Error('the store stood still');
+      if (!hasMore) return;
+    }
+  } finally {
+    if (!native.isClosed()) reading.unsubscribe();
+  }
 }
 
 /** Reads one entry. `null`: it does not exist. */
@@ -71,13 +104,41 @@ export function replaceEntry(
 ): Promise<Result<null, StoreFault>> {
   return runStoreOperation(transport, 'change', async (native) => {
     const client = jetstream(native, api);
-    const rollup = headers();
-    rollup.set('Nats-Rollup', 'sub');
-    await client.publish(entrySubject(bucket, entry), body, { headers: rollup });
-    const manager = await client.jetstreamManager(false);
-    await manager.streams.purge(streamOf(bucket), { filter: chunksSubject(bucket, chunksId) });
+    await writeEntry(client, entrySubject(bucket, entry), body);
+    await purgeChunks(client, bucket, chunksId);
     return null;
   });
+}
+
+export async function writeEntry(
+  client: JetStreamClient,
+  subject: string,
+  body: Uint8Array | string,
+  options?: Pick<JetStreamPublishOptions, 'timeout'>,
+): Promise<void> {
+  const rollup = headers();
+  rollup.set('Nats-Rollup', 'sub');
+  await client.publish(subject, body, { ...options, headers: rollup });
+}
+
+export async function purgeChunks(client: JetStreamClient, bucket: string, chunksId: string): Promise<void> {
+  const manager = await client.jetstreamManager(false);
+  await manager.streams.purge(streamOf(bucket), { filter: chunksSubject(bucket, chunksId) });
+}
+
+/** The untrusted fields of an entry. `null`: it does not exist. */
+export async function entryFields(client: JetStreamClient, bucket: string, entry: string) {
+  const body = await newest(client, bucket, entrySubject(bucket, entry));
+  if (body === null) return null;
+  const fields: unknown = JSON.parse(new TextDecoder().decode(body));
+  if (!isRecord(fields)) throw new Error('the entry of the object is unreadable');
+  return fields;
+}
+
+/** Any client may have written the id, so it must be a single token without wildcards. */
+export function chunksIdOf({ nuid }: Readonly<Record<string, unknown>>): string {
+  if (typeof nuid === 'string' && isToken(nuid)) return nuid;
+  throw new Error('the entry of the object names pieces that are not its own');
 }
 
 /**
@@ -94,4 +155,22 @@ async function newest(client: JetStreamClient, bucket: string, subject: string):
     if (error instanceof NatsError && error.api_error?.err_code === nothingFound) return null;
     throw error;
   }
+}
+
+/** `null`: timed out or aborted. */
+async function unlessStalled<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
+  let cancel: () => void = () => undefined;
+  const over = new Promise<null>((resolve) => {
+    const end = () => resolve(null);
+    const timer = setTimeout(end, stallTimeout);
+    signal.addEventListener('abort', end);
+    if (signal.aborted) end();
+    cancel = () => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', end);
+    };
+  });
+  const first = await Promise.race([work, over]);
+  cancel();
+  return first;
 }

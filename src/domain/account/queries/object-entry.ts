@@ -1,7 +1,12 @@
 /** The key of an object's entry: its UTF-8 name in padded URL-safe Base64, as nats.go writes it. */
 export function entryOf(name: string): string {
-  const bytes = Array.from(new TextEncoder().encode(name), (byte) => String.fromCharCode(byte));
-  return btoa(bytes.join('')).replaceAll('+', '-').replaceAll('/', '_');
+  return urlSafeBase64(new TextEncoder().encode(name));
+}
+
+/** With padding, as object stores write names and digests. */
+export function urlSafeBase64(bytes: Uint8Array): string {
+  const characters = Array.from(bytes, (byte) => String.fromCharCode(byte));
+  return btoa(characters.join('')).replaceAll('+', '-').replaceAll('/', '_');
 }
 
 /** The name that {@link entryOf} has encoded. An entry that encodes none stands for itself. */
