@@ -117,7 +117,7 @@ test(
     const ann = await open(browser, 'ann');
     await waitForHealthy(ann);
     await goTo(ann, 'servers/n3/maintenance');
-    await ann.getByRole('button', { name: /^Start|^Prepare|^Move \d/ }).click(patient);
+    await ann.getByRole('button', { name: /^Continue|^Prepare/ }).click(patient);
     await expect(ann.getByText(/Safe to stop/).first()).toBeVisible(patient);
 
     const bob = await open(browser, 'bob');

@@ -86,7 +86,7 @@ function engineOf(fake: FakeMove): EngineClient {
   const cluster = {
     key: 'c',
     store: 'c1',
-    metas: [{ domain: '', peers: [1, 2, 3] }],
+    metas: [{ domain: '', leadership: { kind: 'unknown' }, quorum: { kind: 'unknown' }, peers: [{}, {}, {}] }],
     accounts: [{ id: 'APP', name: 'APP' }],
   };
   const server = { name: 'n2', domain: '', version: fake.version, presence: { kind: 'answering' } };

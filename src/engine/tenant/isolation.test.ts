@@ -40,12 +40,12 @@ const trendIds: Record<TrendKind, readonly string[]> = {
   cluster: [''],
   account: [tenant, neighbours[0]],
   server: ['n1'],
-  run: [{ run: 'none' }],
   stream: [own, foreign],
   consumer: [consumerKey(own, consumerName('C')), consumerKey(foreign, consumerName(`${marker}C`))],
 };
 
 const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
+  run: [{ run: 'none' }],
   stream: [{ stream: own }, { stream: foreign }],
   trend: trendKinds.flatMap((kind) =>
     trendIds[kind].map((id) => ({ trend: { kind, id, range: kind === 'account' ? 'day' : 'minutes' } })),
@@ -60,10 +60,18 @@ const isTrend: Record<TopicName, boolean> = {
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
   topology: false,
+  runs: false,
+  runSteps: false,
+  move: false,
 };
 
 const watches = (Object.keys(isTrend) as TopicName[]).flatMap((topic) =>
-  [{}, ...filters.stream, ...filters.trend.slice(0, isTrend[topic] ? undefined : 1)].map((filter) => ({
+  [
+    {},
+    ...filters.stream,
+    ...(topic.startsWith('run') ? filters.run : []),
+    ...filters.trend.slice(0, isTrend[topic] ? undefined : 1),
+  ].map((filter) => ({
     topic,
     filter,
   })),

@@ -49,7 +49,7 @@ export function moving(cluster: () => Cluster, commands: NonNullable<EngineDeps[
         if (run === null || !holds(run)) throw new Error(JSON.stringify(run));
         return run;
       };
-      return waitFor(check, { what, timeoutMs: 100_000, intervalMs: 50 }).finally(() => watched.unwatch());
+      return waitFor(check, { what, timeoutMs: 100_000, intervalMs: 50 }).finally(() => watched.end());
     };
     /** Waits out what a slow response can cause. */
     const copy = async (more: Partial<MoveChoices> = {}) => {

@@ -1,8 +1,8 @@
 export default {
   none: 'No run is left.',
   stale: 'The state of these runs is unknown. What is shown may be out of date.',
-  goesOn: 'You can close this panel. The run goes on under Runs, for as long as this page is open.',
-  goesOn_service: 'You can close this page. The service goes on, and lists the run under Runs.',
+  goesOn: 'You can close this panel. The run continues under Runs, for as long as this page is open.',
+  goesOn_service: 'You can close this page. The service continues, and lists the run under Runs.',
   title: {
     streamingMove: 'Move {{name}} to JetStream',
     publishMany: 'Publish to {{name}}',
