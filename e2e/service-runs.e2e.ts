@@ -6,7 +6,7 @@ import { Codec } from '../src/engine/codec';
 import { askApp, createStream } from '../src/testing/account-api';
 import { chooseAction } from './support/action-menu';
 import { expectClean } from './support/axe';
-import { goTo, waitForHealthy } from './support/console';
+import { goTo, waitForOverview } from './support/console';
 import { openFrameSocket, startFrameService, type FrameService } from './support/frame-tokens';
 import { addressFor } from './support/people';
 import { clientUrl } from './support/service';
@@ -55,7 +55,7 @@ test(
       return streams.filter(({ config }) => config.num_replicas === 3).length;
     };
     const ann = await open(browser, 'ann');
-    await waitForHealthy(ann);
+    await waitForOverview(ann);
     await goTo(ann, 'streams');
     await expect(ann.getByRole('grid')).toHaveAttribute('aria-rowcount', '201', patient);
     await ann.getByRole('checkbox', { name: 'Select all matching rows' }).press('Space');
@@ -115,7 +115,7 @@ test(
   async ({ browser }) => {
     await createStream(world.cluster, { name: 'ORDERS', num_replicas: 3 });
     const ann = await open(browser, 'ann');
-    await waitForHealthy(ann);
+    await waitForOverview(ann);
     await goTo(ann, 'servers/n3/maintenance');
     await ann.getByRole('button', { name: /^Continue|^Prepare/ }).click(patient);
     await expect(ann.getByText(/Safe to stop/).first()).toBeVisible(patient);

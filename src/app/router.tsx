@@ -8,8 +8,8 @@ import {
   useSearch,
   type RouterHistory,
 } from '@tanstack/react-router';
-import { useEffect, type ReactNode } from 'react';
-import { bucketStream, type BucketKind } from '../domain/base/bucket-names';
+import { createElement, useEffect, type ComponentProps, type ComponentType, type ReactNode } from 'react';
+import { bucketStream } from '../domain/base/bucket-names';
 import {
   accountId,
   consumerKey,
@@ -18,41 +18,18 @@ import {
   serverName,
   streamKey,
   streamName,
-  streamPlace,
-  type StreamKey,
 } from '../domain/base/ids';
 import { useCluster } from '../state/cluster/use-rows';
+import { trust } from '../state/engine/trust';
 import { useDocumentFlows, useFlows, useFlowLack, type Flows } from '../state/flows';
 import { useTenant } from '../state/sign-in/use-tenant';
 import { useOffersStreaming } from '../state/stored/streaming-systems';
-import { paths, streamTabs, type StreamTab } from '../text/paths';
+import { paths, streamTabs } from '../text/paths';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
 import { describeLack } from '../widgets/lack-text';
 import { aboutCluster } from './about-cluster';
-import {
-  AccessPage,
-  AccountPage,
-  AccountsPage,
-  ActivityPage,
-  BucketsPage,
-  ClientsPage,
-  ConsumerPage,
-  ConsumersPage,
-  ExpectedPage,
-  FailureImpactPage,
-  LagPage,
-  MetaPage,
-  OverviewPage,
-  PlacementPage,
-  ServerPage,
-  ServersPage,
-  StreamingPage,
-  StreamPage,
-  StreamsPage,
-  TopologyPage,
-  WithTranslations,
-} from './screens';
+import * as pages from './screens';
 import { ClusterNames } from './shell/cluster-names';
 import { WithGuide } from './shell/with-guide';
 
@@ -69,66 +46,63 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     ),
     notFoundComponent: NotFound,
   });
-  const at = (path: string, Screen: () => ReactNode) =>
+  const at = (path: string, Screen: (place: RoutePlace) => ReactNode) =>
     createRoute({
       getParentRoute: () => rootRoute,
       path,
-      component: () => (
-        <WithGuide>
-          <Screen />
-        </WithGuide>
-      ),
+      component: function Route() {
+        return (
+          <WithGuide>
+            <Screen {...usePlace()} />
+          </WithGuide>
+        );
+      },
     });
+  const ofStream = '/c/$cluster/streams/$account/$stream';
   const routeTree = rootRoute.addChildren([
     at('/', Home),
     at('/connect', Home),
     at('/c/$cluster', Home),
-    at('/c/$cluster/overview', () => <OverviewPage />),
-    at('/c/$cluster/meta', aboutCluster(MetaPage)),
-    at('/c/$cluster/servers', () => <ServersPage />),
-    at('/c/$cluster/servers/$server', Server),
-    at(
-      '/c/$cluster/servers/$server/maintenance',
-      aboutCluster(() => <Maintenance />),
-    ),
-    at(
-      '/c/$cluster/servers/$server/take-out',
-      aboutCluster(() => <Maintenance mode="remove" />),
-    ),
-    at(
-      '/c/$cluster/rolling-restart',
-      aboutCluster(() => <Maintenance />),
-    ),
-    at('/c/$cluster/placement', () => <PlacementPage />),
-    at('/c/$cluster/clients', () => <ClientsPage />),
+    at('/c/$cluster/overview', () => <pages.OverviewPage />),
+    at('/c/$cluster/meta', aboutCluster(pages.MetaPage)),
+    at('/c/$cluster/servers', () => <pages.ServersPage />),
+    at('/c/$cluster/servers/$server', ({ server }) => <pages.ServerPage server={server} />),
+    at('/c/$cluster/servers/$server/maintenance', maintenance('restart')),
+    at('/c/$cluster/servers/$server/take-out', maintenance('remove')),
+    at('/c/$cluster/rolling-restart', maintenance('restart')),
+    at('/c/$cluster/placement', () => <pages.PlacementPage />),
+    at('/c/$cluster/clients', () => <pages.ClientsPage />),
     at('/c/$cluster/accounts', Accounts),
-    at('/c/$cluster/accounts/$account', Account),
-    at('/c/$cluster/access', aboutCluster(AccessPage)),
-    at('/c/$cluster/activity', () => <ActivityPage />),
+    at('/c/$cluster/accounts/$account', ({ account }) => <pages.AccountPage account={account} />),
+    at('/c/$cluster/access', aboutCluster(pages.AccessPage)),
+    at('/c/$cluster/activity', () => <pages.ActivityPage />),
     at('/c/$cluster/walls', aboutCluster(Walls)),
     at('/c/$cluster/streaming', aboutCluster(Streaming)),
-    at('/c/$cluster/topology', aboutCluster(TopologyPage)),
-    at('/c/$cluster/what-if', () => <FailureImpactPage />),
-    at('/c/$cluster/lag', () => <LagPage />),
-    at('/c/$cluster/consumers', () => <ConsumersPage />),
-    at('/c/$cluster/expected', aboutCluster(ExpectedPage)),
-    at('/c/$cluster/streams', () => <StreamsPage />),
-    at('/c/$cluster/streams/$account/$stream', StreamOverview),
-    ...streamTabs.slice(1).map((tab) => at(`/c/$cluster/streams/$account/$stream/${tab}`, () => <Stream tab={tab} />)),
-    at('/c/$cluster/streams/$account/$stream/consumers/$consumer', Consumer),
-    at('/c/$cluster/streams/$account/$stream/publish', Publish),
-    at('/c/$cluster/kv', () => <BucketsPage kind="keyValue" />),
-    at('/c/$cluster/kv/$account/$bucket', KeyValue),
-    at('/c/$cluster/objects', () => <BucketsPage kind="objects" />),
-    at('/c/$cluster/objects/$account/$bucket', Objects),
-    at('/c/$cluster/streams/$account/$stream/consumers/$consumer/fetch', Fetch),
-    at('/c/$cluster/restore', RestoreStream),
-    at('/c/$cluster/create/stream', CreateStream),
-    at('/c/$cluster/create/kv', () => <CreateBucket kind="keyValue" />),
-    at('/c/$cluster/create/objects', () => <CreateBucket kind="objects" />),
-    at('/c/$cluster/streams/$account/$stream/edit', EditStream),
-    at('/c/$cluster/streams/$account/$stream/create/consumer', CreateConsumer),
-    at('/c/$cluster/streams/$account/$stream/consumers/$consumer/edit', EditConsumer),
+    at('/c/$cluster/topology', aboutCluster(pages.TopologyPage)),
+    at('/c/$cluster/what-if', () => <pages.FailureImpactPage />),
+    at('/c/$cluster/lag', () => <pages.LagPage />),
+    at('/c/$cluster/consumers', () => <pages.ConsumersPage />),
+    at('/c/$cluster/expected', aboutCluster(pages.ExpectedPage)),
+    at('/c/$cluster/streams', () => <pages.StreamsPage />),
+    at(ofStream, StreamOverview),
+    ...streamTabs
+      .slice(1)
+      .map((tab) => at(`${ofStream}/${tab}`, ({ stream }) => <pages.StreamPage stream={stream} tab={tab} />)),
+    at(`${ofStream}/publish`, ({ stream }) => flow('StreamPublish', { stream })),
+    at(`${ofStream}/edit`, ({ stream }) => flow('EditStream', { stream })),
+    at(`${ofStream}/create/consumer`, ({ stream }) => flow('CreateConsumer', { stream })),
+    // The key resets the page state for each consumer.
+    at(`${ofStream}/consumers/$consumer`, ({ consumer }) => <pages.ConsumerPage key={consumer} consumer={consumer} />),
+    at(`${ofStream}/consumers/$consumer/fetch`, ({ consumer }) => flow('ConsumerFetchScreen', { consumer })),
+    at(`${ofStream}/consumers/$consumer/edit`, ({ consumer }) => flow('EditConsumer', { consumer })),
+    at('/c/$cluster/kv', () => <pages.BucketsPage kind="keyValue" />),
+    at('/c/$cluster/kv/$account/$bucket', ({ keyValue }) => flow('KeyValueBucket', { stream: keyValue }, keyValue)),
+    at('/c/$cluster/objects', () => <pages.BucketsPage kind="objects" />),
+    at('/c/$cluster/objects/$account/$bucket', ({ objects }) => flow('ObjectStore', { stream: objects }, objects)),
+    at('/c/$cluster/restore', () => flow('RestoreStream', {})),
+    at('/c/$cluster/create/stream', () => flow('CreateStream', {})),
+    at('/c/$cluster/create/kv', () => flow('CreateBucket', { kind: 'keyValue' })),
+    at('/c/$cluster/create/objects', () => flow('CreateBucket', { kind: 'objects' })),
   ]);
   return createRouter({
     routeTree,
@@ -159,30 +133,14 @@ function Home() {
 /** A tenant has one account, and so no list. */
 function Accounts() {
   const tenant = useTenant();
-  return tenant === null ? <AccountsPage /> : <AccountPage account={tenant} />;
+  return tenant === null ? <pages.AccountsPage /> : <pages.AccountPage account={tenant} />;
 }
 
-function Account() {
-  const { account = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  return <AccountPage account={accountId(account)} />;
-}
-
-function Server() {
-  const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  return <ServerPage server={serverName(params['server'] ?? '')} />;
-}
-
-/** Not available in read-only documents. */
-function Maintenance({ mode = 'restart' }: { readonly mode?: 'restart' | 'remove' }) {
-  const { server }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const { MaintenanceScreen } = useFlows();
-  return MaintenanceScreen === undefined ? (
-    <NoFlow name="MaintenanceScreen" />
-  ) : (
-    <WithTranslations>
-      <MaintenanceScreen key={server} server={server === undefined ? null : serverName(server)} defaultMode={mode} />
-    </WithTranslations>
-  );
+function maintenance(defaultMode: 'restart' | 'remove') {
+  return aboutCluster(function Maintenance() {
+    const { server } = usePlace();
+    return flow('MaintenanceScreen', { server: server === '' ? null : server, defaultMode }, server);
+  });
 }
 
 function Walls() {
@@ -191,119 +149,42 @@ function Walls() {
 }
 
 function Streaming() {
-  return useOffersStreaming() ? <StreamingPage noMove={<NoFlow name="StreamingMove" />} /> : <NotFound />;
-}
-
-function Stream({ tab }: { readonly tab: StreamTab }) {
-  return <StreamPage stream={useStreamKey()} tab={tab} />;
+  return useOffersStreaming() ? <pages.StreamingPage noMove={<NoFlow name="StreamingMove" />} /> : <NotFound />;
 }
 
 /** `log` and `lag` are released parameters of this address, for panels that are on the Replicas tab. */
-function StreamOverview() {
+function StreamOverview({ stream }: RoutePlace) {
   const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
-  if (!('log' in search || 'lag' in search)) return <Stream tab="overview" />;
+  if (!('log' in search || 'lag' in search)) return <pages.StreamPage stream={stream} tab="overview" />;
   return <Navigate to="/c/$cluster/streams/$account/$stream/replicas" params search replace />;
 }
 
-function Consumer() {
-  const stream = useStreamKey();
-  const { consumer = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const key = consumerKey(stream, consumerName(consumer));
-  // The key resets the page state for each consumer.
-  return <ConsumerPage key={key} consumer={key} />;
+type RoutePlace = ReturnType<typeof usePlace>;
+
+/** What the URL names. `keyValue` and `objects` are the backing stream of a bucket. */
+function usePlace() {
+  const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
+  const domain = useSearch({ strict: false, select: (search: Readonly<Record<string, string>>) => search['domain'] });
+  const { account = '', server = '', stream = '', consumer = '', bucket = '' } = params;
+  const keyOf = (name: string) => streamKey(domainName(domain ?? ''), accountId(account), streamName(name));
+  return {
+    account: accountId(account),
+    server: serverName(server),
+    stream: keyOf(stream),
+    consumer: consumerKey(keyOf(stream), consumerName(consumer)),
+    keyValue: keyOf(bucketStream('keyValue', bucket)),
+    objects: keyOf(bucketStream('objects', bucket)),
+  };
 }
 
 /** Screens that make changes render only in documents that bundle their code. */
-function Publish() {
-  const stream = useStreamKey();
-  const { StreamPublish } = useFlows();
-  return StreamPublish === undefined ? (
-    <NoFlow name="StreamPublish" />
-  ) : (
-    withTranslations(<StreamPublish stream={stream} />)
-  );
+function flow<Name extends keyof Flows>(name: Name, props: ComponentProps<Required<Flows>[Name]>, key?: string) {
+  return <FlowScreen key={key} name={name} props={props} />;
 }
 
-function KeyValue() {
-  const stream = useBucketKey('keyValue');
-  const { KeyValueBucket } = useFlows();
-  return KeyValueBucket === undefined ? (
-    <NoFlow name="KeyValueBucket" />
-  ) : (
-    withTranslations(<KeyValueBucket key={stream} stream={stream} />)
-  );
-}
-
-function Objects() {
-  const stream = useBucketKey('objects');
-  const { ObjectStore } = useFlows();
-  return ObjectStore === undefined ? (
-    <NoFlow name="ObjectStore" />
-  ) : (
-    withTranslations(<ObjectStore key={stream} stream={stream} />)
-  );
-}
-
-/** Returns the backing stream of the bucket in the URL. */
-function useBucketKey(kind: BucketKind): StreamKey {
-  const { bucket = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const { domain, account } = streamPlace(useStreamKey());
-  return streamKey(domain, account, bucketStream(kind, bucket));
-}
-
-function Fetch() {
-  const stream = useStreamKey();
-  const { consumer = '' }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const { ConsumerFetchScreen } = useFlows();
-  if (ConsumerFetchScreen === undefined) return <NoFlow name="ConsumerFetchScreen" />;
-  return withTranslations(<ConsumerFetchScreen consumer={consumerKey(stream, consumerName(consumer))} />);
-}
-
-/** Screens provided by flows do not load the screen translations themselves. */
-function withTranslations(screen: ReactNode) {
-  return <WithTranslations>{screen}</WithTranslations>;
-}
-
-/** Returns the stream in the URL. */
-function useStreamKey(): StreamKey {
-  const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const search: Readonly<Record<string, unknown>> = useSearch({ strict: false });
-  const domain = typeof search['domain'] === 'string' ? search['domain'] : '';
-  return streamKey(domainName(domain), accountId(params['account'] ?? ''), streamName(params['stream'] ?? ''));
-}
-
-function CreateStream() {
-  const { CreateStream: Flow } = useFlows();
-  return Flow === undefined ? <NoFlow name="CreateStream" /> : <Flow />;
-}
-
-function RestoreStream() {
-  const { RestoreStream: Flow } = useFlows();
-  return Flow === undefined ? <NoFlow name="RestoreStream" /> : <Flow />;
-}
-
-function CreateBucket({ kind }: { readonly kind: BucketKind }) {
-  const { CreateBucket: Flow } = useFlows();
-  return Flow === undefined ? <NoFlow name="CreateBucket" /> : <Flow kind={kind} />;
-}
-
-function EditStream() {
-  const { EditStream: Flow } = useFlows();
-  const stream = useStreamKey();
-  return Flow === undefined ? <NoFlow name="EditStream" /> : <Flow stream={stream} />;
-}
-
-function CreateConsumer() {
-  const { CreateConsumer: Flow } = useFlows();
-  const stream = useStreamKey();
-  return Flow === undefined ? <NoFlow name="CreateConsumer" /> : <Flow stream={stream} />;
-}
-
-function EditConsumer() {
-  const { EditConsumer: Flow } = useFlows();
-  const params: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
-  const consumer = consumerKey(useStreamKey(), consumerName(params['consumer'] ?? ''));
-  return Flow === undefined ? <NoFlow name="EditConsumer" /> : <Flow consumer={consumer} />;
+function FlowScreen({ name, props }: { readonly name: keyof Flows; readonly props: object }) {
+  const Flow = trust<ComponentType | undefined>(useFlows()[name]);
+  return Flow === undefined ? <NoFlow name={name} /> : createElement(Flow, props);
 }
 
 /** Says why the flow of a route is not offered. */

@@ -27,14 +27,14 @@ export const StreamingPage = screen(async () => {
   return page.StreamingPage;
 });
 
-/** Loads the screen translations for screens that flows provide. */
+/** Loads the screen translations for a wall. */
 export const WithTranslations = screen(() => Promise.resolve(({ children }: PropsWithChildren) => children));
 
 /**
  * Lazily loads a screen together with its translations. Without `preload`, it appears at least 300 ms after its
  * placeholder, because React spaces them out.
  */
-function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
+export function screen<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
   const loaded: { component?: (props: Props) => ReactNode } = {};
   const preload = async () => {
     [loaded.component] = await Promise.all([load(), loadPageMessages()]);

@@ -4,7 +4,7 @@ import { isStuck } from '../domain/cluster/raft/leadership';
 import { literal } from '../text/literal';
 import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
-import { MaintenanceLink } from './checklists/screens';
+import { MaintenanceLink } from './checklists/links';
 import { ConsumerLinks } from './client/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';

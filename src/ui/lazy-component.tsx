@@ -1,21 +1,6 @@
 import { lazy, Suspense, type ComponentType, type ReactNode } from 'react';
 import { useTranslation } from './translate';
 
-/** Wraps the main content of a page so that its code loads on first render. A failure goes to the page's error boundary. */
-export function lazyScreen<Props extends object>(
-  load: () => Promise<ComponentType<Props>>,
-  placeholder?: ReactNode,
-): ComponentType<Props> {
-  const Loaded = lazy<ComponentType<Props>>(async () => ({ default: await load() }));
-  return function Later(props: Props) {
-    return (
-      <Suspense fallback={placeholder}>
-        <Loaded {...props} />
-      </Suspense>
-    );
-  };
-}
-
 /**
  * Wraps a part of a page so that its code loads on first render. That can be hours after the page was opened, when its
  * web server is down or has a newer version. The part then says so, and the rest of the page stays.
@@ -24,11 +9,18 @@ export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   placeholder?: ReactNode,
 ): ComponentType<Props> {
-  return lazyScreen<Props>(async () => {
+  const Loaded = lazy<ComponentType<Props>>(async () => {
     // Requests that start in the middle of a render delay the page around the part by a fifth.
     await new Promise((resolve) => setTimeout(resolve));
-    return load().catch(() => NotLoaded);
-  }, placeholder);
+    return { default: await load().catch(() => NotLoaded) };
+  });
+  return function Later(props: Props) {
+    return (
+      <Suspense fallback={placeholder}>
+        <Loaded {...props} />
+      </Suspense>
+    );
+  };
 }
 
 function NotLoaded() {

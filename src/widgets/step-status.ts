@@ -41,7 +41,5 @@ function describeStopReason(t: Translate, why: StopReason): string {
       return t('leaders:cancelled');
     case 'notSent':
       return describeServiceRefusal(t, why.error) ?? t('leaders:notSent');
-    case 'engineLost':
-      return t('actions:workerLost');
   }
 }

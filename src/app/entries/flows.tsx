@@ -1,55 +1,17 @@
-import { lazy, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import engineUrl from '../../engine/full.ts?worker&url';
-import { CancelMute, FleetActions, MaintenanceScreen } from '../../flows/checklists/screens';
-import {
-  ConsumerFetch,
-  ConsumerFetchScreen,
-  FailedMessageDialog,
-  KeyValueBucket,
-  ObjectStore,
-  StreamPublish,
-  UnfinishedRestores,
-} from '../../flows/client/screens';
+import { FleetActions } from '../../flows/checklists/links';
 import { CommandHost } from '../../flows/command-host';
-import {
-  AccountActions,
-  BalanceActions,
-  BulkActions,
-  ClientActions,
-  ConsumerActions,
-  ConsumerControls,
-  ExpectedAssetActions,
-  MetaActions,
-  ReplicaActions,
-  SaveExpected,
-  ServerActions,
-  StreamActions,
-  TriageActions,
-  LossActions,
-  ResumeRun,
-  UnpinAction,
-  WebhookTest,
-} from '../../flows/controls';
-import { StreamMessages, StreamSubjects } from '../../flows/stream-content/stream-content-screens';
 import type { Flows } from '../../state/flows';
-import { lazyComponent } from '../../ui/lazy-component';
-import { addMessages, loadPageMessages, loadWizardMessages } from '../i18n/start';
+import { lazyComponent as part } from '../../ui/lazy-component';
+import { addMessages, loadWizardMessages } from '../i18n/start';
+import { screen } from '../screens';
 
 /** Lazily loads a wizard together with its translations. */
 function wizard<Props extends object>(load: () => Promise<(props: Props) => ReactNode>) {
-  return lazy(async () => {
-    const [component] = await Promise.all([load(), loadPageMessages(), loadWizardMessages()]);
-    return { default: component };
-  });
+  return screen(async () => (await Promise.all([load(), loadWizardMessages()]))[0]);
 }
 
-const CommandButton = lazyComponent(async () => (await import('../../flows/command-button')).CommandButton);
-const CreateStream = wizard(async () => (await import('../../flows/wizard/stream/create-stream')).CreateStream);
-const RestoreStream = wizard(async () => (await import('../../flows/restore/restore-screen')).RestoreScreen);
-const CreateBucket = wizard(async () => (await import('../../flows/wizard/bucket/create-bucket')).CreateBucket);
-const EditStream = wizard(async () => (await import('../../flows/wizard/stream/edit-stream')).EditStream);
-const CreateConsumer = wizard(async () => (await import('../../flows/wizard/consumer/create-consumer')).CreateConsumer);
-const EditConsumer = wizard(async () => (await import('../../flows/wizard/consumer/edit-consumer')).EditConsumer);
 const WallsScreen = wizard(async () => {
   const [{ WallsScreen: Screen }, { WallFrame }] = await Promise.all([
     import('../../flows/walls/walls-screen'),
@@ -66,48 +28,47 @@ const StreamingMove = wizard(async () => {
   return Screen;
 });
 
-/** All code that writes. The console starts with it, and a frame loads it only for a scope beyond `read`. */
-export const writing: { readonly engineUrl: string; readonly flows: Flows } = {
-  engineUrl,
-  flows: {
-    BulkActions,
-    AccountActions,
-    BalanceActions,
-    CancelMute,
-    CommandButton,
-    CommandHost,
-    ConsumerActions,
-    CreateBucket,
-    CreateConsumer,
-    CreateStream,
-    EditConsumer,
-    EditStream,
-    ExpectedAssetActions,
-    SaveExpected,
-    ConsumerControls,
-    ReplicaActions,
-    FleetActions,
-    ConsumerFetch,
-    ConsumerFetchScreen,
-    FailedMessageDialog,
-    KeyValueBucket,
-    ObjectStore,
-    MetaActions,
-    RestoreStream,
-    ServerActions,
-    ClientActions,
-    StreamActions,
-    MaintenanceScreen,
-    StreamingMove,
-    StreamPublish,
-    StreamMessages,
-    StreamSubjects,
-    UnfinishedRestores,
-    TriageActions,
-    LossActions,
-    ResumeRun,
-    UnpinAction,
-    WallsScreen,
-    WebhookTest,
-  },
+const flows: Required<Flows> = {
+  CommandHost,
+  FleetActions,
+  StreamingMove,
+  WallsScreen,
+  AccountActions: part(async () => (await import('../../flows/account-actions')).AccountActions),
+  BalanceActions: part(async () => (await import('../../flows/actions')).BalanceActions),
+  BulkActions: part(async () => (await import('../../flows/bulk/bulk-actions')).BulkActions),
+  CancelMute: part(async () => (await import('../../flows/checklists/cancel-mute')).CancelMute),
+  ClientActions: part(async () => (await import('../../flows/client-actions')).ClientActions),
+  CommandButton: part(async () => (await import('../../flows/command-button')).CommandButton),
+  ConsumerActions: part(async () => (await import('../../flows/actions')).ConsumerActions),
+  ConsumerControls: part(async () => (await import('../../flows/consumer-controls')).ConsumerControls),
+  ConsumerFetch: part(async () => (await import('../../flows/client/consumer-fetch')).ConsumerFetch),
+  ExpectedAssetActions: part(async () => (await import('../../flows/expected/asset-actions')).ExpectedAssetActions),
+  FailedMessageDialog: part(async () => (await import('../../flows/client/failed-message-dialog')).FailedMessageDialog),
+  LossActions: part(async () => (await import('../../flows/loss-actions')).LossActions),
+  MetaActions: part(async () => (await import('../../flows/actions')).MetaActions),
+  ReplicaActions: part(async () => (await import('../../flows/replica-actions')).ReplicaActions),
+  ResumeRun: part(async () => (await import('../../flows/resume-run')).ResumeRun),
+  SaveExpected: part(async () => (await import('../../flows/expected/save-expected')).SaveExpected),
+  ServerActions: part(async () => (await import('../../flows/actions')).ServerActions),
+  StreamActions: part(async () => (await import('../../flows/stream-actions')).StreamActions),
+  TriageActions: part(async () => (await import('../../flows/triage-actions')).TriageActions),
+  UnfinishedRestores: part(async () => (await import('../../flows/restore/unfinished-restores')).UnfinishedRestores),
+  UnpinAction: part(async () => (await import('../../flows/consumer-controls')).UnpinAction),
+  WebhookTest: part(async () => (await import('../../flows/webhook-test')).WebhookTest),
+  ConsumerFetchScreen: screen(async () => (await import('../../flows/client/fetch-screen')).FetchScreen),
+  KeyValueBucket: screen(async () => (await import('../../flows/client/keys-screen')).KeysScreen),
+  MaintenanceScreen: screen(async () => (await import('../../flows/checklists/maintenance-page')).MaintenancePage),
+  ObjectStore: screen(async () => (await import('../../flows/client/objects-screen')).ObjectsScreen),
+  StreamMessages: screen(async () => (await import('../../flows/stream-content/messages-page')).MessagesPage),
+  StreamPublish: screen(async () => (await import('../../flows/client/publish-screen')).PublishScreen),
+  StreamSubjects: screen(async () => (await import('../../flows/stream-content/subjects-page')).SubjectsPage),
+  CreateBucket: wizard(async () => (await import('../../flows/wizard/bucket/create-bucket')).CreateBucket),
+  CreateConsumer: wizard(async () => (await import('../../flows/wizard/consumer/create-consumer')).CreateConsumer),
+  CreateStream: wizard(async () => (await import('../../flows/wizard/stream/create-stream')).CreateStream),
+  EditConsumer: wizard(async () => (await import('../../flows/wizard/consumer/edit-consumer')).EditConsumer),
+  EditStream: wizard(async () => (await import('../../flows/wizard/stream/edit-stream')).EditStream),
+  RestoreStream: wizard(async () => (await import('../../flows/restore/restore-screen')).RestoreScreen),
 };
+
+/** All code that writes. The console starts with it, and a frame loads it only for a scope beyond `read`. */
+export const writing = { engineUrl, flows };

@@ -7,6 +7,7 @@ import { Banners } from './banners';
 import { Content } from './content';
 import { ErrorBoundary } from './error-boundary';
 import { BottomBar, Sidebar } from './navigation';
+import { PhoneMenu } from './phone-menu';
 import { useRouteInfo } from './route-info';
 import { useShortcuts } from './shortcuts';
 import { useRouteAnnouncer, useTabStatus } from './tab-status';
@@ -18,7 +19,6 @@ const withMessages = async <Code,>(code: Promise<Code>) => (await Promise.all([c
 const Palette = lazy(async () => ({ default: (await withMessages(import('./palette'))).Palette }));
 const SavedViews = lazy(async () => ({ default: (await withMessages(import('./saved-views-dialog'))).SavedViews }));
 const ShortcutList = lazy(async () => ({ default: (await withMessages(import('./shortcut-list'))).ShortcutList }));
-const PhoneMenu = lazy(async () => ({ default: (await import('./phone-menu')).PhoneMenu }));
 
 type Overlay = 'palette' | 'help' | 'menu' | 'views' | null;
 

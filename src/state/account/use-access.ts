@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { AccountId } from '../../domain/base/ids';
 import type { AccessReport, AccountConnectionInfo } from '../../domain/session/access/account-route';
@@ -8,23 +7,11 @@ import { err, type Result } from '../../lib/result';
 import { confirmInterrupt } from '../actions/work-in-progress';
 import { useCluster } from '../cluster/use-rows';
 import { useEngine } from '../engine/engine-context';
-import { queries } from '../engine/queries';
-
-const key = ['accountAccess'] as const;
+import { queries, useRequest } from '../engine/queries';
 
 /** How each account's API is reached, refreshed every two seconds while shown. `null` until known. */
 export function useAccountAccess(): AccessReport | null {
-  const engine = useEngine();
-  const { data } = useQuery(
-    {
-      queryKey: key,
-      queryFn: ({ signal }) => engine.request('accountAccess', null, signal),
-      refetchInterval: 2000,
-      staleTime: 0,
-      gcTime: 0,
-    },
-    queries,
-  );
+  const { data } = useRequest('accountAccess', null, { refetchInterval: 2000 });
   return data?.ok === true ? data.value : null;
 }
 
@@ -66,7 +53,7 @@ export interface AccountCalls {
 /** Manages account connections. A new one replaces the account's previous one, and ends the work that uses it. */
 export function useAccountCalls(): AccountCalls {
   const engine = useEngine();
-  const renew = () => queries.invalidateQueries({ queryKey: key });
+  const renew = () => queries.invalidateQueries({ queryKey: ['accountAccess'] });
   const mayLeave = (account: AccountId | null) =>
     confirmInterrupt((work) => account !== null && work.account === account);
   return {

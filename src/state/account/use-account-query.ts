@@ -95,8 +95,6 @@ function useAnswer<Name extends AccountQueryName>(
       refetchInterval: ({ state: { data } }) =>
         every ?? (data?.ok === false && isRetryableFailure(data.error) ? transientRetryDelay : false),
       enabled,
-      staleTime: 0,
-      gcTime: 0,
       ...(keep ? { placeholderData: keepPreviousData } : {}),
     },
     queries,

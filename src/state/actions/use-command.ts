@@ -1,9 +1,9 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData } from '@tanstack/react-query';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { OpError } from '../../domain/session/access/errors';
 import { ok, type Result } from '../../lib/result';
 import { useEngine } from '../engine/engine-context';
-import { queries } from '../engine/queries';
+import { useRequest } from '../engine/queries';
 import { announceAction } from './own-actions';
 
 /**
@@ -11,20 +11,8 @@ import { announceAction } from './own-actions';
  * button re-enables itself. `null` until the first response.
  */
 export function usePlan(command: Command): Result<Plan, OpError> | null {
-  const engine = useEngine();
-  const { data } = useQuery(
-    {
-      queryKey: ['plan', command],
-      queryFn: ({ signal }) => engine.request('planCommand', command, signal),
-      refetchInterval: 2000,
-      staleTime: 0,
-      gcTime: 0,
-      // The previous plan stays while a new one loads. Each plan names the command it belongs to.
-      placeholderData: keepPreviousData,
-    },
-    queries,
-  );
-  return data ?? null;
+  // The previous plan stays while a new one loads. Each plan names the command it belongs to.
+  return useRequest('planCommand', command, { refetchInterval: 2000, placeholderData: keepPreviousData }).data ?? null;
 }
 
 export interface CommandCalls {

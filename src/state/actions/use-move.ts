@@ -1,13 +1,12 @@
-import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query';
+import { keepPreviousData } from '@tanstack/react-query';
 import type { DurationMs } from '../../domain/base/time';
 import type { OpError } from '../../domain/session/access/errors';
 import type { MoveChoices, MovePlan, MoveRefusal, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
-import { err, type Result } from '../../lib/result';
+import type { Result } from '../../lib/result';
 import { useEngine } from '../engine/engine-context';
-import { asPoll, queries } from '../engine/queries';
+import { queries, useRequest } from '../engine/queries';
 import { useSelected } from '../engine/use-topic';
 
-const planKey = ['planMove'] as const;
 /** A plan lists every channel and every stream of the account. */
 const planEvery: DurationMs = 5000;
 
@@ -33,26 +32,10 @@ export interface PolledPlan {
 
 /** The plan for these choices, made again while shown. Nothing is planned for `null`. */
 export function useMovePlan(choices: MoveChoices | null): PolledPlan {
-  const engine = useEngine();
-  const queryKey = [...planKey, choices];
-  const { data, isPlaceholderData } = useQuery<Result<MovePlan, MoveFailure>>(
-    {
-      queryKey,
-      queryFn:
-        choices === null
-          ? skipToken
-          : async ({ signal }) => {
-              const answer = await engine.request('planMove', choices, signal, asPoll(queryKey, planEvery));
-              return answer.ok ? answer.value : err(answer.error);
-            },
-      placeholderData: keepPreviousData,
-      refetchInterval: planEvery,
-      staleTime: 0,
-      gcTime: 0,
-    },
-    queries,
-  );
-  return { answer: choices === null ? null : (data ?? null), isCurrent: !isPlaceholderData };
+  const options = { refetchInterval: planEvery, placeholderData: keepPreviousData };
+  const { data, isPlaceholderData } = useRequest('planMove', choices ?? undefined, options);
+  const answer = data?.ok === true ? data.value : data;
+  return { answer: choices && (answer ?? null), isCurrent: !isPlaceholderData };
 }
 
 /** Controls the engine's move. Resolves with the reason for a refusal, or with `null`. */
@@ -61,7 +44,7 @@ export function useControlMove(): (request: MoveRequest) => Promise<MoveFailure 
   return async (request) => {
     const answer = await engine.request('controlMove', request);
     const failure = answer.ok ? answer.value : answer.error;
-    if (failure !== null) void queries.invalidateQueries({ queryKey: planKey });
+    if (failure !== null) void queries.invalidateQueries({ queryKey: ['planMove'] });
     return failure;
   };
 }

@@ -1,16 +1,16 @@
 import type { Run, RunControl, RunStep } from '../../domain/runs/run';
 import type { EngineClient } from '../engine/engine-client';
 import type { TopicListing } from '../engine/row-store';
-import { useSelected, whole } from '../engine/use-topic';
+import { useRows } from '../engine/use-topic';
 import { useMay } from '../sign-in/use-person';
 
 /** All long-running work that this page may see, oldest first. */
 export function useRuns(): readonly Run[] {
-  return useSelected('runs', useMay('watch:runs') ? {} : null, whole).rows;
+  return useRows('runs', useMay('watch:runs') ? {} : null).rows;
 }
 
 export function useRunSteps(run: string): TopicListing<RunStep> {
-  return useSelected('runSteps', { run }, whole);
+  return useRows('runSteps', { run });
 }
 
 /** Resolves with whether the engine has taken the request. */

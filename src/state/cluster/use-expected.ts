@@ -3,16 +3,16 @@ import type { ExpectedAsset, ExpectedStatus } from '../../domain/actions/expecte
 import { useEngine } from '../engine/engine-context';
 import type { TopicListing } from '../engine/row-store';
 import { useStaleness } from '../engine/use-engine-state';
-import { useSelected, whole } from '../engine/use-topic';
+import { useRow, useRows } from '../engine/use-topic';
 
 /** `null` until the list has been read. */
 export function useExpectedStatus(): ExpectedStatus | null {
-  return useSelected('expectedStatus', {}, ({ rows }) => rows[0] ?? null);
+  return useRow('expectedStatus');
 }
 
 /** `isStale`: the rows are as of the last check, because the connection or the engine is lost. */
 export function useExpectedAssets(): TopicListing<ExpectedAsset> & { readonly isStale: boolean } {
-  return { ...useSelected('expectedAssets', {}, whole), isStale: useStaleness() !== null };
+  return { ...useRows('expectedAssets'), isStale: useStaleness() !== null };
 }
 
 /** Changes the list. Resolves with the reason for a refusal, or `null` on success. */

@@ -4,11 +4,11 @@ import { withoutAccount } from '../../domain/cluster/diagnosis/without-account';
 import type { Loss } from '../../domain/cluster/losses/loss';
 import { useOnlyAccount } from '../account/use-only-account';
 import type { TopicListing } from '../engine/row-store';
-import { useSelected, whole } from '../engine/use-topic';
+import { useRows } from '../engine/use-topic';
 
 /** Unordered. They are only current while the cluster's `link` is live. */
 export function useIncidents(): TopicListing<Incident> {
-  const listing = useSelected('incidents', {}, whole);
+  const listing = useRows('incidents');
   const account = useOnlyAccount();
   return useMemo(
     () => (account === null ? listing : { ...listing, rows: listing.rows.map((row) => withoutAccount(row, account)) }),
@@ -17,5 +17,5 @@ export function useIncidents(): TopicListing<Incident> {
 }
 
 export function useLosses(): TopicListing<Loss> {
-  return useSelected('losses', {}, whole);
+  return useRows('losses');
 }

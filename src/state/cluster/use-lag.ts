@@ -4,23 +4,21 @@ import { toStaleLagBoard } from '../../domain/cluster/lag/stale-lag-board';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
 import { toStaleRaftLog } from '../../domain/cluster/raft-log/stale-raft-log';
 import type { TopicListing } from '../engine/row-store';
-import { useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
+import { useRow, useRows } from '../engine/use-topic';
 
 /**
  * The Raft log positions of a stream's replicas, which the engine polls while this is mounted. `null`: not known yet.
  */
 export function useRaftLog(stream: StreamKey): RaftLog | null {
-  const row = useSelected('raftLog', { stream }, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<RaftLog | null>(row, toStaleRaftLog);
+  return useRow('raftLog', { stream }, toStaleRaftLog);
 }
 
 /** The lagging replicas, worst first. `null` until the first model. */
 export function useLagBoard(): LagBoard | null {
-  const row = useSelected('lag', {}, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<LagBoard | null>(row, toStaleLagBoard);
+  return useRow('lag', {}, toStaleLagBoard);
 }
 
 /** Lag over time, for a stream's replicas or else the worst on the board. */
 export function useLagHistory(stream?: StreamKey): TopicListing<LagSeries> {
-  return useSelected('lagHistory', stream === undefined ? {} : { stream }, whole);
+  return useRows('lagHistory', stream === undefined ? {} : { stream });
 }

@@ -4,7 +4,7 @@ import { toStaleIncident, type IncidentRecord } from '../../domain/cluster/incid
 import { toStaleLeaderHistory, type LeaderHistory } from '../../domain/cluster/meta/leader-history';
 import type { TopicListing } from '../engine/row-store';
 import { useStaleness } from '../engine/use-engine-state';
-import { useSelected, whole } from '../engine/use-topic';
+import { useRows, useSelected } from '../engine/use-topic';
 
 /** For rows that describe a period: while the engine is lost, whatever is open was last seen at the time of the last model. */
 function useUnseenIfEngineLost<Row>(
@@ -21,10 +21,10 @@ function useUnseenIfEngineLost<Row>(
 
 /** The leader history of each meta group. */
 export function useLeaderships(): TopicListing<LeaderHistory> {
-  return useUnseenIfEngineLost(useSelected('leaderships', {}, whole), toStaleLeaderHistory);
+  return useUnseenIfEngineLost(useRows('leaderships'), toStaleLeaderHistory);
 }
 
 /** The latest incidents, unordered. */
 export function useIncidentRecords(): TopicListing<IncidentRecord> {
-  return useUnseenIfEngineLost(useSelected('incidentRecords', {}, whole), toStaleIncident);
+  return useUnseenIfEngineLost(useRows('incidentRecords'), toStaleIncident);
 }

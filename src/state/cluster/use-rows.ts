@@ -7,9 +7,8 @@ import { type ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { toStaleMeta, toStaleServer } from '../../domain/cluster/model/stale-model';
 import type { TopicListing } from '../engine/row-store';
-import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
+import { useRow, useRows, useSelected, useStaleIfEngineLost } from '../engine/use-topic';
 
-const toStaleServers = eachOf(toStaleServer);
 const toStaleCluster = (row: ClusterRow): ClusterRow => ({
   ...row,
   link: row.link === 'live' ? 'stale' : row.link,
@@ -18,8 +17,7 @@ const toStaleCluster = (row: ClusterRow): ClusterRow => ({
 
 /** The overall cluster state. `null` until the first model. */
 export function useCluster(): ClusterRow | null {
-  const row = useSelected('cluster', {}, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<ClusterRow | null>(row, toStaleCluster);
+  return useRow('cluster', {}, toStaleCluster);
 }
 
 const storeOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.store ?? null;
@@ -42,7 +40,7 @@ export function useStoreKey(): string | null {
 }
 
 export function useServers(): TopicListing<ServerModel> {
-  return useStaleIfEngineLost(useSelected('servers', {}, whole), toStaleServers);
+  return useRows('servers', {}, toStaleServer);
 }
 
 /** One server by name. `null`: not in the model. `undefined`: there is no model yet. */
@@ -55,15 +53,15 @@ export function useServer(name: ServerName): ServerModel | null | undefined {
 
 /** The engine's current or most recent evacuation, or `null` if there is none. */
 export function useEvacuationRun(): EvacuationRun | null {
-  return useSelected('evacuation', {}, (listing) => listing.rows[0] ?? null);
+  return useRow('evacuation');
 }
 
 /** Actions requested from this browser, unordered. */
 export function useAudit(): TopicListing<AuditEntry> {
-  return useSelected('audit', {}, whole);
+  return useRows('audit');
 }
 
 /** The timeline, in the engine's order. */
 export function useActivity(): TopicListing<ActivityRow> {
-  return useSelected('activity', {}, whole);
+  return useRows('activity');
 }

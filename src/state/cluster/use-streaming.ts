@@ -20,7 +20,6 @@ export function useStreamingSearch(): boolean {
       queryKey: ['findStreaming'],
       queryFn: ({ signal }) => findStreaming(engine, signal),
       refetchInterval: ({ state }) => (state.data === false ? retryEvery : listEvery),
-      gcTime: 0,
     },
     queries,
   );
@@ -42,7 +41,6 @@ export function useStreamingSystem(name: string): StreamingSystem | null {
         return answer.value;
       },
       refetchInterval: every,
-      gcTime: 0,
     },
     queries,
   );

@@ -5,13 +5,9 @@ import type { ConsumerModel, MetaGroup, StreamModel } from '../../domain/cluster
 import { toStaleConsumer, toStaleStream } from '../../domain/cluster/model/stale-model';
 import { useEngine } from '../engine/engine-context';
 import type { TopicListing } from '../engine/row-store';
-import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
+import { useRows, useSelected, useStaleIfEngineLost, useStaleRows } from '../engine/use-topic';
 import { useLateMark, useLateMarks } from './use-late-marks';
 import { useCluster, useServers } from './use-rows';
-
-const toStaleStreams = eachOf(toStaleStream);
-
-const toStaleConsumers = eachOf(toStaleConsumer);
 
 interface KnownStreams extends TopicListing<StreamModel> {
   /** More are on their way, so a stream that is not listed may still exist. */
@@ -20,7 +16,7 @@ interface KnownStreams extends TopicListing<StreamModel> {
 
 /** Not `loaded` until there is a stream, or it is known that there is none. */
 export function useStreams(isWanted = true): KnownStreams {
-  const { rows, loaded } = useStaleIfEngineLost(useSelected('streams', isWanted ? {} : null, whole), toStaleStreams);
+  const { rows, loaded } = useRows('streams', isWanted ? {} : null, toStaleStream);
   // The cluster's row can say that all are read before the last of them have reached the page.
   const isReading = useSelected(
     'cluster',
@@ -44,7 +40,7 @@ const streamCountOf = ({ rows }: TopicListing<ClusterRow>) => rows[0]?.summary.s
 export function useStreamList(): KnownStreams & { readonly first: readonly StreamModel[] | null } {
   const [wantsAll, setWantsAll] = useState(useEngine().rows('streams').listing.getState().loaded);
   const all = useStreams(wantsAll);
-  const first = useStaleIfEngineLost(useSelected('firstStreams', all.loaded ? null : {}, whole), toStaleStreams);
+  const first = useRows('firstStreams', all.loaded ? null : {}, toStaleStream);
   const hasMore = useSelected('cluster', {}, streamCountOf) > first.rows.length;
   useEffect(() => {
     if (!first.loaded) return;
@@ -87,10 +83,10 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
 
 /** The consumers of one stream, or none for `null`. The engine polls the stream's details while this is mounted. */
 export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerModel> {
-  return useStaleIfEngineLost(useLateMarks(useSelected('consumers', stream && { stream }, whole)), toStaleConsumers);
+  return useStaleRows(useLateMarks(useRows('consumers', stream && { stream })), toStaleConsumer);
 }
 
 /** The consumers of all streams. The engine polls every account's details while this is mounted. */
 export function useAllConsumers(): TopicListing<ConsumerModel> {
-  return useStaleIfEngineLost(useSelected('consumers', {}, whole), toStaleConsumers);
+  return useRows('consumers', {}, toStaleConsumer);
 }

@@ -1,9 +1,8 @@
 import { toStaleTopology } from '../../domain/cluster/topology/stale-topology';
 import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
-import { useSelected, useStaleIfEngineLost } from '../engine/use-topic';
+import { useRow } from '../engine/use-topic';
 
 /** The topology, which the engine polls while this is mounted. `null` until the first model. */
 export function useTopology(): TopologyModel | null {
-  const row = useSelected('topology', {}, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<TopologyModel | null>(row, toStaleTopology);
+  return useRow('topology', {}, toStaleTopology);
 }

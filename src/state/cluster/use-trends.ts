@@ -11,22 +11,18 @@ import {
   type TrendRange,
 } from '../../domain/cluster/trends/trend';
 import type { TopicListing } from '../engine/row-store';
-import { eachOf, useSelected, useStaleIfEngineLost, whole } from '../engine/use-topic';
+import { useRow, useRows, useStaleRows } from '../engine/use-topic';
 import { useLateMarks } from './use-late-marks';
-
-const toStaleRowTrends = eachOf(toStaleRowTrend);
-const toStaleConsumerRows = eachOf(toStaleConsumerRow);
 
 /** The history of one subject. `null`: nothing has been recorded yet. */
 export function useTrend(kind: TrendKind, id: string, range: TrendRange): Trend | null {
-  const row = useSelected('trend', { trend: { kind, id, range } }, (listing) => listing.rows[0] ?? null);
-  return useStaleIfEngineLost<Trend | null>(row, toStaleTrend);
+  return useRow('trend', { trend: { kind, id, range } }, toStaleTrend);
 }
 
 /** The trends of all rows of a kind, by id. With `null`, nothing is watched. */
 export function useRowTrends(kind: TrendKind | null, range: TrendRange = 'minutes'): ReadonlyMap<string, RowTrend> {
-  const listing = useSelected('rowTrends', kind && { trend: { kind, id: '', range } }, whole);
-  const { rows } = useStaleIfEngineLost(listing, toStaleRowTrends);
+  const listing = useRows('rowTrends', kind && { trend: { kind, id: '', range } });
+  const { rows } = useStaleRows(listing, toStaleRowTrend);
   return useMemo(() => new Map(rows.map((row) => [row.id, row])), [rows]);
 }
 
@@ -38,11 +34,11 @@ export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number
 
 /** The consumers of all streams, or of one, with their trends. With `null`, nothing is watched. */
 export function useConsumerList(stream?: StreamKey | null): TopicListing<ConsumerRow> {
-  const listing = useSelected('consumerList', stream === undefined ? {} : stream && { stream }, whole);
-  return useStaleIfEngineLost(useLateMarks(listing), toStaleConsumerRows);
+  const listing = useRows('consumerList', stream === undefined ? {} : stream && { stream });
+  return useStaleRows(useLateMarks(listing), toStaleConsumerRow);
 }
 
 /** `null` until known. Only current while the cluster's `link` is live. */
 export function useConsumersBehind(): ConsumersBehind | null {
-  return useSelected('consumersBehind', {}, (listing) => listing.rows[0] ?? null);
+  return useRow('consumersBehind');
 }

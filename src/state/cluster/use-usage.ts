@@ -47,8 +47,6 @@ function usePolled<Value>(queryKey: QueryKey, ask: Ask<Value> | null): Polled<Va
       refetchInterval: ({ state }) => (state.data?.failure === 'notPermitted' ? false : every),
       // Comparing thousands of connections costs more than rendering the visible ones.
       structuralSharing: false,
-      staleTime: 0,
-      gcTime: 0,
     },
     queries,
   );

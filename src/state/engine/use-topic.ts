@@ -28,8 +28,6 @@ export function useSelected<Topic extends TopicName, Part>(
   );
 }
 
-export const whole = <Row>(listing: TopicListing<Row>) => listing;
-
 /**
  * While the engine is lost, its last rows stay but are marked stale. This is not needed when only the connection is
  * down, because the engine then marks each row itself.
@@ -39,6 +37,24 @@ export function useStaleIfEngineLost<Part>(part: Part, toStale: (part: NonNullab
   return useMemo(() => (isLost && part != null ? toStale(part) : part), [isLost, part, toStale]);
 }
 
-export const eachOf =
-  <Row>(toStale: (row: Row) => Row) =>
-  (listing: TopicListing<Row>): TopicListing<Row> => ({ ...listing, rows: listing.rows.map(toStale) });
+/** A topic's rows. `toStale` marks one, and must keep its identity. */
+export function useRows<Topic extends TopicName>(
+  topic: Topic,
+  filter: TopicFilter | null = {},
+  toStale?: (row: Topics[Topic]) => Topics[Topic],
+): TopicListing<Topics[Topic]> {
+  return useStaleRows(
+    useSelected(topic, filter, (listing) => listing),
+    toStale,
+  );
+}
+
+/** The row of a topic that has at most one. */
+export function useRow<Topic extends TopicName>(...watch: Parameters<typeof useRows<Topic>>): Topics[Topic] | null {
+  return useRows(...watch).rows[0] ?? null;
+}
+
+export function useStaleRows<Row>(listing: TopicListing<Row>, toStale?: (row: Row) => Row): TopicListing<Row> {
+  const mark = useStaleness() === 'engine' ? toStale : undefined;
+  return useMemo(() => (mark ? { ...listing, rows: listing.rows.map(mark) } : listing), [listing, mark]);
+}

@@ -42,7 +42,7 @@ export function useWalls(): WallList {
     if (!list.ok) throw new Error(list.error);
     return list.value;
   };
-  const { data, isError } = useQuery({ queryKey, queryFn, refetchInterval: every, gcTime: 0 }, queries);
+  const { data, isError } = useQuery({ queryKey, queryFn, refetchInterval: every }, queries);
   const { health } = useEngineState();
   return { walls: data ?? null, isStale: isError || health === 'silent' };
 }

@@ -22,7 +22,6 @@ export function useWebhook(): WebhookState | null {
       enabled: hasService,
       refetchInterval: every,
       refetchIntervalInBackground: true,
-      gcTime: 0,
     },
     queries,
   );

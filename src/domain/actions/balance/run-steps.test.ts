@@ -112,13 +112,6 @@ describe('a sequence of commands', () => {
     });
   });
 
-  it('stops when the engine is lost, and never runs anything twice', async () => {
-    const lost = () => Promise.resolve(err({ code: 'engineLost' } as const));
-    expect(await statesOf({ run: lost })).toEqual({ states: [stop({ kind: 'engineLost' })], runs: 1 });
-    const notSent = stop({ kind: 'notSent', error: { code: 'engineLost' } });
-    expect(await statesOf({ plan: lost })).toEqual({ states: [notSent], runs: 0 });
-  });
-
   it('says that nothing was sent if the service refuses a step', async () => {
     const error = { code: 'forbidden', role: 'operator' } as const;
     const run = () => Promise.resolve(err(error));

@@ -18,7 +18,7 @@ export type AnyStep = SequenceStep | ConfirmedPlan;
 export type SequenceStepState =
   | { readonly kind: 'waiting' }
   | { readonly kind: 'running' }
-  /** The service takes no more requests from this page or account for now. */
+  /** The service takes no more actions from this account for now. */
   | { readonly kind: 'rateLimited' }
   | { readonly kind: 'verified'; readonly leader: ServerName | null }
   /** Another server is already the leader. */
@@ -33,8 +33,7 @@ export type StopReason =
   | { readonly kind: 'silent'; readonly server: ServerName }
   | { readonly kind: 'called' }
   /** The step could not be planned, or the service refused to run it. */
-  | { readonly kind: 'notSent'; readonly error: OpError }
-  | { readonly kind: 'engineLost' };
+  | { readonly kind: 'notSent'; readonly error: OpError };
 
 export interface SequencePort {
   plan(command: Command): Promise<Result<Plan, OpError>>;
@@ -50,9 +49,6 @@ const maxPlanAttempts = 20;
 
 /** The service lets a tenant start one more action every 2 s. */
 const rateLimitPauses = 4;
-
-/** The service answers with these before it runs anything. */
-const serviceRefusals: readonly OpError['code'][] = ['forbidden', 'notAvailable', 'malformed', 'tooMany'];
 
 /** These are about one group's replicas, and say nothing about the next step. */
 const ownReasons: readonly string[] = ['othersIncomplete', 'preferredUnfit'] satisfies RefusalReason[];
@@ -105,10 +101,7 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
     return stopped({ kind: 'refused', reason: 'planChanged' });
   const ran = await port.run(planned.value);
-  if (ran.ok) return stateOf(ran.value);
-  return stopped(
-    serviceRefusals.includes(ran.error.code) ? { kind: 'notSent', error: ran.error } : { kind: 'engineLost' },
-  );
+  return ran.ok ? stateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
 }
 
 async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, OpError>> {

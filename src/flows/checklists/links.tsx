@@ -1,13 +1,8 @@
-import { lazy } from 'react';
 import type { ServerName } from '../../domain/base/ids';
 import { useClusterKey } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
-import { lazyComponent } from '../../ui/lazy-component';
 import { useTranslation } from '../../ui/translate';
-
-export const CancelMute = lazyComponent(async () => (await import('./cancel-mute')).CancelMute);
-export const MaintenanceScreen = lazy(async () => ({ default: (await import('./maintenance-page')).MaintenancePage }));
 
 export function MaintenanceLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();
