@@ -62,7 +62,6 @@ test(
     await chooseAction(ann, 'Scale…');
     await ann.getByRole('button', { name: 'Scale 200 streams' }).click(patient);
     await expect(ann.getByTestId('bulk-step').first()).toHaveAttribute('data-state', 'verified', patient);
-    await ann.screenshot({ path: '/tmp/r0.png' });
     await ann.close();
     const atClose = await scaled();
     await expect.poll(scaled, patient).toBeGreaterThan(atClose + 2);
@@ -78,13 +77,10 @@ test(
     const run = bob.getByTestId('run');
     await bob.getByRole('button', { name: '1 run' }).click();
     await expect(run).toContainText(/Running.*of 200 done.*by ann/);
-    await bob.screenshot({ path: '/tmp/r1.png' });
     await service.stop('SIGKILL');
     await expect(bob.getByRole('dialog')).toContainText('The state of these runs is unknown', patient);
     await service.start();
     await expect(run).toContainText('Paused by a restart of the service', patient);
-    await bob.emulateMedia({ colorScheme: 'dark' });
-    await bob.screenshot({ path: '/tmp/r2.png' });
 
     const atRestart = await scaled();
     await run.getByRole('button', { name: 'Resume…' }).click();
@@ -104,7 +100,6 @@ test(
     await expect(viewer.locator('[data-testid="run-step"][data-state="verified"]')).toHaveCount(
       (await scaled()) - atRestart,
     );
-    await viewer.screenshot({ path: '/tmp/r3.png' });
     await expectClean(viewer);
   },
 );
@@ -124,10 +119,7 @@ test(
     await bob.getByTestId('runs').click();
     await bob.getByRole('dialog').getByRole('link', { name: 'Open' }).click();
     await expect(bob.getByText(/Safe to stop/).first()).toBeVisible(patient);
-    await ann.setViewportSize({ width: 360, height: 700 });
-    await ann.screenshot({ path: '/tmp/r5.png' });
     await bob.getByTestId('runs').click();
-    await bob.screenshot({ path: '/tmp/r4.png' });
     await bob.getByRole('button', { name: 'Cancel run' }).click();
     for (const page of [ann, bob]) await expect(page.getByTestId('check-list')).toHaveAttribute('data-state', 'plan');
     await expect(ann.getByTestId('runs')).toHaveText('Runs');

@@ -3,7 +3,7 @@ import type { QueryingPage } from '../domain/account/queries/querying-page';
 import type { CommandPort, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
 import { changesPeers } from '../domain/actions/rules/actions';
 import type { OpError } from '../domain/session/access/errors';
-import { err, ok, type Result } from '../lib/result';
+import { err, ok } from '../lib/result';
 import { runAccountQuery } from './account/run-query';
 import { AccountConnections } from './account-connections';
 import { runOperation, type OperationCall } from './audit/run-operation';

@@ -2,7 +2,7 @@ import { AccountConnections } from '../commands/account-connections';
 import { openEntry } from '../commands/audit/operation-entry';
 import type { AuditRule } from '../contract/audit-rule';
 import { ruleOf } from '../contract/contract';
-import { routesContract } from '../contract/features/routes';
+import type { routesContract } from '../contract/features/routes';
 import type { DurationMs } from '../domain/base/time';
 import type { Person } from '../domain/session/access/roles';
 import { ActionsModule } from '../engine/modules/actions/module';

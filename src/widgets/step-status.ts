@@ -37,6 +37,8 @@ function describeStopReason(t: Translate, why: StopReason): string {
       return t('actions:failed', { description: literal(why.description) });
     case 'silent':
       return t('leaders:notResponding', { server: literal(why.server) });
+    case 'interrupted':
+      return t('runs:interruptedStep');
     case 'called':
       return t('leaders:cancelled');
     case 'notSent':

@@ -113,6 +113,7 @@ function markOf(run: Run): HealthMark {
 
 function titleOf(t: Translate, task: RunTask): string {
   const name = literal(nameOfTask(task));
+  if (task.kind === 'streamScale') return t('runs:title.streamScale', { replicas: task.replicas });
   if (isBulk(task)) return t(`bulk:title.${task.kind}`, { server: name });
   if (task.kind === 'leaders') return t(task.server ? 'leaders:awayTitle' : 'leaders:balanceTitle', { server: name });
   if (task.kind === 'maintenance') return t(task.server ? 'checks:title' : 'checks:restart.title', { server: name });

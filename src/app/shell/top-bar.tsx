@@ -22,9 +22,9 @@ export function TopBar({ onJump, onViews }: { readonly onJump: () => void; reado
           <LazyClusterSwitch isCompact />
         </div>
       )}
-      <header className="flex h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5 low:h-8">
+      <header className="flex min-h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5 low:min-h-8">
         <Crumbs />
-        <div className="ml-auto flex shrink-0 items-center gap-2">
+        <div className="ml-auto flex max-w-full shrink-0 flex-wrap items-center justify-end gap-x-2">
           <RunsButton />
           <div className="md:hidden">
             <Freshness />

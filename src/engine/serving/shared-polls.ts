@@ -20,9 +20,7 @@ export class SharedPolls<Value> {
     const last = this.#reads.get(key);
     if (last === undefined) return this.#send(key, every, send);
     const wait = Math.min(every, last.sentAt + every - this.clock.now());
-    last.next ??= new Promise<void>((resolve) => void this.clock.after(wait, resolve)).then(() =>
-      this.#send(key, every, send),
-    );
+    last.next ??= sleep(this.clock, wait).then(() => this.#send(key, every, send));
     return last.next;
   }
 

@@ -16,11 +16,11 @@ export function useMaintenanceRun(note: Note | null, onCancelled: () => void): (
   const text = JSON.stringify(note);
   if (note === null && id !== null) setId(null);
 
-  const send = useEffectEvent(async () => {
-    const answer = note && (await engine.request('noteMaintenance', { ...note, id }));
-    if (answer?.ok) setId(answer.value);
+  const send = useEffectEvent(() => {
+    if (note)
+      void engine.request('noteMaintenance', { ...note, id }).then((answer) => answer.ok && setId(answer.value));
   });
-  useEffect(() => void send(), [text]);
+  useEffect(() => send(), [text]);
 
   const isCancelled = run?.state === 'cancelled';
   const reset = useEffectEvent(onCancelled);

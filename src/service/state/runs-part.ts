@@ -21,7 +21,7 @@ const stepStates = {
   waiting: { kind: 'waiting' },
   verified: { kind: 'verified', leader: null },
   skipped: { kind: 'skipped' },
-  unknown: { kind: 'stopped', why: { kind: 'notVerified', reason: 'connectionLost' } },
+  unknown: { kind: 'stopped', why: { kind: 'interrupted' } },
 } as const;
 
 const savedRun = v.object({
@@ -51,17 +51,19 @@ export const runsPart = { name: 'runs', maxBytes: 8 * mebibyte, head: v.null(), 
 /** Those of tenants come last, where the file may be cut. */
 export function* savedRuns(runs: RunsModule): Generator<SavedRun> {
   const all = [...runs.rows.values()].sort((a, b) => Number(a.byTenant) - Number(b.byTenant));
-  for (const { controls: _controls, task, state, ...run } of all) {
+  for (const { id, task, state, account, person, byTenant, startedAt, progress } of all) {
     if ('stream' in task || phaseOfRun({ state }) === 'over') continue;
-    const steps = isBulk(task) ? runs.stepsOf(run.id).flatMap(savedStep) : [];
-    yield { ...run, task, steps, state: state === 'paused' || state === 'stopped' ? state : 'interrupted' };
+    const steps = isBulk(task) ? runs.stepsOf(id).flatMap(savedStep) : [];
+    const kept = state === 'paused' || state === 'stopped' ? state : 'interrupted';
+    yield { id, task, account, person, byTenant, startedAt, progress, steps, state: kept };
   }
 }
 
 function savedStep({ command, state }: RunStep): SavedRun['steps'] {
   if (!('stream' in command)) return [];
   if (state.kind === 'verified' || state.kind === 'skipped') return [[command.stream, state.kind]];
-  const mayBeSent = state.kind === 'running' || (state.kind === 'stopped' && state.why.kind === 'notVerified');
+  const mayBeSent =
+    state.kind === 'running' || (state.kind === 'stopped' && ['notVerified', 'interrupted'].includes(state.why.kind));
   return [[command.stream, mayBeSent ? 'unknown' : 'waiting']];
 }
 

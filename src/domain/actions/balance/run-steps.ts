@@ -32,6 +32,8 @@ export type StopReason =
   /** A server that was responding at the start no longer is. */
   | { readonly kind: 'silent'; readonly server: ServerName }
   | { readonly kind: 'called' }
+  /** The service stopped without the step's outcome. */
+  | { readonly kind: 'interrupted' }
   /** The step could not be planned, or the service refused to run it. */
   | { readonly kind: 'notSent'; readonly error: OpError };
 

@@ -30,7 +30,8 @@ export class ActionsModule implements EngineModule {
   }
 
   readonly operations: Partial<OpHandlers> = {
-    planCommand: (command, { page }) => this.use(async ({ plan }) => ok(await plan(command, page.service?.tenant))),
+    planCommand: (command, { page }) =>
+      this.use(async (commands) => ok(await commands.plan(command, page.service?.tenant))),
     runCommand: (plan, call) => this.run(plan, call, call.page.service ?? {}),
     accountQuery: (request, { signal, page }) =>
       this.use(async ({ accountQuery }) => ok(await accountQuery(request, signal, page))),

@@ -1,4 +1,4 @@
-import { unreadStreams } from '../../../domain/actions/expected/knowledge';
+import { unreadStreams } from '../../../collect/polls/unread-configurations';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { firstStreams } from '../../../domain/cluster/model/stream-order';
 import { ok } from '../../../lib/result';

@@ -51,9 +51,9 @@ export class Sequence implements RunDriver {
     const actions = modules.get(ActionsModule);
     const absent = this.#unresponsive();
     const port: SequencePort = {
-      plan: (command) => actions.use(async ({ plan }) => ok(await plan(command, this.asker.tenant))),
+      plan: (command) => actions.use(async (commands) => ok(await commands.plan(command, this.asker.tenant))),
       run: (plan) => this.#send(actions, plan),
-      pause: () => new Promise((resolve) => void clock.after(recheckDelay, resolve)),
+      pause: () => sleep(clock, recheckDelay),
       alarm: () => this.#alarm(absent),
     };
     try {

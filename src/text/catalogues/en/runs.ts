@@ -6,6 +6,7 @@ export default {
   title: {
     streamingMove: 'Move {{name}} to JetStream',
     publishMany: 'Publish to {{name}}',
+    streamScale: 'Scale streams to R{{replicas}}',
     upload: 'Upload to {{name}}',
     download: 'Download from {{name}}',
     backup: 'Back up {{name}}',
@@ -32,6 +33,7 @@ export default {
   resume: 'Resume…',
   open: 'Open',
   steps: 'All steps',
+  interruptedStep: 'May have been done before the service stopped. Check before you resume.',
   notNow: 'That was not possible. Check the state of the run and try again.',
   trouble: {
     taken: 'Not started: the same run has already been started or resumed. See Runs.',

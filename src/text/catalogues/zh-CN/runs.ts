@@ -6,6 +6,7 @@ export default {
   title: {
     streamingMove: '将 {{name}} 迁移到 JetStream',
     publishMany: '发布到 {{name}}',
+    streamScale: '将多个流调整为 R{{replicas}}',
     upload: '上传到 {{name}}',
     download: '从 {{name}} 下载',
     backup: '备份 {{name}}',
@@ -32,6 +33,7 @@ export default {
   resume: '继续…',
   open: '打开',
   steps: '全部步骤',
+  interruptedStep: '可能已在服务停止前执行。继续之前请先检查。',
   notNow: '无法执行。请检查任务状态后重试。',
   trouble: {
     taken: '未开始：相同的任务已被开始或继续。请查看“任务”。',
