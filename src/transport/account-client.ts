@@ -3,6 +3,7 @@ import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import type { ServerLink } from './link';
+import { onAbort } from './listeners';
 import { headers as newHeaders, MsgHdrsImpl } from './nats-library';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
@@ -57,8 +58,35 @@ export interface Pulled {
 /** The server reports an expired pull on time. After this much longer (ms), it counts as not responding. */
 const grace: DurationMs = 2000;
 
+interface NativeLink {
+  readonly link: ServerLink;
+  readonly native: NatsConnection;
+}
+
+interface InboxHandler {
+  readonly message: (message: Msg) => void;
+  /** Whether a denied publish on this subject is part of this exchange. */
+  readonly isOwn: (subject: string) => boolean;
+  readonly denied: (error: TransportError) => void;
+  readonly ended: () => void;
+}
+
+/** Listens for replies, and for the reasons why none can come: a denial, or the end of the link. */
+export function openInbox({ link, native }: NativeLink, inbox: string, handler: InboxHandler): Unsubscribe {
+  const subscription = native.subscribe(inbox, {
+    callback: (error, message) =>
+      error ? handler.denied({ code: 'denied', operation: 'subscribe' }) : handler.message(message),
+  });
+  const undo = [
+    () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
+    link.onDenied((subject) => handler.isOwn(subject) && handler.denied({ code: 'denied', operation: 'publish' })),
+    link.onEnd(handler.ended),
+  ];
+  return () => undo.forEach((one) => one());
+}
+
 /** Returns the client library's connection of a live transport. */
-export function nativeOf(transport: Transport): Result<{ link: ServerLink; native: NatsConnection }, TransportError> {
+export function nativeOf(transport: Transport): Result<NativeLink, TransportError> {
   const { link, state } = transport;
   if (state !== 'live' || link?.native == null) return err({ code: 'notLive', state });
   return ok({ link, native: link.native });
@@ -99,7 +127,7 @@ export function sendOnce(
 /** Returns why the message was not sent, or `null`. */
 export function publishOver(
   transport: Transport,
-  { link, native }: { readonly link: ServerLink; readonly native: NatsConnection },
+  { link, native }: NativeLink,
   message: ClientMessage,
   reply: Subject | null,
 ): TransportError | null {
@@ -119,7 +147,7 @@ export function pull(
   const connected = nativeOf(transport);
   if (!connected.ok) return Promise.resolve(connected);
   if (signal.aborted) return Promise.resolve(err({ code: 'aborted' }));
-  const { link, native } = connected.value;
+  const { native } = connected.value;
   const { batch, expiresMs, group } = request;
   return once<Result<Pulled, TransportError>>((resolve) => {
     const messages: PulledMessage[] = [];
@@ -136,16 +164,14 @@ export function pull(
     };
     // The library's own request inbox accepts one reply per request and drops the rest.
     const inbox = transport.inbox();
-    const subscription = native.subscribe(inbox, {
-      callback: (error, message) => (error ? resolve(err({ code: 'denied', operation: 'subscribe' })) : take(message)),
-    });
-    const abort = () => resolve(err({ code: 'aborted' }));
-    signal.addEventListener('abort', abort);
-    const undo: Unsubscribe[] = [
-      () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
-      () => signal.removeEventListener('abort', abort),
-      link.onDenied((denied) => denied === request.subject && resolve(err({ code: 'denied', operation: 'publish' }))),
-      link.onEnd(() => end({ kind: 'connectionLost' })),
+    const undo = [
+      openInbox(connected.value, inbox, {
+        message: take,
+        isOwn: (subject) => subject === request.subject,
+        denied: (error) => resolve(err(error)),
+        ended: () => end({ kind: 'connectionLost' }),
+      }),
+      onAbort(signal, () => resolve(err({ code: 'aborted' }))),
       clock.after(expiresMs + grace, () => end({ kind: 'silent' })),
     ];
     const wait = expiresMs === 0 ? { no_wait: true } : { expires: expiresMs * 1_000_000 };

@@ -2,6 +2,7 @@ import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 
 import { bucketOf } from '../domain/base/bucket-names';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
+import { onAbort } from './listeners';
 import { MsgHdrsImpl } from './nats-library';
 import { tokens } from './subject';
 import type { Transport } from './transport';
@@ -85,9 +86,7 @@ export async function watchKeys(
       const options = { key: standIn, headers_only: true, initializedFn: listener.complete, resumeFromRevision };
       const view = await keys.matching(filter);
       const watch = await view.watch(options);
-      const stop = () => watch.stop();
-      signal.addEventListener('abort', stop);
-      if (signal.aborted) stop();
+      onAbort(signal, () => watch.stop());
       for await (const entry of watch) {
         resumeFromRevision = entry.revision + 1;
         listener.key(entry);

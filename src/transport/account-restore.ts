@@ -3,7 +3,8 @@ import type { Clock } from '../domain/base/clock';
 import type { FileSource } from '../domain/base/files';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
-import { headersOf, nativeOf, subjectOf } from './account-client';
+import { headersOf, nativeOf, openInbox, subjectOf } from './account-client';
+import { onAbort } from './listeners';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
 /** Why not all data was delivered. */
@@ -68,19 +69,13 @@ export async function uploadRestoreData(
   const publish = (number: number, chunk: Uint8Array) =>
     native.publish(subject, chunk, { reply: `${inbox}.${String(number)}` });
   const acks = new RestoreAcks(clock, publish, acknowledged);
-  const subscription = native.subscribe(`${inbox}.*`, {
-    callback: (error, message) =>
-      error ? acks.end(err({ code: 'denied', operation: 'subscribe' })) : acks.take(message),
+  const closeInbox = openInbox(connected.value, `${inbox}.*`, {
+    message: (message) => acks.take(message),
+    isOwn: (denied) => denied === subject,
+    denied: (error) => acks.end(err(error)),
+    ended: () => acks.end(err({ code: 'outcomeUnknown' })),
   });
-  const abort = () => acks.end(err({ code: 'aborted' }));
-  const undo: readonly Unsubscribe[] = [
-    () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
-    link.onDenied((denied) => denied === subject && acks.end(err({ code: 'denied', operation: 'publish' }))),
-    link.onEnd(() => acks.end(err({ code: 'outcomeUnknown' }))),
-    () => signal.removeEventListener('abort', abort),
-  ];
-  signal.addEventListener('abort', abort);
-  if (signal.aborted) abort();
+  const forgetAbort = onAbort(signal, () => acks.end(err({ code: 'aborted' })));
   try {
     const size = Math.min(chunkSize, link.maxPayload);
     let number = 0;
@@ -94,7 +89,7 @@ export async function uploadRestoreData(
     }
     await acks.room(1);
     if (acks.isOver) return await acks.over;
-    signal.removeEventListener('abort', abort);
+    forgetAbort();
     complete();
     acks.send(0, new Uint8Array(), endDeadline);
     return await acks.over;
@@ -103,7 +98,8 @@ export async function uploadRestoreData(
     return err({ code: 'unreadable' });
   } finally {
     acks.end(err({ code: 'aborted' }));
-    undo.forEach((one) => one());
+    closeInbox();
+    forgetAbort();
   }
 }
 

@@ -2,7 +2,7 @@ import type { Msg } from 'nats.ws';
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
-import { headersOf, nativeOf } from './account-client';
+import { headersOf, nativeOf, openInbox } from './account-client';
 import type { Subject } from './subject';
 import type { Reply, Transport, TransportError, Unsubscribe } from './transport';
 
@@ -56,20 +56,15 @@ export async function receiveSnapshot(
 ): Promise<Result<'received' | null, SnapshotFault>> {
   const connected = nativeOf(transport);
   if (!connected.ok) return connected;
-  const { link, native } = connected.value;
   const inbox = transport.inbox();
   const chunks = new SnapshotChunks(clock, request.chunk, signal);
   // Subscribe before sending the request, because the first chunk may arrive before the response.
-  const subscription = native.subscribe(inbox, {
-    callback: (error, message) =>
-      error ? chunks.end({ code: 'denied', operation: 'subscribe' }) : chunks.take(message),
+  const closeInbox = openInbox(connected.value, inbox, {
+    message: (message) => chunks.take(message),
+    isOwn: (subject) => subject.startsWith(ackPrefix),
+    denied: (error) => chunks.end(error),
+    ended: () => chunks.end({ code: 'interrupted' }),
   });
-  const undo: readonly Unsubscribe[] = [
-    // The server stops sending when there is no subscriber left.
-    () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
-    link.onDenied((denied) => denied.startsWith(ackPrefix) && chunks.end({ code: 'denied', operation: 'publish' })),
-    link.onEnd(() => chunks.end({ code: 'interrupted' })),
-  ];
   try {
     const options = { deadlineMs: request.firstResponseMs, signal };
     const answer = await transport.request(request.subject, request.body(inbox), options);
@@ -80,7 +75,8 @@ export async function receiveSnapshot(
     return fault === null ? ok('received') : err(fault);
   } finally {
     chunks.end({ code: 'aborted' });
-    undo.forEach((one) => one());
+    // The server stops sending when there is no subscriber left.
+    closeInbox();
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Clock } from '../domain/base/clock';
 import type { Credentials } from '../domain/session/access/credentials';
 import { err, ok, type Result } from '../lib/result';
+import { onAbort } from './listeners';
 import { natsDial } from './nats-dial';
 import { ReconnectingTransport } from './reconnecting-transport';
 import { Reconnector } from './reconnector';
@@ -42,11 +43,9 @@ export async function connectTransport(
     inboxPrefix,
     maxReplyBytes: options.maxReplyBytes ?? 64 * 1024 * 1024,
   });
-  const abort = () => session.close();
-  signal.addEventListener('abort', abort);
-  if (signal.aborted) abort();
+  const forgetAbort = onAbort(signal, () => session.close());
   const opened = await reconnector.open();
-  signal.removeEventListener('abort', abort);
+  forgetAbort();
   return opened.ok ? ok(session) : opened;
 }
 

@@ -101,24 +101,24 @@ class Exchange {
     this.#deadline.allow(deadlineMs + (extraMs?.() ?? 0));
   }
 
-  #take(message: LinkMessage): void {
+  #take({ noResponders, ...message }: LinkMessage): void {
     const { clock, received } = this.context;
     received(message.payload.byteLength);
-    if (message.noResponders) {
+    if (noResponders) {
       this.#fail({ code: 'noResponders' });
       return;
     }
-    const receivedAt = clock.now();
+    const packed = { ...message, receivedAt: clock.now() };
     const { quietMs } = this.options;
     if (quietMs !== undefined && !this.#over) {
       this.#cancelQuiet();
       this.#cancelQuiet = afterReading(clock, quietMs, () => this.#finish());
     }
     const isOverdue = this.#over;
-    this.#unpacking = this.#unpacking.then(() => this.#unpack(message, receivedAt, isOverdue)).catch(this.reject);
+    this.#unpacking = this.#unpacking.then(() => this.#unpack(packed, isOverdue)).catch(this.reject);
   }
 
-  async #unpack(message: LinkMessage, receivedAt: LocalMs, isOverdue: boolean): Promise<void> {
+  async #unpack(message: Reply, isOverdue: boolean): Promise<void> {
     const { late } = this.options;
     const isLate = isOverdue || this.#complete;
     if (isLate && late === undefined) return;
@@ -130,16 +130,7 @@ class Exchange {
       if (typeof this.options.expect === 'number') this.#count();
       return;
     }
-    const { subject, headers, status, added, earlier } = message;
-    const reply = {
-      subject,
-      payload: unpacked.value,
-      headers,
-      receivedAt,
-      ...(status === undefined ? {} : { status }),
-      ...(added === undefined ? {} : { added }),
-      ...(earlier === undefined ? {} : { earlier }),
-    };
+    const reply = { ...message, payload: unpacked.value };
     if (isLate) late?.take(reply);
     else this.#accept(reply);
   }

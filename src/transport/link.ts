@@ -2,7 +2,7 @@ import type { NatsConnection } from 'nats.ws';
 import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';
 import type { Subject } from './subject';
-import type { ConnectedServer, LinkProblem, Unsubscribe } from './transport';
+import type { ConnectedServer, LinkProblem, Unsubscribe, Reply } from './transport';
 
 /** One authenticated socket to one server. It ends once and never reconnects. */
 export interface ServerLink {
@@ -38,14 +38,8 @@ export interface LinkHandler {
   readonly denied: () => void;
 }
 
-export interface LinkMessage {
-  readonly subject: string;
-  readonly payload: Uint8Array;
-  readonly headers: ReadonlyMap<string, string>;
-  /** These three as in `Reply`. */
-  readonly status?: number;
-  readonly added?: ReadonlyMap<string, string>;
-  readonly earlier?: readonly (readonly [name: string, value: string])[];
+/** As received, so the payload may still be compressed. */
+export interface LinkMessage extends Omit<Reply, 'receivedAt'> {
   /** The server's "no responders" status instead of a reply. */
   readonly noResponders: boolean;
 }

@@ -2,9 +2,12 @@ import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import type { MonitorFailure } from '../domain/streaming/system/system';
 import { err, ok, type Result } from '../lib/result';
+import { sleep } from '../lib/waiting';
 import { checkUrl, dialEnvironment, parseUrl } from './address';
+import { onAbort } from './listeners';
 import { watchPolicy } from './policy-watch';
 import type { LinkProblem } from './transport';
+import { readUpTo } from './unpack';
 
 export interface MonitorRequestOptions {
   readonly deadlineMs: DurationMs;
@@ -35,8 +38,7 @@ export async function requestMonitor(
   const ended = new AbortController();
   const end = () => ended.abort();
   const cancel = clock.after(deadlineMs, end);
-  signal.addEventListener('abort', end);
-  if (signal.aborted) end();
+  const forgetAbort = onAbort(signal, end);
   const policy = watchPolicy(origin);
   try {
     const response = await fetch(origin + path, {
@@ -46,30 +48,17 @@ export async function requestMonitor(
       signal: ended.signal,
     });
     if (response.status === 404) return ok(null);
-    const body = response.status === 200 ? await readUpTo(response, maxBytes) : null;
+    const body = response.status === 200 && response.body ? await readUpTo(response.body, maxBytes) : null;
     return body === null ? err('notStreaming') : ok(body);
   } catch {
     if (ended.signal.aborted) return err('silent');
     // The browser reports a violation of its policy after the request has failed.
-    await new Promise<void>((resolve) => clock.after(20, resolve));
+    await sleep(clock, 20);
     return err(policy.blocked ? 'blocked' : 'unreachable');
   } finally {
     cancel();
     policy.stop();
-    signal.removeEventListener('abort', end);
+    forgetAbort();
     end();
   }
-}
-
-async function readUpTo({ body }: Response, maxBytes: number): Promise<Uint8Array | null> {
-  if (body === null) return null;
-  const reader = body.getReader();
-  const chunks: Uint8Array<ArrayBuffer>[] = [];
-  let size = 0;
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    size += part.value.byteLength;
-    if (size > maxBytes) return null;
-    chunks.push(part.value);
-  }
-  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }

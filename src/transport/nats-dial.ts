@@ -4,9 +4,11 @@ import type { Clock } from '../domain/base/clock';
 import { conclaveClientName } from '../domain/cluster/model/client-list';
 import type { Credentials } from '../domain/session/access/credentials';
 import { err, ok } from '../lib/result';
+import { sleep, withTimeout } from '../lib/waiting';
 import { classifyProblem, type LinkEnding } from './connection-problem';
 import { prepareCredentials } from './credentials';
 import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from './link';
+import { Listeners, onAbort } from './listeners';
 import { watchPolicy } from './policy-watch';
 import type { Subject } from './subject';
 import type { LinkProblem, Unsubscribe } from './transport';
@@ -41,7 +43,6 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
     const classify = (ending: LinkEnding) => refine(classifyProblem(ending, login.value, clock.now()));
     const policy = watchPolicy(url);
     const socket = new DialledSocket(url);
-    const dialTimeout = startDialTimeout(clock, timeoutMs, signal);
     const options = {
       servers: [url],
       name: conclaveClientName,
@@ -59,15 +60,18 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
       (connection) => ({ connection }),
       (error: unknown) => ({ error: describe(error) }),
     );
-    const outcome = await Promise.race([connecting, dialTimeout.over, socket.closed]);
-    dialTimeout.end();
+    let forgetAbort: Unsubscribe = () => undefined;
+    const aborted = new Promise<'aborted'>((resolve) => (forgetAbort = onAbort(signal, () => resolve('aborted'))));
+    const first = Promise.race([connecting, aborted, socket.closed]);
+    const outcome = (await withTimeout(clock, first, timeoutMs)) ?? 'timeout';
+    forgetAbort();
     if (typeof outcome === 'object' && 'connection' in outcome) {
       policy.stop();
       return ok(new NatsLink(url, outcome.connection, socket, acceptGzip(nats), classify));
     }
     // The CSP violation event, and the close event with its reason, may arrive just after the failure.
-    const late = typeof outcome === 'string' ? null : await Promise.race([connecting, pause(clock)]);
-    await pause(clock);
+    const late = typeof outcome === 'string' ? null : await withTimeout(clock, connecting, 20);
+    await sleep(clock, 20);
     const failure = typeof outcome === 'object' && 'error' in outcome ? outcome : late;
     socket.end();
     void connecting.then((result) => ('connection' in result ? result.connection.close() : undefined));
@@ -84,29 +88,10 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
   };
 }
 
-function startDialTimeout(clock: Clock, timeoutMs: number, signal: AbortSignal) {
-  let end = () => {};
-  const over = new Promise<'timeout' | 'aborted'>((resolve) => {
-    const abort = () => resolve('aborted');
-    const cancel = clock.after(timeoutMs, () => resolve('timeout'));
-    if (signal.aborted) abort();
-    signal.addEventListener('abort', abort);
-    end = () => {
-      cancel();
-      signal.removeEventListener('abort', abort);
-    };
-  });
-  return { over, end };
-}
-
 function acceptGzip(nats: typeof Nats): MsgHdrs {
   const headers = nats.headers();
   headers.set('Accept-Encoding', 'gzip');
   return headers;
-}
-
-function pause(clock: Clock): Promise<null> {
-  return new Promise((resolve) => void clock.after(20, () => resolve(null)));
 }
 
 function describe(error: unknown): NonNullable<LinkEnding['error']> {
@@ -171,7 +156,8 @@ class NatsLink implements ServerLink {
   readonly server;
   readonly maxPayload: number;
   readonly #native: NatsConnection;
-  readonly #denied = new Set<(subject: string) => void>();
+  readonly #denied = new Listeners<[subject: string]>();
+  readonly onDenied = this.#denied.on;
   readonly #endListeners = new Set<(problem: LinkProblem | null) => void>();
   #ended: { readonly problem: LinkProblem | null } | null = null;
 
@@ -225,11 +211,6 @@ class NatsLink implements ServerLink {
     return this.socket.messages;
   }
 
-  onDenied(listener: (subject: string) => void): Unsubscribe {
-    this.#denied.add(listener);
-    return () => this.#denied.delete(listener);
-  }
-
   onEnd(listener: (problem: LinkProblem | null) => void): Unsubscribe {
     if (this.#ended) listener(this.#ended.problem);
     else this.#endListeners.add(listener);
@@ -257,8 +238,7 @@ class NatsLink implements ServerLink {
   /** The library reports denied publishes only here. Its iterator never ends, even when the connection does. */
   async #watchStatus(): Promise<void> {
     for await (const { permissionContext } of this.native.status()) {
-      if (permissionContext?.operation !== 'publish') continue;
-      [...this.#denied].forEach((listener) => listener(permissionContext.subject));
+      if (permissionContext?.operation === 'publish') this.#denied.emit(permissionContext.subject);
     }
   }
 }

@@ -3,6 +3,7 @@ import type { DurationMs } from '../domain/base/time';
 import { isRecord } from '../lib/is-record';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';
+import { onAbort } from './listeners';
 import { consumerOpts, headers, NatsError } from './nats-library';
 import { isToken } from './subject';
 import type { Transport } from './transport';
@@ -163,11 +164,10 @@ async function unlessStalled<T>(work: Promise<T>, signal: AbortSignal): Promise<
   const over = new Promise<null>((resolve) => {
     const end = () => resolve(null);
     const timer = setTimeout(end, stallTimeout);
-    signal.addEventListener('abort', end);
-    if (signal.aborted) end();
+    const forgetAbort = onAbort(signal, end);
     cancel = () => {
       clearTimeout(timer);
-      signal.removeEventListener('abort', end);
+      forgetAbort();
     };
   });
   const first = await Promise.race([work, over]);

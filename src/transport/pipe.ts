@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../lib/result';
-import { nativeOf, publishOver, statusOf, type ClientMessage } from './account-client';
+import { nativeOf, openInbox, publishOver, statusOf, type ClientMessage } from './account-client';
 import type { Subject } from './subject';
 import type { Transport, TransportError } from './transport';
 
@@ -22,22 +22,18 @@ export interface PipeHandler {
 export function openPipe(transport: Transport, handler: PipeHandler): Result<Pipe, TransportError> {
   const connected = nativeOf(transport);
   if (!connected.ok) return connected;
-  const { link, native } = connected.value;
-  if (native.isClosed()) return err({ code: 'notConnected' });
+  if (connected.value.native.isClosed()) return err({ code: 'notConnected' });
   const inbox = transport.inbox();
   const used = new Set<string>();
-  const subscription = native.subscribe(inbox, {
-    callback: (error, message) => {
-      if (error) handler.failed({ code: 'denied', operation: 'subscribe' });
-      else if (statusOf(message)?.code === 503) handler.failed({ code: 'noResponders' });
+  const close = openInbox(connected.value, inbox, {
+    message: (message) => {
+      if (statusOf(message)?.code === 503) handler.failed({ code: 'noResponders' });
       else handler.message(message.data, message.reply ?? '');
     },
+    isOwn: (subject) => used.has(subject),
+    denied: handler.failed,
+    ended: () => handler.failed({ code: 'interrupted' }),
   });
-  const undo = [
-    () => !native.isClosed() && !subscription.isClosed() && subscription.unsubscribe(),
-    link.onDenied((denied) => used.has(denied) && handler.failed({ code: 'denied', operation: 'publish' })),
-    link.onEnd(() => handler.failed({ code: 'interrupted' })),
-  ];
   const send = (message: ClientMessage, reply: Subject | null) => {
     used.add(message.subject);
     const error = publishOver(transport, connected.value, message, reply);
@@ -47,6 +43,6 @@ export function openPipe(transport: Transport, handler: PipeHandler): Result<Pip
     inbox,
     request: (message) => send(message, inbox),
     publish: (message) => send(message, null),
-    close: () => undo.forEach((one) => one()),
+    close,
   });
 }

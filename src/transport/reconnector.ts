@@ -1,9 +1,11 @@
 import type { Clock } from '../domain/base/clock';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
+import { sleep } from '../lib/waiting';
 import { isAuthProblem } from './connection-problem';
 import { Heartbeat } from './heartbeat';
 import type { Dial, ServerLink } from './link';
+import { Listeners } from './listeners';
 import { StateHolder } from './state';
 import type { LinkProblem } from './transport';
 
@@ -31,9 +33,6 @@ export interface ReconnectorOptions {
   readonly pingIntervalMs: DurationMs;
 }
 
-/** `replaced`: the previous link, if it is still up. */
-type LinkListener = (link: ServerLink, replaced: ServerLink | null) => void;
-
 /**
  * Keeps one link up indefinitely: dials the URLs in turn, detects a dead link, and stops only if the credentials are
  * rejected and cannot change.
@@ -48,9 +47,10 @@ export class Reconnector {
   #sinceRefusal = 0;
   #nextUrl = 0;
   #attemptAt: number | null = null;
-  #cancelWait: () => void = () => undefined;
   readonly #abort = new AbortController();
-  readonly #linkListeners = new Set<LinkListener>();
+  readonly #linkListeners = new Listeners<[link: ServerLink, replaced: ServerLink | null]>();
+  /** Reports every new link, before anything else can use it. `replaced`: the previous link, if it is still up. */
+  readonly onLink = this.#linkListeners.on;
   readonly #retired = new Set<ServerLink>();
   #dial: Dial;
   #timeoutMs: DurationMs;
@@ -72,11 +72,6 @@ export class Reconnector {
 
   get nextAttemptIn(): DurationMs | null {
     return this.#attemptAt === null ? null : Math.max(0, this.#attemptAt - this.options.clock.now());
-  }
-
-  /** Calls `listener` with every new link, before anything else can use it. */
-  onLink(listener: LinkListener): void {
-    this.#linkListeners.add(listener);
   }
 
   /** Tries the URLs in turn. An authentication problem takes precedence over an unreachable server. */
@@ -123,7 +118,6 @@ export class Reconnector {
 
   close(): void {
     this.#abort.abort();
-    this.#cancelWait();
     this.#attemptAt = null;
     this.states.set('closed');
     this.#heartbeat?.stop();
@@ -190,7 +184,7 @@ export class Reconnector {
       stale: () => this.states.set('stale'),
       givenUp: () => link.drop(),
     });
-    this.#linkListeners.forEach((listener) => listener(link, replaced));
+    this.#linkListeners.emit(link, replaced);
     this.states.set('live');
     link.onEnd((problem) => this.#ended(link, problem));
   }
@@ -247,21 +241,12 @@ export class Reconnector {
   }
 
   /** `round`: how many times all URLs have failed, or 0 while there is another one to try. */
-  #pause(round: number): Promise<void> {
+  async #pause(round: number): Promise<void> {
     const { clock } = this.options;
     const base = round === 0 ? nextUrlAfter : Math.min(longestPause, firstPause * 2 ** (round - 1));
     const delay = base * (0.5 + clock.random());
     this.#attemptAt = clock.now() + delay;
-    return new Promise((resolve) => {
-      const end = () => {
-        this.#attemptAt = null;
-        resolve();
-      };
-      const cancel = clock.after(delay, end);
-      this.#cancelWait = () => {
-        cancel();
-        end();
-      };
-    });
+    await sleep(clock, delay, this.#abort.signal);
+    this.#attemptAt = null;
   }
 }

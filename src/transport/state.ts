@@ -1,10 +1,11 @@
 import type { ConnectionState } from '../domain/replies/observation';
-import type { Unsubscribe } from './transport';
+import { Listeners } from './listeners';
 
 /** The connection state and its listeners. */
 export class StateHolder {
   #state: ConnectionState = 'connecting';
-  readonly #listeners = new Set<(state: ConnectionState) => void>();
+  readonly #listeners = new Listeners<[state: ConnectionState]>();
+  readonly onChange = this.#listeners.on;
 
   get state(): ConnectionState {
     return this.#state;
@@ -14,11 +15,6 @@ export class StateHolder {
   set(state: ConnectionState): void {
     if (state === this.#state || this.#state === 'closed') return;
     this.#state = state;
-    [...this.#listeners].forEach((listener) => listener(state));
-  }
-
-  onChange(listener: (state: ConnectionState) => void): Unsubscribe {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    this.#listeners.emit(state);
   }
 }

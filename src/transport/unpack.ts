@@ -16,22 +16,28 @@ export async function unpack(
 async function gunzip(payload: Uint8Array, limitBytes: number): Promise<Result<Uint8Array, UnpackError>> {
   const source = new Response(new Uint8Array(payload)).body;
   if (!source) return err({ code: 'damaged' });
-  const reader = source.pipeThrough(new DecompressionStream('gzip')).getReader();
-  const chunks: Uint8Array[] = [];
-  let size = 0;
   try {
-    for (let next = await reader.read(); !next.done; next = await reader.read()) {
-      size += next.value.byteLength;
-      if (size > limitBytes) {
-        await reader.cancel();
-        return err({ code: 'tooLarge', limitBytes });
-      }
-      chunks.push(next.value);
-    }
+    const whole = await readUpTo(source.pipeThrough(new DecompressionStream('gzip')), limitBytes);
+    return whole === null ? err({ code: 'tooLarge', limitBytes }) : ok(whole);
   } catch {
     return err({ code: 'damaged' });
   }
-  return ok(join(chunks, size));
+}
+
+/** `null`: the stream is longer than that. */
+export async function readUpTo(stream: ReadableStream<Uint8Array>, maxBytes: number): Promise<Uint8Array | null> {
+  const reader = stream.getReader();
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
+    size += next.value.byteLength;
+    if (size > maxBytes) {
+      await reader.cancel();
+      return null;
+    }
+    chunks.push(next.value);
+  }
+  return join(chunks, size);
 }
 
 function join(chunks: readonly Uint8Array[], size: number): Uint8Array {
