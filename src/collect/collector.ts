@@ -80,11 +80,9 @@ export class Collector {
     const { transport, clock } = deps;
     this.#deps = deps;
     this.#take = createIngest(deps.recording, (all, urgent) => this.#observed(all, urgent), this.unread.add);
+    const roundDeps = { transport, clock, take: this.#take, signal: this.#abort.signal };
     this.#access = new AccountAccessProbe({
-      transport,
-      clock,
-      take: this.#take,
-      signal: this.#abort.signal,
+      ...roundDeps,
       pattern: deps.accountPrefix,
       unreported: (account, names) => (this.#placed ? this.#index.unreported(account, names) : []),
     });
@@ -95,7 +93,6 @@ export class Collector {
       isWatched: (account) => this.#details.has(account),
       onError: deps.onError,
     });
-    const roundDeps = { transport, clock, take: this.#take, signal: this.#abort.signal };
     this.#rounds = new Rounds(roundDeps, this.#roster, deps.tenancy?.narrow);
     this.#liveness = new LivenessPoll({
       clock,
@@ -128,9 +125,7 @@ export class Collector {
     this.#topology = new TopologyPoll({ ...common, lane: this.#lane, servers: () => this.#roster.known().size });
     this.#tiers = createTiers(
       {
-        clock,
-        onError: deps.onError,
-        isVisible: () => this.#visible,
+        ...common,
         needsPlacement: () => this.#link.isNew || this.#liveness.hasJustReturned,
         replicaCount: () => this.#index.replicaCount(),
         hasDetails: () => this.#details.size > 0,

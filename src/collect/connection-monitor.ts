@@ -14,8 +14,7 @@ export class ConnectionMonitor {
   readonly #transport: Transport;
   readonly #clock: Clock;
   readonly #take: Ingest;
-  readonly #onLive: () => void;
-  readonly #end: Unsubscribe;
+  readonly stop: Unsubscribe;
   #state: ConnectionState;
   #empty = 0;
   #since: LocalMs;
@@ -24,15 +23,14 @@ export class ConnectionMonitor {
     this.#transport = transport;
     this.#clock = clock;
     this.#take = take;
-    this.#onLive = onLive;
     this.#state = transport.state;
     this.#since = clock.now();
     this.#record();
-    this.#end = transport.onState((state) => {
+    this.stop = transport.onState((state) => {
       this.#empty = 0;
       this.#since = clock.now();
       this.#set(state);
-      if (state === 'live') this.#onLive();
+      if (state === 'live') onLive();
     });
   }
 
@@ -65,10 +63,6 @@ export class ConnectionMonitor {
   /** Marks the connection stale because the program was frozen or the machine was asleep. */
   markStale(): void {
     if (this.#state === 'live') this.#set('stale');
-  }
-
-  stop(): void {
-    this.#end();
   }
 
   #set(state: ConnectionState): void {

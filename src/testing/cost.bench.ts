@@ -2,7 +2,7 @@ import './engine/websocket';
 import { afterEach, expect, test } from 'vitest';
 import { createIngest } from '../collect/intake/ingest';
 import { IntakeRecording } from '../collect/intake/recording';
-import { configuration, health, liveness, placement, statsz, summary, withExpected } from '../collect/rounds/requests';
+import { configuration, health, liveness, placement, statsz, summary } from '../collect/rounds/requests';
 import { runRound, type RoundSpec } from '../collect/rounds/round';
 import { serverName } from '../domain/base/ids';
 import { advanceModel, initialModelState, type ModelState } from '../domain/cluster/assembly/model-state';
@@ -70,7 +70,7 @@ test.each([1_000, 10_000])('bytes per tier and assembly time at %i streams', asy
       const expected = new Set(servers.map(serverName));
       const result = await runRound(
         { transport, clock, take, allowanceOf: () => 0, signal: new AbortController().signal },
-        withExpected(expected, spec),
+        { ...spec, expected },
       );
       expect(result.answered.size).toBe(servers.length);
       bytes.push((transport.traffic().bytesIn - before) / 1024);

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../lib/result';
-import { statsz, summary, withExpected } from '../rounds/requests';
+import { statsz, summary } from '../rounds/requests';
 import type { RoundResult, RoundSpec } from '../rounds/round';
 import type { AccountIndex } from './account-index';
 import { discoveryProblemOf, type DiscoveryProblem } from './identity';
@@ -19,8 +19,8 @@ export async function discover({ round, index, onStatsz }: DiscoverDeps): Promis
   const noServers = new Set<never>();
   for (const attempt of [1, 2]) {
     const [stats, totals] = await Promise.all([
-      round({ ...withExpected(noServers, statsz()), quietMs, deadlineMs: attempt * 1000, urgent: true }),
-      round({ ...withExpected(noServers, summary(true)), quietMs, deadlineMs: attempt * 2000, urgent: true }),
+      round({ ...statsz(), expected: noServers, quietMs, deadlineMs: attempt * 1000, urgent: true }),
+      round({ ...summary(true), expected: noServers, quietMs, deadlineMs: attempt * 2000, urgent: true }),
     ]);
     onStatsz(stats.replies > 0);
     if (totals.replies > 0 && !index.hasReports()) return err('unreadable');

@@ -43,7 +43,8 @@ export class IntakeDecoder {
   take(entry: IntakeEntry): DecodedEntry {
     switch (entry.kind) {
       case 'link':
-        return observed({ kind: 'link', at: entry.at, link: entry.link });
+      case 'access':
+        return observed(entry);
       case 'roundBegin':
         this.#open.set(entry.round, {
           request: entry.request,
@@ -58,8 +59,6 @@ export class IntakeDecoder {
         return this.#end(entry);
       case 'event':
         return fromDecoded(decodeEvent(entry.subject, entry.payload, entry.at));
-      case 'access':
-        return observed({ kind: 'access', at: entry.at, account: entry.account, access: entry.access });
       case 'names':
         return fromDecoded(decodeNames(entry));
       case 'untold':

@@ -1,4 +1,3 @@
-import type { Clock } from '../../domain/base/clock';
 import type { Version } from '../../domain/base/version';
 import type { Observation } from '../../domain/replies/observation';
 import { Cadence, type AfterPoll } from '../rounds/cadence';
@@ -6,21 +5,16 @@ import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
 import { periods } from '../rounds/periods';
 import { health } from '../rounds/requests';
 import type { Roster } from '../rounds/roster';
-import type { RoundResult, RoundSpec } from '../rounds/round';
+import type { RoundPollDeps } from '../rounds/rounds';
 
 /** HEALTHZ is only polled if every server has the fix from this version. */
 const minHealthzVersion: Version = { major: 2, minor: 11, patch: 6, pre: '' };
 
-export interface HealthPollDeps {
-  readonly clock: Clock;
+export interface HealthPollDeps extends RoundPollDeps {
   readonly lane: HeavyRequestQueue;
   readonly roster: Pick<Roster, 'allAtLeast'>;
-  readonly isVisible: () => boolean;
-  /** Polls all responding servers. */
-  readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
   /** Called when the user is denied HEALTHZ. The request is not repeated. */
   readonly onDenied: () => void;
-  readonly onError: (error: unknown) => void;
 }
 
 /** Polls server health: rarely while all servers are healthy, more often until the unhealthy ones recover. */

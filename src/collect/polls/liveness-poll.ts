@@ -3,7 +3,7 @@ import type { ServerName } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { AfterPoll } from '../rounds/cadence';
 import { periods, rejoiningMs } from '../rounds/periods';
-import { liveness, statsz, withExpected } from '../rounds/requests';
+import { liveness, statsz } from '../rounds/requests';
 import type { Roster } from '../rounds/roster';
 import type { RoundResult } from '../rounds/round';
 import type { Rounds } from '../rounds/rounds';
@@ -53,7 +53,7 @@ export class LivenessPoll {
   async #poll(): Promise<AfterPoll> {
     const { clock, roster, rounds, isVisible, onChange, onJoining, onRound } = this.#deps;
     const byStatsz = this.#byStatsz || roster.hasOld();
-    const spec = withExpected(roster.known(), liveness(byStatsz));
+    const spec = { ...liveness(byStatsz), expected: roster.known() };
     const round = { startedAt: clock.now(), waiting: new Set(spec.expected) };
     const result = await rounds.run({
       ...spec,

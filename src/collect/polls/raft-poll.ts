@@ -1,9 +1,8 @@
-import type { Clock } from '../../domain/base/clock';
 import type { AccountId } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { Cadence, type AfterPoll } from '../rounds/cadence';
 import { raftGroup } from '../rounds/requests';
-import type { RoundResult, RoundSpec } from '../rounds/round';
+import type { RoundPollDeps } from '../rounds/rounds';
 
 /** A Raft group whose log is on screen. */
 export interface WatchedGroup {
@@ -11,13 +10,9 @@ export interface WatchedGroup {
   readonly group: string;
 }
 
-export interface RaftPollDeps {
-  readonly clock: Clock;
-  readonly isVisible: () => boolean;
-  readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
+export interface RaftPollDeps extends RoundPollDeps {
   /** Called when the user is denied RAFTZ. The request is not repeated. */
   readonly onDenied: () => void;
-  readonly onError: (error: unknown) => void;
 }
 
 const period: DurationMs = 2000;

@@ -13,7 +13,7 @@ import { connectTransport } from '../../transport/connect';
 import type { Transport } from '../../transport/transport';
 import { createIngest } from '../intake/ingest';
 import { IntakeRecording } from '../intake/recording';
-import { accountStreams, raftGroup, withExpected } from '../rounds/requests';
+import { accountStreams, raftGroup } from '../rounds/requests';
 import { runRound, type RoundSpec } from '../rounds/round';
 
 const app = accountId('APP');
@@ -64,7 +64,7 @@ describeLines('2.9')('Raft logs reported by nats-server %s', (line) => {
   function ask(spec: Omit<RoundSpec, 'expected'>) {
     return runRound(
       { transport, clock, take, allowanceOf: () => 0, signal: new AbortController().signal },
-      withExpected(everybody, spec),
+      { ...spec, expected: everybody },
     );
   }
 

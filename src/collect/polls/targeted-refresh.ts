@@ -87,35 +87,25 @@ export class TargetedRefresh {
         this.#metaLeader = { peer: advisory.leader, tries: 0 };
         this.#metaElection.add('meta');
         return;
-      case 'serverRemoved': {
+      case 'serverRemoved':
+      case 'outOfStorage':
         this.membershipChanged();
         return;
-      }
       case 'leaderElected':
-        if (advisory.account === null) return;
-        if (advisory.consumer !== null) {
-          this.#consumer(advisory.account);
-          return;
-        }
-        this.#elections.set(keyOf(advisory.account, advisory.stream), {
-          account: advisory.account,
-          stream: advisory.stream,
-          leader: advisory.leader,
-          left: maxAttempts,
-        });
-        this.#accounts.add(advisory.account);
-        return;
       case 'quorumLost':
       case 'assetChanged':
         if (advisory.account === null) return;
-        if (advisory.consumer !== null) {
-          this.#consumer(advisory.account);
-          return;
+        // Consumers are only polled while they are on screen.
+        if (advisory.consumer !== null && !this.#polls.isWatched(advisory.account)) return;
+        if (advisory.consumer === null && advisory.kind === 'leaderElected') {
+          this.#elections.set(keyOf(advisory.account, advisory.stream), {
+            account: advisory.account,
+            stream: advisory.stream,
+            leader: advisory.leader,
+            left: maxAttempts,
+          });
         }
         this.#accounts.add(advisory.account);
-        return;
-      case 'outOfStorage':
-        this.membershipChanged();
         return;
       case 'metaRescue':
         this.#meta.add('meta');
@@ -125,11 +115,6 @@ export class TargetedRefresh {
       case 'other':
         return;
     }
-  }
-
-  /** Consumers are only polled while they are on screen. */
-  #consumer(account: AccountId): void {
-    if (this.#polls.isWatched(account)) this.#accounts.add(account);
   }
 
   #claim({ server, meta }: JszReply): void {

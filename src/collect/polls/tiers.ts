@@ -1,16 +1,13 @@
-import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import { Cadence, type AfterPoll } from '../rounds/cadence';
 import { configurationPeriod, periods, placementPeriod } from '../rounds/periods';
+import type { RoundPollDeps } from '../rounds/rounds';
 
 export type Tier = 'liveness' | 'summary' | 'placement' | 'configuration' | 'details' | 'names';
 export type Tiers = Readonly<Record<Tier, Cadence>>;
 
 /** The inputs that determine the polling periods. */
-export interface TierFacts {
-  readonly clock: Clock;
-  readonly onError: (error: unknown) => void;
-  readonly isVisible: () => boolean;
+export interface TierFacts extends Omit<RoundPollDeps, 'round'> {
   /** The streams are needed to identify the connected cluster, or to see a server rejoin. */
   readonly needsPlacement: () => boolean;
   /** Number of known stream replicas. */

@@ -1,24 +1,19 @@
-import type { Clock } from '../../domain/base/clock';
 import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
 import { smallClusterSize, topologyPeriod } from '../../domain/cluster/topology/period';
 import { Cadence, type AfterPoll } from '../rounds/cadence';
 import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
 import { topologyRounds } from '../rounds/requests';
-import type { RoundResult, RoundSpec } from '../rounds/round';
+import type { RoundResult } from '../rounds/round';
+import type { RoundPollDeps } from '../rounds/rounds';
 
 /** How long links keep changing after a server joins or leaves (ms). */
 const settling: DurationMs = 5000;
 /** Polling period during that time (ms). */
 const settlingPeriod: DurationMs = 1000;
 
-export interface TopologyPollDeps {
-  readonly clock: Clock;
+export interface TopologyPollDeps extends RoundPollDeps {
   readonly lane: HeavyRequestQueue;
   readonly servers: () => number;
-  readonly isVisible: () => boolean;
-  /** Polls all responding servers. */
-  readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
-  readonly onError: (error: unknown) => void;
 }
 
 /** Polls the links between servers while they are on screen, and more often while servers join or leave. */

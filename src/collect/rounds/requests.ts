@@ -1,4 +1,4 @@
-import type { AccountId, ServerName } from '../../domain/base/ids';
+import type { AccountId } from '../../domain/base/ids';
 import { isToken, subject, tokens } from '../../transport/subject';
 import { accountJszBody, healthzBody, jszBody, raftzBody } from '../../wire/requests';
 import type { RoundSpec } from './round';
@@ -91,9 +91,4 @@ export function raftGroup(account: AccountId, group: string): Spec {
 /** Builds an account's `$JS.API` prefix from the pattern. `null` if the name is not a valid subject token. */
 export function accountPrefix(pattern: string, account: string): readonly string[] | null {
   return isToken(account) ? tokens(pattern.replaceAll('{account}', () => account)) : null;
-}
-
-/** Adds the servers to wait for to a spec. */
-export function withExpected(expected: ReadonlySet<ServerName>, spec: Spec): RoundSpec {
-  return { ...spec, expected };
 }

@@ -5,6 +5,7 @@ import { missesUntilDown } from '../../domain/cluster/model/presence';
 import type { JszReply } from '../../domain/replies/jsz';
 import type { Observation } from '../../domain/replies/observation';
 import type { ServerInfo } from '../../domain/replies/server';
+import { Listeners } from '../../transport/listeners';
 import { RoundTrips } from './round-trips';
 
 /** Rounds in which a new JetStream server is expected to join a meta group. It joins within seconds of starting. */
@@ -27,13 +28,9 @@ export class Roster {
   /** Remaining rounds in which each new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
-  readonly #onUnresponsive = new Set<(server: ServerName) => void>();
-
-  /** Calls `listener` for each server that stops responding. Returns an unsubscribe function. */
-  onUnresponsive(listener: (server: ServerName) => void): () => void {
-    this.#onUnresponsive.add(listener);
-    return () => this.#onUnresponsive.delete(listener);
-  }
+  readonly #unresponsive = new Listeners<[server: ServerName]>();
+  /** Reports each server that stops responding. */
+  readonly onUnresponsive = this.#unresponsive.on;
 
   /** Records the server that sent an observation. A departure event is not a sign of life. */
   observe(observation: Observation): void {
@@ -90,7 +87,7 @@ export class Roster {
       if (!known?.responding || (count < missesUntilDown && !known.hasLeft)) continue;
       known.responding = false;
       isAnyLost = true;
-      this.#onUnresponsive.forEach((listener) => listener(name));
+      this.#unresponsive.emit(name);
     }
     return isAnyLost;
   }

@@ -1,6 +1,14 @@
-import { withExpected } from './requests';
+import type { Clock } from '../../domain/base/clock';
 import type { Roster } from './roster';
 import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round';
+
+/** What the polls that schedule their own rounds share. */
+export interface RoundPollDeps {
+  readonly clock: Clock;
+  readonly isVisible: () => boolean;
+  readonly round: Rounds['ask'];
+  readonly onError: (error: unknown) => void;
+}
 
 /** The result of a round that this user has no request for, and that is therefore not sent. */
 const unavailable: RoundResult = {
@@ -30,8 +38,8 @@ export class Rounds {
    * round.
    */
   ask(spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
-    const onUnresponsive: RoundDeps['onUnresponsive'] = (listener) => this.roster.onUnresponsive(listener);
-    return this.#run({ ...this.deps, onUnresponsive }, withExpected(this.roster.responding(), spec));
+    const { onUnresponsive } = this.roster;
+    return this.#run({ ...this.deps, onUnresponsive }, { ...spec, expected: this.roster.responding() });
   }
 
   #run(deps: Omit<RoundDeps, 'allowanceOf'>, spec: RoundSpec): Promise<RoundResult> {

@@ -1,6 +1,7 @@
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { StreamingLinkFacts } from '../../domain/streaming/system/facts';
 import type { Result } from '../../lib/result';
+import { isAuthProblem } from '../../transport/connection-problem';
 import type { LinkProblem, Transport } from '../../transport/transport';
 import { RepeatedPoll, type SourceDeps } from './repeated-poll';
 
@@ -12,7 +13,6 @@ export interface StreamingLinkDeps extends SourceDeps {
 
 const pause: DurationMs = 2000;
 const pauseIfRefused: DurationMs = 30_000;
-const refusals: readonly LinkProblem['code'][] = ['wrongPassword', 'badCredentials', 'expiredCredentials'];
 
 /** The connection to a system's NATS servers. A transport reconnects by itself, but only once it has been connected. */
 export class StreamingLink {
@@ -36,7 +36,7 @@ export class StreamingLink {
   get facts(): StreamingLinkFacts {
     const [transport, problem, since] = [this.#transport, this.#problem, this.#since];
     if (transport) return { state: transport.state, problem: transport.problem, since, hasConnected: true };
-    const state = problem === null ? 'connecting' : refusals.includes(problem.code) ? 'refused' : 'reconnecting';
+    const state = problem === null ? 'connecting' : isAuthProblem(problem) ? 'refused' : 'reconnecting';
     return { state, problem, since, hasConnected: false };
   }
 
@@ -52,7 +52,7 @@ export class StreamingLink {
     const opened = this.#transport === null && !signal.aborted ? await dial(signal) : null;
     if (opened?.ok === false) {
       this.#problem = opened.error;
-      return refusals.includes(opened.error.code) ? pauseIfRefused : pause;
+      return isAuthProblem(opened.error) ? pauseIfRefused : pause;
     }
     this.attempts.stop();
     if (opened === null) return pause;

@@ -7,6 +7,7 @@ import { discoverPrefixOf } from '../../domain/streaming/system/discover-prefix'
 import type { StreamingFacts } from '../../domain/streaming/system/facts';
 import type { MonitorFailure, StreamingSystem } from '../../domain/streaming/system/system';
 import { err, ok, type Result } from '../../lib/result';
+import { withTimeout } from '../../lib/waiting';
 import type { Transport } from '../../transport/transport';
 import { MonitorPoll } from './monitor-poll';
 import { ProcessPoll } from './process-poll';
@@ -79,10 +80,7 @@ export class SystemWatch implements StreamingSource {
 
   async look(): Promise<StreamingSystem> {
     if (this.#cancelEnd !== null) this.#keepPolling();
-    else {
-      const waited = new Promise<void>((resolve) => this.#deps.clock.after(firstLookWait, resolve));
-      await Promise.race([this.refresh(), waited]);
-    }
+    else await withTimeout(this.#deps.clock, this.refresh(), firstLookWait);
     return this.#assemble();
   }
 
