@@ -26,19 +26,11 @@ import { serverLimits } from '../domain/config/stream/context';
 import { existingStreams } from '../domain/config/stream/existing';
 import { messagesDeletedBy, oldestKept, type StoredData } from '../domain/config/stream/stored-data';
 import { readStreamConfig } from '../domain/config/stream/wire';
-import type { Result } from '../lib/result';
 import { messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
 import { matchingReply, streamInfoReply, type StreamInfoResponse } from '../wire/ops/stream-info';
-import { requestApi } from './account/api-request';
-import { consumerNotFound, requestConsumerInfo } from './account/consumer';
+import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
+import { requestConsumerInfo } from './account/consumer';
 import type { PipelineDeps } from './deps';
-
-/**
- * `JSStreamNotFoundErr`, `JSNoMessageFoundErr`
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
- */
-const streamNotFound = 10059;
-const noMessage = 10037;
 
 /** Reads a stream, consumer or message and compares the requested change with it. No response yields `nothing`. */
 export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPreflight): Promise<PreflightResult> {
@@ -59,7 +51,7 @@ export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPref
       if (!content.ok) return goneOrNothing(content.error);
       const message = await requestMessageHead(deps, place, `{"seq":${String(preflight.sequence)}}`);
       if (message.ok) return { kind: 'message', content: content.value, message: message.value };
-      return isRefusal(message.error, noMessage)
+      return isRefusal(message.error, 'messageNotFound')
         ? { kind: 'message', content: content.value, message: null }
         : noPreflightResult;
     }
@@ -76,16 +68,16 @@ async function runConsumerPreflight(
   if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts };
   const since = JSON.stringify({ start_time: config.optStartTime, next_by_subj: '>' });
   const first = await requestMessageHead(deps, streamPlace(consumerPlace(consumer).stream), since);
-  if (!first.ok && !isRefusal(first.error, noMessage)) return noPreflightResult;
+  if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return noPreflightResult;
   return { kind: 'consumer', facts, first: first.ok ? first.value.sequence : null };
 }
 
 async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: string): Promise<PreflightResult> {
   const place = streamPlace(key);
-  const info = await requestStreamInfo(deps, place);
+  const info = await requestStreamInfo(deps, place, streamInfoReply);
   const model = deps.model();
   // A name that is invalid in a subject cannot belong to an existing stream. A validation rule reports it separately.
-  const isNew = !info.ok && (isRefusal(info.error, streamNotFound) || info.error.kind === 'unsendable');
+  const isNew = !info.ok && (isRefusal(info.error, 'streamNotFound') || info.error.kind === 'unsendable');
   if (model === null || (!info.ok && !isNew)) return noPreflightResult;
   const present = info.ok ? { ...info.value, stored: await withExpiredCount(deps, place, info.value, config) } : null;
   const comparison = compareStreamConfig(config, present, streamEnvironmentOf(model, place));
@@ -125,10 +117,13 @@ function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamE
 async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config: string): Promise<PreflightResult> {
   const { stream } = consumerPlace(key);
   const place = streamPlace(stream);
-  const [info, own] = await Promise.all([requestStreamInfo(deps, place), requestConsumerInfo(deps, key)]);
+  const [info, own] = await Promise.all([
+    requestStreamInfo(deps, place, streamInfoReply),
+    requestConsumerInfo(deps, key),
+  ]);
   const model = deps.model();
   if (!info.ok) return goneOrNothing(info.error);
-  const isNew = !own.ok && (isRefusal(own.error, consumerNotFound) || own.error.kind === 'unsendable');
+  const isNew = !own.ok && (isRefusal(own.error, 'consumerNotFound') || own.error.kind === 'unsendable');
   if (model === null || (!own.ok && !isNew)) return noPreflightResult;
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
   const comparison: ConfigComparison = compareConsumerConfig(config, present, place.name, {
@@ -151,27 +146,15 @@ function otherConsumers({ consumers }: ClusterModel, key: ConsumerKey) {
 }
 
 /** With a filter, also returns how many messages match and the first match. */
-async function contentOf(
-  deps: PipelineDeps,
-  place: StreamAddress,
-  filter: string | null,
-): Promise<Result<StreamContent, AccountQueryFailure>> {
-  const info = await requestStreamInfo(deps, place);
+async function contentOf(deps: PipelineDeps, place: StreamAddress, filter: string | null): Queried<StreamContent> {
+  const info = await requestStreamInfo(deps, place, streamInfoReply);
   if (!info.ok || filter === null) return info.ok ? { ok: true, value: info.value.content } : info;
-  const tokens = ['STREAM', 'INFO', place.name];
-  const matching = await requestApi(deps, place, tokens, JSON.stringify({ subjects_filter: filter }), matchingReply);
+  const matching = await requestStreamInfo(deps, place, matchingReply, JSON.stringify({ subjects_filter: filter }));
   if (!matching.ok) return matching;
   const first = await requestMessageHead(deps, place, JSON.stringify({ seq: 1, next_by_subj: filter }));
-  if (!first.ok && !isRefusal(first.error, noMessage)) return first;
+  if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return first;
   const firstMatching = first.ok ? first.value.sequence : null;
   return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
-}
-
-function requestStreamInfo(
-  deps: PipelineDeps,
-  place: StreamAddress,
-): Promise<Result<StreamInfoResponse, AccountQueryFailure>> {
-  return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamInfoReply);
 }
 
 /** Fetches one message, without its body, using `STREAM.MSG.GET`. */
@@ -179,15 +162,11 @@ export function requestMessageHead(
   deps: PipelineDeps,
   place: StreamAddress,
   body: string,
-): Promise<Result<SequencedMessageHead, AccountQueryFailure>> {
+): Queried<SequencedMessageHead> {
   return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
 }
 
 function goneOrNothing(failure: AccountQueryFailure): PreflightResult {
-  if (isRefusal(failure, streamNotFound)) return { kind: 'streamGone' };
-  return isRefusal(failure, consumerNotFound) ? { kind: 'consumerGone' } : noPreflightResult;
-}
-
-function isRefusal(failure: AccountQueryFailure, code: number): boolean {
-  return failure.kind === 'refused' && failure.code === code;
+  if (isRefusal(failure, 'streamNotFound')) return { kind: 'streamGone' };
+  return isRefusal(failure, 'consumerNotFound') ? { kind: 'consumerGone' } : noPreflightResult;
 }

@@ -1,9 +1,8 @@
 import { auditEntry, type AuditEntry } from '../domain/actions/audit/entry';
 import { auditRecord } from '../domain/actions/audit/record';
 import type { Outcome, Plan } from '../domain/actions/commands/command';
-import type { RefusalReason } from '../domain/actions/commands/refusal';
 import { auditSubject } from '../domain/session/installation/audit-target';
-import { ok, type Result } from '../lib/result';
+import { withTimeout } from '../lib/waiting';
 import { isToken } from '../transport/subject';
 import { pubAckReply } from '../wire/ops/pub-ack';
 import type { PipelineDeps } from './deps';
@@ -16,7 +15,7 @@ const ackDeadline = 3000;
 const keepDeadline = 5000;
 
 /** `sending`: takes the plan whose request goes out, which is made anew just before. */
-type RunPlan = (sending: (sent: Plan) => void) => Promise<Result<Outcome, RefusalReason>>;
+type RunPlan = (sending: (sent: Plan) => void) => Promise<Outcome>;
 
 /** The same pipeline, with an audit log that names this person for everything that is sent through it. */
 export function actingFor(deps: PipelineDeps, person: string | undefined): PipelineDeps {
@@ -28,11 +27,7 @@ export function actingFor(deps: PipelineDeps, person: string | undefined): Pipel
  * Runs a plan with an audit entry before and after: locally, and in the audit stream if one is configured. The plan
  * must be the engine's own, never one that a page has returned.
  */
-export async function runAudited(
-  deps: PipelineDeps,
-  plan: Plan,
-  run: RunPlan,
-): Promise<Result<Outcome, RefusalReason>> {
+export async function runAudited(deps: PipelineDeps, plan: Plan, run: RunPlan): Promise<Outcome> {
   const { audit, clock } = deps;
   const policy = audit.target?.policy ?? 'off';
   const entry = auditEntry(newId(clock.now()), clock.now(), audit.actor(), plan);
@@ -40,7 +35,7 @@ export async function runAudited(
     const outcome = { kind: 'aborted', reason: 'auditNotSaved' } as const;
     // Waiting for the same store again would only delay the outcome.
     void keep(deps, { ...entry, end: { at: clock.now(), outcome, after: plan.basis } });
-    return ok(outcome);
+    return outcome;
   }
   const isPublished = policy !== 'off' && (await publish(deps, entry));
   const isMissed = policy === 'required' && !isPublished;
@@ -54,30 +49,21 @@ export async function runAudited(
   if (isMissed && !(kept.emergency && isKept)) {
     const outcome = { kind: 'aborted', reason: kept.emergency ? 'auditNotSaved' : 'auditNotTaken' } as const;
     await keep(deps, { ...kept, end: { at: clock.now(), outcome, after: plan.basis } });
-    return ok(outcome);
+    return outcome;
   }
   let sent = entry;
-  const ran = await run((fresh) => (sent = auditEntry(entry.id, entry.at, entry.actor, fresh)));
-  if (!ran.ok) return ran;
+  const outcome = await run((fresh) => (sent = auditEntry(entry.id, entry.at, entry.actor, fresh)));
   const after = (await planNow(deps, plan.command)).basis;
-  const ended: AuditEntry = { ...kept, ...sent, end: { at: clock.now(), outcome: ran.value, after } };
+  const ended: AuditEntry = { ...kept, ...sent, end: { at: clock.now(), outcome, after } };
   await keep(deps, ended);
   if (isPublished && (await publish(deps, ended))) await keep(deps, { ...ended, published: 'whole' });
-  return ran;
+  return outcome;
 }
 
 /** Returns whether the entry's action may be sent. A failure has been reported by the store. */
-export function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolean> {
-  return new Promise((resolve) => {
-    const cancel = clock.after(keepDeadline, () => resolve(false));
-    audit
-      .keep(entry)
-      .finally(cancel)
-      .then(
-        () => resolve(true),
-        () => resolve(false),
-      );
-  });
+export async function keep({ audit, clock }: PipelineDeps, entry: AuditEntry): Promise<boolean> {
+  const saved = audit.keep(entry).then(() => true);
+  return (await withTimeout(clock, saved, keepDeadline).catch(() => false)) ?? false;
 }
 
 /** Returns whether a stream stored the entry, which only its acknowledgement proves. */

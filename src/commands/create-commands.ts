@@ -39,7 +39,7 @@ export function createCommands(given: CommandDeps) {
       const deps = asConfirmed(pipelineOf(tenant), confirmed);
       const plan = await planNow(deps, command);
       const isExclusive = changesPeers(command, plan.effect);
-      return runAudited(actingFor(deps, person), plan, async (record) => {
+      const ended = await runAudited(actingFor(deps, person), plan, async (record) => {
         const sending = (sent: Plan) => {
           record(sent);
           listeners.get(confirmed)?.();
@@ -54,8 +54,9 @@ export function createCommands(given: CommandDeps) {
             ? runRescue(deps, confirmed, sending)
             : runCommand(deps, confirmed, undefined, deliver);
         const outcome = await (isExclusive ? deps.exclusively(run) : run());
-        return ok(outcome ?? { kind: 'aborted', reason: 'anotherRunning' });
+        return outcome ?? { kind: 'aborted', reason: 'anotherRunning' };
       });
+      return ok(ended);
     },
   };
   const evacuation = new EvacuationDriver(whole);

@@ -14,9 +14,10 @@ import { evacuation, isMovingOff } from '../domain/actions/evacuation/plan';
 import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
+import { sleep } from '../lib/waiting';
 import { actingFor } from './audited';
 import type { PipelineDeps } from './deps';
-import { cancelIfLeaderless, isFailure, nothingToCancel, readAgain, runWithLockHeld } from './evacuation-send';
+import { cancelIfLeaderless, isFailure, nothingToCancel, runWithLockHeld } from './evacuation-send';
 
 /** Interval between checks of the model (ms). */
 const tick: DurationMs = 500;
@@ -250,12 +251,8 @@ export class EvacuationDriver {
     if (kind !== 'aborted') return false;
     const aborts = (this.#aborts.get(what) ?? 0) + 1;
     this.#aborts.set(what, aborts);
-    await this.#later();
+    await sleep(this.#deps.clock, tick);
     return aborts < maxAborts;
-  }
-
-  #later(): Promise<void> {
-    return new Promise((resolve) => void this.#deps.clock.after(tick, resolve));
   }
 
   #cancelMoves(moving: readonly StreamKey[]): void {
@@ -268,14 +265,13 @@ export class EvacuationDriver {
 
   async #cancel(stream: StreamKey): Promise<void> {
     this.#cancelRequested.add(stream);
-    const command = { kind: 'streamCancelMove', stream } as const;
     const deps = this.#acting;
     // The model does not show a request that was just sent.
-    await readAgain(deps, command);
-    const outcome = await runWithLockHeld(deps, command);
+    await deps.read({ kind: 'account', account: streamPlace(stream).account });
+    const outcome = await runWithLockHeld(deps, { kind: 'streamCancelMove', stream });
     if (nothingToCancel(outcome)) {
       // Without a connection the attempt fails immediately, so wait before the next one.
-      await this.#later();
+      await sleep(this.#deps.clock, tick);
       this.#cancelRequested.delete(stream);
     } else if (isFailure(outcome) && this.#isLeaving(stream)) this.#fail(stream, outcome);
   }

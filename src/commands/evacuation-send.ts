@@ -1,6 +1,5 @@
 import type { Command, Outcome } from '../domain/actions/commands/command';
-import { streamPlace, type StreamKey } from '../domain/base/ids';
-import { ok } from '../lib/result';
+import type { StreamKey } from '../domain/base/ids';
 import { runAudited } from './audited';
 import type { PipelineDeps } from './deps';
 import { planUnattended, runCommand } from './run';
@@ -19,8 +18,7 @@ export async function runWithLockHeld(
 ): Promise<Outcome> {
   const plan = await planUnattended(deps, command);
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
-  const ran = await runAudited(deps, plan, async () => ok(await runCommand(deps, plan, isCancelled)));
-  return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
+  return runAudited(deps, plan, () => runCommand(deps, plan, isCancelled));
 }
 
 /**
@@ -31,12 +29,6 @@ export async function cancelIfLeaderless(deps: PipelineDeps, stream: StreamKey, 
   if (outcome.kind !== 'notVerified' || outcome.reason !== 'leaderless') return outcome;
   const { kind } = await runWithLockHeld(deps, { kind: 'streamCancelMove', stream });
   return kind === 'verified' ? { kind: 'aborted', reason: 'noLeader' } : outcome;
-}
-
-/** Re-reads the rows that a command's plan depends on. */
-export async function readAgain({ read }: PipelineDeps, command: Command): Promise<void> {
-  if ('stream' in command) await read({ kind: 'account', account: streamPlace(command.stream).account });
-  else await read({ kind: 'meta' });
 }
 
 /**

@@ -2,6 +2,7 @@ import type { ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import { isLate, isResponding } from '../domain/cluster/model/presence';
+import { sleep } from '../lib/waiting';
 import type { PipelineDeps, RereadScope } from './deps';
 
 /** By then a server that has not been seen no longer counts as responding (ms). */
@@ -24,7 +25,7 @@ export async function freshRound(
     isResponding(presence) && !answered.has(name) && (lastSeen === null || lastSeen <= begun || isLate(presence));
   for (let waited = 0; [...(model()?.servers.values() ?? [])].some(isInDoubt); waited += lookEvery) {
     if (waited >= maxWait) return null;
-    await new Promise<void>((resolve) => void clock.after(lookEvery, resolve));
+    await sleep(clock, lookEvery);
   }
   return answered;
 }

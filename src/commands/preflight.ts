@@ -7,18 +7,13 @@ import { connzReply } from '../wire/connz';
 import { connzBody } from '../wire/connz-request';
 import { streamConfigReply } from '../wire/ops/stream-config';
 import { varzReply } from '../wire/varz';
+import { errorCodes } from './account/api-request';
 import { runAssetPreflight } from './asset-preflight';
 import type { PipelineDeps } from './deps';
 import { leaderlessPreflight } from './leaderless-preflight';
 
 /** Leaders respond within 10 ms, so one that misses this deadline is not responding (ms). */
 const preflightDeadline: DurationMs = 2000;
-
-/**
- * `JSStreamNotFoundErr`
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
- */
-const streamNotFound = 10059;
 
 /** Reads the data that a command's pre-flight check needs. A missing or undecodable response yields `nothing`. */
 export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Promise<PreflightResult> {
@@ -32,7 +27,7 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
       const answer = await deps.senders.ask(preflight.account, request, preflightDeadline);
       const reply = answer.ok ? streamConfigReply.read(answer.value.payload) : null;
       if (reply?.ok === true) return reply.value;
-      const isGone = reply?.error.kind === 'refused' && reply.error.refusal.errorCode === streamNotFound;
+      const isGone = reply?.error.kind === 'refused' && reply.error.refusal.errorCode === errorCodes.streamNotFound;
       return isGone ? { kind: 'streamGone' } : noPreflightResult;
     }
     case 'serverConfig': {
@@ -54,7 +49,6 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
     case 'consumer':
     case 'streamContent':
     case 'message':
-      // Includes every field of every configuration, so it is loaded by the first of these commands.
       return runAssetPreflight(deps, preflight);
   }
 }

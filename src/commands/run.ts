@@ -16,6 +16,7 @@ import {
 } from '../domain/actions/rules/actions';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
+import { sleep } from '../lib/waiting';
 import { isToken } from '../transport/subject';
 import type { TransportError } from '../transport/transport';
 import type { Refusal } from '../wire/decoded';
@@ -76,7 +77,7 @@ export function runCommand(
   deps: PipelineDeps,
   plan: ConfirmedPlan,
   isCancelled: () => boolean = () => false,
-  deliver: Deliver | null = null,
+  deliver: Deliver = (fresh) => send(deps, fresh),
 ): Promise<Outcome> {
   return inTurn(deps.senders, plan.command, () => checkSendVerify(deps, plan, isCancelled, deliver));
 }
@@ -85,7 +86,7 @@ async function checkSendVerify(
   deps: PipelineDeps,
   plan: ConfirmedPlan,
   isCancelled: () => boolean,
-  deliver: Deliver | null,
+  deliver: Deliver,
 ): Promise<Outcome> {
   const scope = rereadScopeOf(plan.command);
   const waitsUntil = deps.clock.now() + recheckTimeout;
@@ -97,14 +98,14 @@ async function checkSendVerify(
     deps.clock.now() < waitsUntil &&
     !isCancelled()
   ) {
-    await pause(deps, recheckPause);
+    await sleep(deps.clock, recheckPause);
     checked = await check(deps, plan, scope);
   }
   if (isCancelled()) return { kind: 'aborted', reason: 'calledOff' };
   if (!checked.ok) return { kind: 'aborted', reason: checked.error };
   const fresh = checked.value;
   const sentAt = deps.clock.now();
-  const refused = await (deliver === null ? send(deps, fresh) : deliver(fresh));
+  const refused = await deliver(fresh);
   // The verification deadline starts now, because the reply may be late and a data transfer has to finish first.
   const since = deps.clock.now();
   if (refused === null) return verify(deps, fresh, scope, { sentAt, since }, isCancelled);
@@ -209,14 +210,9 @@ async function verify(
     if (verdict?.kind === 'done') return { kind: 'verified', result: verdict.result, tookMs };
     if (isCancelled()) return { kind: 'notVerified', reason: 'calledOff' };
     if (deps.clock.now() - since >= deadline || verdict?.isSettled === true) return stillOpen(verdict);
-    await pause(deps, nextPause);
+    await sleep(deps.clock, nextPause);
     nextPause = Math.min(nextPause * 2, longestPause);
   }
-}
-
-/** Waits for the full time, even if the command is stopped in the meantime. */
-export function pause({ clock }: PipelineDeps, ms: DurationMs): Promise<void> {
-  return new Promise((resolve) => void clock.after(ms, resolve));
 }
 
 /** A missing verdict means that nothing could be read. */

@@ -1,12 +1,11 @@
 import type { AccountQueries } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { Family } from '../../wire/decoded';
 import { accountLimitsReply, consumerListPage, streamListPage, type Page } from '../../wire/ops/account';
 import type { PipelineDeps } from '../deps';
-import { requestApi, type ApiAddress } from './api-request';
+import { requestApi, type ApiAddress, type Queried } from './api-request';
 
 /**
  * Servers wait 4 s for unresponsive leaders and then list them as missing (ms).
@@ -19,23 +18,23 @@ const listDeadline: DurationMs = 6_000;
  */
 const maxPages = 80;
 
-type AccountInfoResult<Name extends keyof AccountQueries> = Promise<
-  Result<AccountQueries[Name]['value'], AccountQueryFailure>
->;
 type Args<Name extends keyof AccountQueries> = AccountQueries[Name]['args'];
 
 export async function accountStreams(
   deps: PipelineDeps,
   place: Args<'accountStreams'>,
   signal: AbortSignal,
-): AccountInfoResult<'accountStreams'> {
+): Queried<AccountQueries['accountStreams']['value']> {
   const read = await pages(deps, place, ['STREAM', 'LIST'], streamListPage, signal);
   if (!read.ok) return read;
   const { items, total, complete } = read.value;
   return ok({ streams: items, total, complete });
 }
 
-export function accountLimits(deps: PipelineDeps, place: Args<'accountLimits'>): AccountInfoResult<'accountLimits'> {
+export function accountLimits(
+  deps: PipelineDeps,
+  place: Args<'accountLimits'>,
+): Queried<AccountQueries['accountLimits']['value']> {
   return requestApi(deps, place, ['INFO'], '', accountLimitsReply);
 }
 
@@ -43,7 +42,7 @@ export async function streamConsumers(
   deps: PipelineDeps,
   { stream }: Args<'streamConsumers'>,
   signal: AbortSignal,
-): AccountInfoResult<'streamConsumers'> {
+): Queried<AccountQueries['streamConsumers']['value']> {
   const place = streamPlace(stream);
   const read = await pages(deps, place, ['CONSUMER', 'LIST', place.name], consumerListPage, signal);
   if (!read.ok) return read;
@@ -58,7 +57,7 @@ export async function pages<Item>(
   tokens: readonly string[],
   family: Family<Page<Item>>,
   signal: AbortSignal,
-): Promise<Result<{ items: readonly Item[]; total: number; complete: boolean }, AccountQueryFailure>> {
+): Queried<{ items: readonly Item[]; total: number; complete: boolean }> {
   const items: Item[] = [];
   let missing = 0;
   let total = 0;

@@ -1,6 +1,6 @@
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
-import type { AccountId, DomainName } from '../../domain/base/ids';
+import type { AccountId, DomainName, StreamAddress } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
@@ -10,6 +10,17 @@ import type { PipelineDeps } from '../deps';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 const deadline: DurationMs = 3000;
+
+/** https://github.com/nats-io/nats-server/blob/v2.14.5/server/errors.json */
+export const errorCodes = {
+  unavailable: 10008,
+  consumerNotFound: 10014,
+  messageNotFound: 10037,
+  streamNotFound: 10059,
+  wrongLastSequence: 10071,
+};
+
+export type Queried<Value> = Promise<Result<Value, AccountQueryFailure>>;
 
 /** The API of one account in one domain. */
 export interface ApiAddress {
@@ -25,7 +36,7 @@ export async function requestApi<T>(
   body: string,
   family: Family<T>,
   deadlineMs = deadline,
-): Promise<Result<T, AccountQueryFailure>> {
+): Queried<T> {
   const prefix = deps.apiPrefix(account, domain);
   if (prefix === null) return err({ kind: 'noAccess' });
   const subject = [...prefix, ...tokens];
@@ -34,6 +45,20 @@ export async function requestApi<T>(
   if (!answer.ok) return err(failureOf(answer.error));
   const reply = family.read(answer.value.payload);
   return reply.ok ? ok(reply.value) : err(refusalOf(reply.error));
+}
+
+export function requestStreamInfo<T>(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  family: Family<T>,
+  body = '',
+  deadlineMs = deadline,
+): Queried<T> {
+  return requestApi(deps, place, ['STREAM', 'INFO', place.name], body, family, deadlineMs);
+}
+
+export function isRefusal(failure: AccountQueryFailure, code: keyof typeof errorCodes): boolean {
+  return failure.kind === 'refused' && failure.code === errorCodes[code];
 }
 
 /** Converts a server's error response. Its text may contain host paths, which are removed. */

@@ -10,13 +10,12 @@ import {
   type FetchEnd,
   type FetchResult,
 } from '../../domain/account/queries/consume';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import { serverMs, type DurationMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
 import type { PipelineDeps } from '../deps';
-import { failureOf } from './api-request';
+import { failureOf, type Queried } from './api-request';
 import { clientFailure, ownConnection } from './own-connection';
 
 /** The consumer leader confirms within about 10 ms (ms). */
@@ -33,7 +32,7 @@ export async function fetchNext(
   deps: PipelineDeps,
   { consumer, batch, wait, group }: FetchArgs,
   signal: AbortSignal,
-): Promise<Result<FetchResult, AccountQueryFailure>> {
+): Queried<FetchResult> {
   const { stream, name } = consumerPlace(consumer);
   const { account, domain, name: streamName } = streamPlace(stream);
   const own = deps.senders.own(account);
@@ -57,7 +56,7 @@ export async function fetchNext(
 }
 
 /** Sends the acknowledgement for a delivery once, and waits for the consumer leader to confirm it. */
-export async function settle(deps: PipelineDeps, args: AckArgs): Promise<Result<null, AccountQueryFailure>> {
+export async function settle(deps: PipelineDeps, args: AckArgs): Queried<null> {
   const { stream } = consumerPlace(args.consumer);
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;

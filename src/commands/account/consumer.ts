@@ -1,17 +1,9 @@
 import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { Result } from '../../lib/result';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';
 import type { PipelineDeps } from '../deps';
-import { requestApi } from './api-request';
-
-/**
- * `JSConsumerNotFoundErr`
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L756
- */
-export const consumerNotFound = 10014;
+import { isRefusal, requestApi, type Queried } from './api-request';
 
 /**
  * Just under the half second by which servers delay an error that the leader may contradict (ms).
@@ -25,15 +17,12 @@ const delayedErrorThreshold: DurationMs = 400;
  * not created yet. In that case the request is retried once.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_api.go#L5713-L5721
  */
-export async function requestConsumerInfo(
-  deps: PipelineDeps,
-  key: ConsumerKey,
-): Promise<Result<ConsumerInfoResult, AccountQueryFailure>> {
+export async function requestConsumerInfo(deps: PipelineDeps, key: ConsumerKey): Queried<ConsumerInfoResult> {
   const { stream, name } = consumerPlace(key);
   const place = streamPlace(stream);
   const ask = () => requestApi(deps, place, ['CONSUMER', 'INFO', place.name, name], '', consumerInfoReply);
   const askedAt = deps.clock.now();
   const info = await ask();
-  const isMissing = !info.ok && info.error.kind === 'refused' && info.error.code === consumerNotFound;
+  const isMissing = !info.ok && isRefusal(info.error, 'consumerNotFound');
   return isMissing && deps.clock.now() - askedAt >= delayedErrorThreshold ? ask() : info;
 }

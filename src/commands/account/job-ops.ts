@@ -5,6 +5,7 @@ import { streamPlace } from '../../domain/base/ids';
 import type { RunDriver } from '../../domain/runs/run';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import { backupJob } from './backup';
 import { downloadJob } from './download';
 import { Jobs, type JobStarter } from './jobs';
@@ -46,7 +47,7 @@ export async function readJob(
   { job, after }: { readonly job: JobId; readonly after: number },
   signal: AbortSignal,
   page: QueryingPage,
-): Promise<Result<JobUpdate | null, AccountQueryFailure>> {
+): Queried<JobUpdate | null> {
   return ok(await jobsOf(deps, page).read(job, after, signal));
 }
 

@@ -3,6 +3,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { approximate } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
 import type { RunDriver, RunStatus } from '../../domain/runs/run';
+import { sleep } from '../../lib/waiting';
 import type { Transport } from '../../transport/transport';
 import type { CommandDeps } from '../deps';
 
@@ -78,7 +79,7 @@ export class Jobs {
       for (const notify of [...news]) notify();
       return job.revision;
     };
-    const begun = begin({ signal: abort.signal, changed, pause: (ms) => this.#pause(ms, abort.signal) });
+    const begun = begin({ signal: abort.signal, changed, pause: (ms) => sleep(this.#clock, ms, abort.signal) });
     const job: RunningJob = {
       begun,
       stop,
@@ -118,7 +119,7 @@ export class Jobs {
     this.#expect(id, job);
     if (job.revision <= after && job.end === null) await this.#news(job, signal);
     const rest = job.end === null ? job.answeredAt + minResponseInterval - this.#clock.now() : 0;
-    if (rest > 0) await this.#pause(rest, signal);
+    if (rest > 0) await sleep(this.#clock, rest, signal);
     job.answeredAt = this.#clock.now();
     const { revision, end, begun } = job;
     const { report, upTo = revision } = begun.report(after);
@@ -154,32 +155,12 @@ export class Jobs {
     this.#jobs.delete(id);
   }
 
-  #news(job: RunningJob, signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const end = () => {
-        job.news.delete(end);
-        cancel();
-        signal.removeEventListener('abort', end);
-        resolve();
-      };
-      const cancel = this.#clock.after(longPollTimeout, end);
-      job.news.add(end);
-      signal.addEventListener('abort', end);
-      if (signal.aborted) end();
-    });
-  }
-
-  #pause(ms: DurationMs, signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const end = () => {
-        cancel();
-        signal.removeEventListener('abort', end);
-        resolve();
-      };
-      const cancel = this.#clock.after(ms, end);
-      signal.addEventListener('abort', end);
-      if (signal.aborted) end();
-    });
+  async #news(job: RunningJob, signal: AbortSignal): Promise<void> {
+    const updated = new AbortController();
+    const wake = () => updated.abort();
+    job.news.add(wake);
+    await sleep(this.#clock, longPollTimeout, AbortSignal.any([signal, updated.signal]));
+    job.news.delete(wake);
   }
 }
 

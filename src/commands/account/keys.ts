@@ -20,15 +20,12 @@ import {
   type StoredKey,
 } from '../../transport/account-keys';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownBucket } from './own-connection';
 
-type KeyQueryResult<Name extends keyof AccountQueries> = Promise<
-  Result<AccountQueries[Name]['value'], AccountQueryFailure>
->;
-
 /** All revisions of a key that the bucket keeps, newest first. */
-export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): KeyQueryResult<'keyHistory'> {
+export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): Queried<readonly KeyEntry[]> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
@@ -41,7 +38,10 @@ export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): 
  * Writes once. The server rejects an unexpected revision (10071).
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L896
  */
-export async function keyWrite(deps: PipelineDeps, { stream, key, write }: KeyWriteArgs): KeyQueryResult<'keyWrite'> {
+export async function keyWrite(
+  deps: PipelineDeps,
+  { stream, key, write }: KeyWriteArgs,
+): Queried<AccountQueries['keyWrite']['value']> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });

@@ -1,21 +1,17 @@
 import { messageLine } from '../../domain/account/queries/message-lines';
 import { maxStepBytes, type LinesStep, type LinesStepArgs } from '../../domain/account/queries/message-search';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { compare, type Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import { getMessage } from './message';
 import { readRange } from './read-range';
 import { batchBytes, leaderReadMessages, scanLeader } from './scan-forward';
 
 /** One step of saving messages as JSON lines. Asks the leader, which alone returns headers byte for byte. */
-export async function messageLines(
-  deps: PipelineDeps,
-  args: LinesStepArgs,
-  signal: AbortSignal,
-): Promise<Result<LinesStep, AccountQueryFailure>> {
+export async function messageLines(deps: PipelineDeps, args: LinesStepArgs, signal: AbortSignal): Queried<LinesStep> {
   const { to, filter, only } = args;
   const place = streamPlace(args.stream);
   let text = '';

@@ -1,11 +1,11 @@
 import { previewOf } from '../../domain/account/bodies/preview';
 import type { MessageListItem, MessagePage, PageRequest, StreamFacts } from '../../domain/account/queries/messages';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import {
   batchBytes,
   scanLeader,
@@ -23,14 +23,10 @@ const maxReads = 40;
 const maxPageMessages = 500;
 
 type PageScan = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly ScannedMessage[] };
-type ScanForward = (scan: ScanRequest) => Promise<Result<ScanResult, AccountQueryFailure>>;
+type ScanForward = (scan: ScanRequest) => Queried<ScanResult>;
 
 /** Reads a page of messages from a position, in either direction. */
-export async function messagePage(
-  deps: PipelineDeps,
-  request: PageRequest,
-  signal: AbortSignal,
-): Promise<Result<MessagePage, AccountQueryFailure>> {
+export async function messagePage(deps: PipelineDeps, request: PageRequest, signal: AbortSignal): Queried<MessagePage> {
   if (request.filter !== '' && !isSubject(request.filter)) return err({ kind: 'unsendable' });
   const place = streamPlace(request.stream);
   const facts = await streamFacts(deps, place);
@@ -60,7 +56,7 @@ async function oldestFirst(
   scanForward: ScanForward,
   { from, filter, limit }: PageRequest,
   { firstSeq, lastSeq }: StreamFacts,
-): Promise<Result<PageScan, AccountQueryFailure>> {
+): Queried<PageScan> {
   const start = max(max(from ?? firstSeq, firstSeq), 1);
   if (compare(start, lastSeq) > 0) return ok({ found: [], next: start, ended: 'end' });
   const read = await scanForward({ from: start, upTo: lastSeq, filter, maxMessages: limit, maxBytes: batchBytes });
@@ -80,7 +76,7 @@ async function newestFirst(
   scanForward: ScanForward,
   { from, filter, limit }: PageRequest,
   state: StreamFacts,
-): Promise<Result<PageScan, AccountQueryFailure>> {
+): Queried<PageScan> {
   const first = max(state.firstSeq, 1);
   const found: ScannedMessage[] = [];
   let top = from !== null && compare(from, state.lastSeq) < 0 ? from : state.lastSeq;

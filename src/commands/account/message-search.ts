@@ -2,11 +2,11 @@ import { textFinder, type Excerpt } from '../../domain/account/bodies/find-text'
 import { isReadable, textStart } from '../../domain/account/bodies/utf8';
 import type { SearchStep, SearchStepArgs } from '../../domain/account/queries/message-search';
 import type { MessageHeaders, MessageListItem, StreamFacts } from '../../domain/account/queries/messages';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import { decompressBody } from './decompress-body';
 import { encodingOf } from './message';
 import { listItemOf } from './message-page';
@@ -22,7 +22,7 @@ export async function messageSearch(
   deps: PipelineDeps,
   args: SearchStepArgs,
   signal: AbortSignal,
-): Promise<Result<SearchStep, AccountQueryFailure>> {
+): Queried<SearchStep> {
   const place = streamPlace(args.stream);
   const find = textFinder(args);
   const found = { matches: new Array<MessageListItem>(), binary: 0, unopened: 0, usedReplicas: false };

@@ -1,19 +1,13 @@
 import type { MessageAt, StreamMessage } from '../../domain/account/queries/messages';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
-import { requestApi } from './api-request';
+import { isRefusal, requestApi, type Queried } from './api-request';
 import { decompressBody } from './decompress-body';
 
-/**
- * `JSNoMessageFoundErr`
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L820
- */
-const noMessageFound = 10037;
 /** A body of many megabytes takes a while over a slow connection (ms). */
 const messageDeadline = 15_000;
 
@@ -21,7 +15,7 @@ const messageDeadline = 15_000;
 export async function message(
   deps: PipelineDeps,
   { stream, at }: { readonly stream: StreamKey; readonly at: MessageAt },
-): Promise<Result<StreamMessage | null, AccountQueryFailure>> {
+): Queried<StreamMessage | null> {
   const found = await getMessage(deps, streamPlace(stream), queryOf(at));
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
@@ -43,13 +37,13 @@ export async function getMessage(
   deps: PipelineDeps,
   place: StreamAddress,
   query: MessageQuery,
-): Promise<Result<StoredMessage | null, AccountQueryFailure>> {
+): Queried<StoredMessage | null> {
   const subject = query.last_by_subj ?? query.next_by_subj;
   if (subject !== undefined && !isSubject(subject)) return err({ kind: 'unsendable' });
   const tokens = ['STREAM', 'MSG', 'GET', place.name];
   const answer = await requestApi(deps, place, tokens, bodyOf(query), storedMessageReply, messageDeadline);
   if (answer.ok) return answer;
-  return answer.error.kind === 'refused' && answer.error.code === noMessageFound ? ok(null) : answer;
+  return isRefusal(answer.error, 'messageNotFound') ? ok(null) : answer;
 }
 
 /** Builds the JSON by hand, because a sequence may be too large for a JavaScript number. */

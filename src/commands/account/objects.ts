@@ -7,21 +7,18 @@ import {
 } from '../../domain/account/queries/buckets';
 import type { BucketArgs } from '../../domain/account/queries/client-queries';
 import { entryOf, isPlainToken } from '../../domain/account/queries/object-entry';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { FinishedFile, SinkFault } from '../../domain/base/files';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { BucketAddress } from '../../transport/account-stores';
 import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';
 import type { Transport } from '../../transport/transport';
 import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import { clientFailure, ownBucket, writableObjectStore } from './own-connection';
 
 /** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
-export async function objectList(
-  deps: PipelineDeps,
-  { stream }: BucketArgs,
-): Promise<Result<ObjectList, AccountQueryFailure>> {
+export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Queried<ObjectList> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
@@ -46,7 +43,7 @@ export async function objectList(
 export async function objectDelete(
   deps: PipelineDeps,
   { stream, entry }: BucketArgs & { readonly entry: string },
-): Promise<Result<null, AccountQueryFailure>> {
+): Queried<null> {
   const bucket = writableObjectStore(deps, stream);
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
@@ -65,11 +62,7 @@ export async function objectDelete(
 }
 
 /** `null`: there is no such object, not even a deleted one. */
-export async function entryAt(
-  transport: Transport,
-  place: BucketAddress,
-  entry: string,
-): Promise<Result<ObjectInfo | null, AccountQueryFailure>> {
+export async function entryAt(transport: Transport, place: BucketAddress, entry: string): Queried<ObjectInfo | null> {
   const body = await readEntry(transport, place, entry);
   if (!body.ok) return err(clientFailure(body.error));
   if (body.value === null) return ok(null);

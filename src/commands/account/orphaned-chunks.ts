@@ -9,17 +9,16 @@ import {
   type OrphanedChunks,
   type UploadChunks,
 } from '../../domain/account/queries/orphaned-chunks';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { chunksSubject, listEntries } from '../../transport/object-entries';
 import { objectInfo } from '../../wire/ops/object-info';
 import { storeSubjectsReply } from '../../wire/ops/stream-content';
 import { requestMessageHead } from '../asset-preflight';
 import type { PipelineDeps } from '../deps';
 import { serverTime } from '../preflight';
-import { requestApi } from './api-request';
+import { isRefusal, requestStreamInfo, type Queried } from './api-request';
 import { clientFailure, ownBucket } from './own-connection';
 import { purgeChunks } from './purge-chunks';
 
@@ -28,12 +27,6 @@ const maxUploads = 100;
 /** The server rebuilds the list of all chunks for each request (ms). */
 const listDeadline = 20_000;
 
-/**
- * `JSNoMessageFoundErr`
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L820
- */
-const noMessage = 10037;
-
 interface OrphanScan {
   readonly old: readonly UploadChunks[];
   readonly young: readonly UploadChunks[];
@@ -41,10 +34,7 @@ interface OrphanScan {
 }
 
 /** Finds the chunks that belong to no object in the store. */
-export async function findOrphanedChunks(
-  deps: PipelineDeps,
-  { stream }: BucketArgs,
-): Promise<Result<OrphanedChunks | null, AccountQueryFailure>> {
+export async function findOrphanedChunks(deps: PipelineDeps, { stream }: BucketArgs): Queried<OrphanedChunks | null> {
   const found = await find(deps, stream, orphanIdleTime);
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
@@ -60,7 +50,7 @@ export async function removeOrphanedChunks(
   deps: PipelineDeps,
   { stream }: BucketArgs,
   restedFor = orphanIdleTime,
-): Promise<Result<{ readonly left: number }, AccountQueryFailure>> {
+): Queried<{ readonly left: number }> {
   const found = await find(deps, stream, restedFor);
   if (!found.ok) return found;
   if (found.value === null) return err({ kind: 'unreadable' });
@@ -73,18 +63,14 @@ export async function removeOrphanedChunks(
   return ok({ left });
 }
 
-async function find(
-  deps: PipelineDeps,
-  stream: StreamKey,
-  restedFor: number,
-): Promise<Result<OrphanScan | null, AccountQueryFailure>> {
+async function find(deps: PipelineDeps, stream: StreamKey, restedFor: number): Queried<OrphanScan | null> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
   const at = streamPlace(stream);
   // List the chunks before the entries: an entry written in between refers to chunks that already exist.
   const body = JSON.stringify({ subjects_filter: chunksSubject(place.bucket, '*') });
-  const there = await requestApi(deps, at, ['STREAM', 'INFO', at.name], body, storeSubjectsReply, listDeadline);
+  const there = await requestStreamInfo(deps, at, storeSubjectsReply, body, listDeadline);
   if (!there.ok) return there;
   const { subjects, total, created, hasUpstream: isCopy } = there.value;
   // A mirror or sourcing store receives no uploads. Its chunks arrive with their old timestamps, and their entries
@@ -120,7 +106,7 @@ async function find(
     }
     // Removed in the meantime by another client's clean-up.
     const failure = first.ok ? last : first;
-    if (!failure.ok && !(failure.error.kind === 'refused' && failure.error.code === noMessage)) return failure;
+    if (!failure.ok && !isRefusal(failure.error, 'messageNotFound')) return failure;
   }
   return ok({
     old: measured.filter(({ hasRested }) => hasRested),

@@ -20,7 +20,7 @@ import type { Transport } from '../../transport/transport';
 import { pubAckReply } from '../../wire/ops/pub-ack';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import type { PipelineDeps } from '../deps';
-import { refusalOf, requestApi } from './api-request';
+import { refusalOf, requestStreamInfo, type Queried } from './api-request';
 import type { JobStarter } from './jobs';
 import { clientFailure, ownConnection } from './own-connection';
 import { planRollup } from './rollup';
@@ -55,16 +55,12 @@ export async function publish(deps: PipelineDeps, { stream, publication, rollupB
 }
 
 /** The stream's subjects, if they allow this one. The model may not know it yet, so the leader is asked before a refusal. */
-async function subjectsAllowing(
-  deps: PipelineDeps,
-  stream: StreamKey,
-  subject: string,
-): Promise<Result<readonly string[], AccountQueryFailure>> {
+async function subjectsAllowing(deps: PipelineDeps, stream: StreamKey, subject: string): Queried<readonly string[]> {
   if (subjectOf(subject) === null) return err({ kind: 'unsendable' });
   let subjects = deps.model()?.streams.get(stream)?.config?.subjects ?? [];
   if (subjectRefusal(subjects, subject) === 'foreignSubject') {
     const place = streamPlace(stream);
-    const info = await requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
+    const info = await requestStreamInfo(deps, place, streamDetailReply);
     if (!info.ok) return info;
     subjects = info.value.config.subjects;
   }
@@ -116,10 +112,10 @@ export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<J
   });
 }
 
-type Counts = Omit<PublishManyReport, 'kind'>;
+type Counts = { -readonly [Key in Exclude<keyof PublishManyReport, 'kind'>]: PublishManyReport[Key] };
 
 class PublishSeries {
-  #counts: Counts;
+  readonly #counts: Counts;
   #failures = 0;
   #lastFailure: AccountQueryFailure | null = null;
   readonly #waiting = new Set<Promise<void>>();
@@ -159,7 +155,7 @@ class PublishSeries {
         return { kind: 'notSent', reason };
       }
       this.#send(send(publication));
-      this.#counts = { ...this.#counts, next: from + index + 1 };
+      this.#counts.next = from + index + 1;
       const rest = Math.max(every - (now() - startedAt), this.#failures > 0 ? failurePause : 0);
       if (rest > 0 && index + 1 < this.#counts.count) await pause(rest);
     }
@@ -181,7 +177,7 @@ class PublishSeries {
   }
 
   #send(answer: Promise<Sent>): void {
-    this.#count({ sent: 1 });
+    this.#count('sent');
     const waiting = answer.then((sent) => {
       this.#waiting.delete(waiting);
       this.#settle(sent);
@@ -193,26 +189,19 @@ class PublishSeries {
     if (sent.ok) {
       this.#failures = 0;
       const { stream, sequence, duplicate } = sent.value;
-      this.#count({ stored: 1, duplicates: duplicate ? 1 : 0 });
-      this.#counts = { ...this.#counts, last: { stream, sequence } };
+      if (duplicate) this.#counts.duplicates += 1;
+      this.#count('stored');
+      this.#counts.last = { stream, sequence };
       return;
     }
     this.#failures += 1;
     this.#lastFailure = sent.error;
-    this.#count(sent.error.kind === 'outcomeUnknown' ? { unknown: 1 } : { notStored: 1 });
-    if (sent.error.kind === 'refused') this.#counts = { ...this.#counts, refusal: sent.error.description };
+    this.#count(sent.error.kind === 'outcomeUnknown' ? 'unknown' : 'notStored');
+    if (sent.error.kind === 'refused') this.#counts.refusal = sent.error.description;
   }
 
-  #count(more: Partial<Pick<Counts, 'sent' | 'stored' | 'duplicates' | 'notStored' | 'unknown'>>): void {
-    const { sent, stored, duplicates, notStored, unknown } = this.#counts;
-    this.#counts = {
-      ...this.#counts,
-      sent: sent + (more.sent ?? 0),
-      stored: stored + (more.stored ?? 0),
-      duplicates: duplicates + (more.duplicates ?? 0),
-      notStored: notStored + (more.notStored ?? 0),
-      unknown: unknown + (more.unknown ?? 0),
-    };
+  #count(what: 'sent' | 'stored' | 'notStored' | 'unknown'): void {
+    this.#counts[what] += 1;
     this.changed();
   }
 }

@@ -2,11 +2,11 @@ import type { LeftoverChunks } from '../../domain/account/queries/buckets';
 import type { Command } from '../../domain/actions/commands/command';
 import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import type { DurationMs } from '../../domain/base/time';
-import { ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
 import type { Transport } from '../../transport/transport';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
-import { pause, planUnattended, runCommand } from '../run';
+import { planUnattended, runCommand } from '../run';
 
 type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 
@@ -29,7 +29,7 @@ export async function cleanUpChunks(
     if (named === true) return 'stored';
     const left = named === null ? null : await purgeChunks(deps, purge);
     if (left !== null) return left;
-    await pause(deps, retryInterval);
+    await sleep(deps.clock, retryInterval);
   }
   return 'unknown';
 }
@@ -39,9 +39,7 @@ export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand):
   const plan = await planUnattended(deps, purge);
   const { permit } = plan;
   if (permit.kind === 'refused') return refusedFor(permit.reason);
-  const ran = await runAudited(deps, plan, async () => ok(await runCommand(deps, plan)));
-  if (!ran.ok) return refusedFor(ran.error);
-  const outcome = ran.value;
+  const outcome = await runAudited(deps, plan, () => runCommand(deps, plan));
   switch (outcome.kind) {
     case 'verified':
       return 'removed';

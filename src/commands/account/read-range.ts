@@ -7,12 +7,12 @@ import {
   type RangeStep,
 } from '../../domain/account/queries/message-search';
 import type { StreamFacts } from '../../domain/account/queries/messages';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, compare, type Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/config/schema/subjects';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import type { ScannedMessage, ScanResult } from './scan-forward';
 import { streamFacts } from './stream-facts';
 
@@ -21,7 +21,7 @@ const stepMs = 250;
 
 export interface StepReader<Message extends ScannedMessage> {
   /** Reads the next messages of the range. If there are more, it returns at least one. */
-  readonly read: (from: Count, state: StreamFacts) => Promise<Result<ScanResult<Message>, AccountQueryFailure>>;
+  readonly read: (from: Count, state: StreamFacts) => Queried<ScanResult<Message>>;
   /** Returns false to end the step after this message. */
   readonly take: (message: Message) => boolean | Promise<boolean>;
 }
@@ -31,7 +31,7 @@ export async function readRange<Message extends ScannedMessage>(
   deps: PipelineDeps,
   range: RangeArgs,
   reader: StepReader<Message>,
-): Promise<Result<RangeStep, AccountQueryFailure>> {
+): Queried<RangeStep> {
   if (range.filter !== '' && !isSubject(range.filter)) return err({ kind: 'unsendable' });
   const place = streamPlace(range.stream);
   const before = await streamFacts(deps, place);

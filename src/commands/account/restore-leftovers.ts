@@ -1,26 +1,25 @@
 import type { RestoreReport } from '../../domain/account/backup/backup';
+import type { RestoreCommand } from '../../domain/account/backup/restore-draft';
 import {
   isPartialRestore,
   leftoversIn,
   restoredStream,
   type RestoreLeftovers,
 } from '../../domain/account/backup/restore-leftovers';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
-import type { Command, Outcome } from '../../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs, ServerMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
 import { successReply } from '../../wire/ops/change';
 import { streamNamesPage } from '../../wire/stream-names';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { runPreflight } from '../preflight';
-import { pause, planNow } from '../run';
-import { requestApi } from './api-request';
+import { planNow } from '../run';
+import { errorCodes, requestApi, type Queried } from './api-request';
 import { isRestoring } from './restore-lock';
 
-type InterruptedRestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
 type Left = NonNullable<RestoreReport['left']>;
 
 /**
@@ -34,12 +33,6 @@ const afterError: DurationMs = 500;
 const unresponsiveTimeout: DurationMs = 8000;
 const pollInterval: DurationMs = 500;
 const deleteDeadline: DurationMs = 2500;
-
-/**
- * `JSStreamNotFoundErr`
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L873
- */
-const streamNotFound = 10059;
 
 /** What is known about a restore that did not complete. */
 interface RestoreEnd {
@@ -55,19 +48,19 @@ interface RestoreEnd {
  */
 export async function removeRestoreLeftovers(
   deps: PipelineDeps,
-  command: InterruptedRestoreCommand,
+  command: RestoreCommand,
   { hasAnswered, newest }: RestoreEnd,
 ): Promise<Left> {
   const { config, holding } = command;
   const stream = restoredStream(command);
   const readStream = () => runPreflight(deps, { kind: 'streamAgainst', stream, config });
-  await pause(deps, hasAnswered ? afterError : givenUpAfter);
+  await sleep(deps.clock, hasAnswered ? afterError : givenUpAfter);
   for (
     let waited = 0;
     waited < unresponsiveTimeout && (await readStream()).kind !== 'streamAgainst';
     waited += pollInterval
   ) {
-    await pause(deps, pollInterval);
+    await sleep(deps.clock, pollInterval);
   }
   return remove(deps, stream, async () => {
     const preflight = await readStream();
@@ -90,9 +83,9 @@ export async function removeRestoreLeftovers(
  */
 export async function findRestoreLeftovers(
   deps: PipelineDeps,
-  { command }: { readonly command: InterruptedRestoreCommand },
+  { command }: { readonly command: RestoreCommand },
   page: QueryingPage,
-): Promise<Result<RestoreLeftovers, AccountQueryFailure>> {
+): Queried<RestoreLeftovers> {
   const stream = restoredStream(command);
   // The account is unreachable, which proves nothing about the stream.
   if (deps.apiPrefix(command.account, command.domain) === null) return err({ kind: 'noAccess' });
@@ -110,9 +103,9 @@ export async function findRestoreLeftovers(
 
 export async function freeRestoredName(
   deps: PipelineDeps,
-  { command }: { readonly command: InterruptedRestoreCommand },
+  { command }: { readonly command: RestoreCommand },
   page: QueryingPage,
-): Promise<Result<null, AccountQueryFailure>> {
+): Queried<null> {
   const left = await remove(deps, restoredStream(command), async () => {
     const remains = await findRestoreLeftovers(deps, { command }, page);
     if (!remains.ok || remains.value.kind === 'unknown') return 'unknown';
@@ -137,21 +130,20 @@ async function remove(deps: PipelineDeps, stream: StreamKey, whose: () => Promis
     const still = await whose();
     if (still !== 'ours') {
       state.left = still;
-      return ok({ kind: 'aborted', reason: 'planChanged' });
+      return { kind: 'aborted', reason: 'planChanged' };
     }
     const answer = await deps.senders.change(request, deleteDeadline);
     const reply = answer.ok ? successReply.read(answer.value.payload) : null;
     if (reply?.ok === true) state.left = 'removed';
     else if (reply?.error.kind === 'refused')
-      state.left = reply.error.refusal.errorCode === streamNotFound ? 'nothing' : 'there';
+      state.left = reply.error.refusal.errorCode === errorCodes.streamNotFound ? 'nothing' : 'there';
     // 2.10 frees the name, but no server responds.
     else state.left = await isFree(deps, stream);
     const tookMs = deps.clock.now() - startedAt;
     const isGone = state.left === 'removed' || state.left === 'nothing';
-    const outcome: Outcome = isGone
+    return isGone
       ? { kind: 'verified', result: { kind: 'deleted' }, tookMs }
       : { kind: 'notVerified', reason: 'timeout' };
-    return ok(outcome);
   });
   return state.left;
 }
@@ -163,7 +155,7 @@ async function isFree(deps: PipelineDeps, stream: StreamKey): Promise<Left> {
     const isThere = await isNamed(deps, stream);
     if (isThere === false) return 'removed';
     if (isThere === true) left = 'there';
-    await pause(deps, pollInterval);
+    await sleep(deps.clock, pollInterval);
   }
   return left;
 }

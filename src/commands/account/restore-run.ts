@@ -1,14 +1,14 @@
 import type { ArchiveContents } from '../../domain/account/backup/archive-reader';
 import type { BackupFault, ChosenFile, RestoreReport } from '../../domain/account/backup/backup';
+import type { RestoreCommand } from '../../domain/account/backup/restore-draft';
 import { restoredStream } from '../../domain/account/backup/restore-leftovers';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
+import type { ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { FileSource } from '../../domain/base/files';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import { ok } from '../../lib/result';
 import { uploadRestoreData, type RestoreUploadFault } from '../../transport/account-restore';
 import type { Transport } from '../../transport/transport';
 import { restoreReply } from '../../wire/ops/backup';
@@ -18,18 +18,16 @@ import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { serverTime } from '../preflight';
 import { failed, outcomeIfUnsent, planNow, runCommand } from '../run';
-import { requestApi } from './api-request';
+import { requestStreamInfo } from './api-request';
 import { checkData, openBackup, type BackupFile } from './backup-file';
 import { removeRestoreLeftovers } from './restore-leftovers';
 import { whileRestoring } from './restore-lock';
-
-type RestoreRunCommand = Extract<Command, { kind: 'streamRestore' }>;
 
 export interface RestoreRunRequest {
   readonly transport: Transport;
   /** The plan as confirmed by the user. */
   readonly plan: ConfirmedPlan;
-  readonly command: RestoreRunCommand;
+  readonly command: RestoreCommand;
   readonly files: readonly ChosenFile[];
 }
 
@@ -92,14 +90,13 @@ export class RestoreRun {
   /** Goes through the action pipeline: replanned, audited, sent once, verified. */
   async #send(confirmed: ConfirmedPlan, data: FileSource): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
-    const ran = await runAudited(this.deps, await planNow(this.deps, confirmed.command), async (sending) => {
+    return runAudited(this.deps, await planNow(this.deps, confirmed.command), (sending) => {
       const deliver = (fresh: Plan) => {
         sending(fresh);
         return this.#deliver(fresh, data);
       };
-      return ok(await runCommand(this.deps, confirmed, isCancelled, deliver));
+      return runCommand(this.deps, confirmed, isCancelled, deliver);
     });
-    return ran.ok ? ran.value : { kind: 'aborted', reason: ran.error };
   }
 
   async #deliver({ request }: Plan, data: FileSource): Promise<Outcome | null> {
@@ -165,7 +162,7 @@ export class RestoreRun {
 
   async #found(): Promise<StreamTotals | null> {
     const place = streamPlace(this.#report.stream);
-    const info = await requestApi(this.deps, place, ['STREAM', 'INFO', place.name], '', streamInfoReply);
+    const info = await requestStreamInfo(this.deps, place, streamInfoReply);
     if (!info.ok) return null;
     const { messages, firstSeq, lastSeq, consumers } = info.value.content;
     return { messages, firstSeq, lastSeq, consumers, bytes: info.value.stored.bytes };

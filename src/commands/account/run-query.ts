@@ -2,12 +2,11 @@ import type { AccountQueries, AccountQueryName, AccountQueryRequest } from '../.
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { streamPlace } from '../../domain/base/ids';
-import type { Result } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import { runOperation } from '../audit/run-operation';
 import type { PipelineDeps } from '../deps';
 import { accountLimits, accountStreams, streamConsumers } from './account';
-import { requestApi } from './api-request';
+import { requestStreamInfo, type Queried } from './api-request';
 import { readBackup } from './backup-file';
 import { fetchNext, settle } from './consume';
 import { requestConsumerInfo } from './consumer';
@@ -26,21 +25,19 @@ import { planRollup } from './rollup';
 import { sequenceAt } from './sequence-at';
 import { subjects } from './subjects';
 
-type QueryResponse<Name extends AccountQueryName> = Promise<Result<AccountQueries[Name]['value'], AccountQueryFailure>>;
+type QueryHandler<Args, Value> = (
+  deps: PipelineDeps,
+  args: Args,
+  signal: AbortSignal,
+  page: QueryingPage,
+) => Queried<Value>;
+
 type QueryHandlers = {
-  readonly [Name in AccountQueryName]: (
-    deps: PipelineDeps,
-    args: AccountQueries[Name]['args'],
-    signal: AbortSignal,
-    page: QueryingPage,
-  ) => QueryResponse<Name>;
+  readonly [Name in AccountQueryName]: QueryHandler<AccountQueries[Name]['args'], AccountQueries[Name]['value']>;
 };
 
 const handlers: QueryHandlers = {
-  streamConfig: (deps, { stream }) => {
-    const place = streamPlace(stream);
-    return requestApi(deps, place, ['STREAM', 'INFO', place.name], '', streamDetailReply);
-  },
+  streamConfig: (deps, { stream }) => requestStreamInfo(deps, streamPlace(stream), streamDetailReply),
   accountStreams,
   accountLimits,
   streamConsumers,
@@ -76,15 +73,10 @@ export function runAccountQuery(
   { name, args }: AccountQueryRequest,
   signal: AbortSignal,
   page: QueryingPage,
-): Promise<Result<unknown, AccountQueryFailure>> {
+): Queried<unknown> {
   // The page pairs the name with its arguments according to the query table.
   // oxlint-disable-next-line typescript/consistent-type-assertions
-  const handler = handlers[name] as (
-    deps: PipelineDeps,
-    args: unknown,
-    signal: AbortSignal,
-    page: QueryingPage,
-  ) => QueryResponse<AccountQueryName>;
+  const handler = handlers[name] as QueryHandler<unknown, unknown>;
   return runOperation(deps, {
     name: `query:${name}`,
     args,

@@ -8,7 +8,7 @@ import type { Reply } from '../../transport/transport';
 import { readDirectReply, type StoredMessage } from '../../wire/ops/stored-message';
 import type { AccountConnections } from '../account-connections';
 import type { PipelineDeps } from '../deps';
-import { failureOf } from './api-request';
+import { failureOf, type Queried } from './api-request';
 import { bodyOf, getMessage, type MessageQuery } from './message';
 
 /** Which messages to read, oldest first. */
@@ -117,7 +117,7 @@ export async function scanLeader(
   place: StreamAddress,
   scan: ScanRequest,
   signal: AbortSignal,
-): Promise<Result<ScanResult<StoredMessage>, AccountQueryFailure>> {
+): Queried<ScanResult<StoredMessage>> {
   const { from, filter, maxMessages, maxBytes } = scan;
   const found: StoredMessage[] = [];
   let bytes = 0;

@@ -1,9 +1,9 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { add, compare, max, subtract, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
 import { getMessage } from './message';
 import { streamFacts } from './stream-facts';
 
@@ -15,7 +15,7 @@ export async function sequenceAt(
   deps: PipelineDeps,
   { stream, time }: { readonly stream: StreamKey; readonly time: ServerMs },
   signal: AbortSignal,
-): Promise<Result<Count | null, AccountQueryFailure>> {
+): Queried<Count | null> {
   const place = streamPlace(stream);
   const start = new Date(time);
   if (Number.isNaN(start.getTime())) return err({ kind: 'unsendable' });
@@ -30,7 +30,7 @@ async function binarySearch(
   place: StreamAddress,
   time: ServerMs,
   signal: AbortSignal,
-): Promise<Result<Count | null, AccountQueryFailure>> {
+): Queried<Count | null> {
   const facts = await streamFacts(deps, place);
   if (!facts.ok) return facts;
   let low = facts.value.firstSeq;

@@ -1,4 +1,3 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import {
   branchOf,
   searchSubjects,
@@ -10,11 +9,11 @@ import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '../../do
 import { streamPlace, type StreamAddress } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { isSubject } from '../../domain/config/schema/subjects';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { subjectsReply } from '../../wire/ops/stream-content';
 import type { AccountConnections } from '../account-connections';
 import type { PipelineDeps } from '../deps';
-import { requestApi } from './api-request';
+import { requestStreamInfo, type Queried } from './api-request';
 
 /**
  * A page of 100,000 subjects is about 4 MB, and the server rebuilds the list for each page (ms).
@@ -43,7 +42,7 @@ export async function subjects(
   deps: PipelineDeps,
   request: SubjectsRequest,
   signal: AbortSignal,
-): Promise<Result<SubjectsResult, AccountQueryFailure>> {
+): Queried<SubjectsResult> {
   const { stream, filter, under, search, sort, offset, limit, notBefore, wanted } = request;
   if (!isSubject(filter)) return err({ kind: 'unsendable' });
   const lists = cache.get(deps.senders) ?? new Map<string, CachedSubjects>();
@@ -77,9 +76,8 @@ async function readMore(
   known: CachedSubjects | null,
   wanted: number,
   signal: AbortSignal,
-): Promise<Result<CachedSubjects, AccountQueryFailure>> {
+): Queried<CachedSubjects> {
   if (known !== null && (known.list.subjects.length >= wanted || known.next >= known.total)) return ok(known);
-  const tokens = ['STREAM', 'INFO', place.name];
   // Subjects may come and go between pages, so count each only once.
   const entries = new Map(known?.list.subjects.map((subject, index) => [subject, known.list.counts[index] ?? 0]));
   const asOf = known?.asOf ?? deps.clock.now();
@@ -87,7 +85,7 @@ async function readMore(
   for (;;) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const body = JSON.stringify({ subjects_filter: filter, ...(next === 0 ? {} : { offset: next }) });
-    const answer = await requestApi(deps, place, tokens, body, subjectsReply, pageDeadline);
+    const answer = await requestStreamInfo(deps, place, subjectsReply, body, pageDeadline);
     if (!answer.ok) return answer;
     const { subjects: page, total } = answer.value;
     for (const [subject, count] of page) entries.set(subject, count);

@@ -29,19 +29,6 @@ export const sourceSilent: MoveTrouble = { kind: 'sourceSilent', detail: null };
 export const twoActive: MoveTrouble = { kind: 'twoActive' };
 export const targetSilent: MoveTrouble = { kind: 'targetSilent' };
 
-/** Resolves after this long (ms), or when the move is paused. */
-export function rest({ deps, signal }: Pick<MoveContext, 'deps' | 'signal'>, ms: number): Promise<void> {
-  return new Promise((resolve) => {
-    const end = () => {
-      cancel();
-      signal.removeEventListener('abort', end);
-      resolve();
-    };
-    const cancel = deps.clock.after(signal.aborted ? 0 : ms, end);
-    signal.addEventListener('abort', end);
-  });
-}
-
 /** Channels at a time. More gain nothing, since a server delivers to all subscriptions over one connection. */
 const maxParallel = 3;
 

@@ -2,7 +2,8 @@ import { durableIdentity, planConsumers, type DurablePosition } from '../../doma
 import type { ConsumerPlan } from '../../domain/streaming/move/move';
 import { ownClientPrefix } from '../../domain/streaming/move/names';
 import { err, ok } from '../../lib/result';
-import { rest, sourceSilent, type Attempt, type MoveContext } from './context';
+import { sleep } from '../../lib/waiting';
+import { sourceSilent, type Attempt, type MoveContext } from './context';
 import type { CopyEnds } from './copy-range';
 import { patience, withSubscription, type ChannelReader } from './streaming-client';
 
@@ -56,7 +57,7 @@ async function takeUp(ends: CopyEnds, plan: ConsumerPlan): Attempt<DurablePositi
     if (!closed.ok) return closed;
     if (!closed.value.isOnline)
       return closed.value.pending === read.value.unacknowledged.length ? read : err(sourceSilent);
-    await rest(ends.context, lookEvery);
+    await sleep(ends.context.deps.clock, lookEvery, ends.context.signal);
   }
   return ok('online');
 }

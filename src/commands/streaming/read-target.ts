@@ -7,13 +7,13 @@ import { mayPublish } from '../../domain/session/access/rights';
 import { readConsumerMark, type ConsumerMark } from '../../domain/streaming/move/marks';
 import type { MoveChoices } from '../../domain/streaming/move/move';
 import { copiesAmong, type TargetAccount } from '../../domain/streaming/move/target';
-import { err, ok, type Result } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { targetStreamPage } from '../../wire/ops/account';
 import { accountLimits, pages, streamConsumers } from '../account/account';
+import type { Queried } from '../account/api-request';
 import { ownConnection } from '../account/own-connection';
 import type { PipelineDeps } from '../deps';
 
-type TargetReading<Value> = Promise<Result<Value, AccountQueryFailure>>;
 type MarksByName = ReadonlyMap<string, ConsumerMark | null>;
 
 const partialList: AccountQueryFailure = { kind: 'silent' };
@@ -24,7 +24,7 @@ export async function readTarget(
   choices: MoveChoices,
   clusterId: string,
   probedAckPending: number,
-): TargetReading<TargetAccount> {
+): Queried<TargetAccount> {
   const { account, domain } = choices;
   const { signal } = new AbortController();
   const transport = ownConnection(deps, account);
@@ -82,7 +82,7 @@ export async function consumerMarks(
   deps: PipelineDeps,
   { account, domain }: MoveChoices,
   stream: string,
-): TargetReading<MarksByName> {
+): Queried<MarksByName> {
   const key = streamKey(domain, account, streamName(stream));
   const listed = await streamConsumers(deps, { stream: key }, new AbortController().signal);
   if (!listed.ok) return listed;

@@ -4,8 +4,9 @@ import type { RunDriver, RunStatus } from '../../domain/runs/run';
 import { blockedIn, unswitched } from '../../domain/streaming/move/hindrances';
 import type { MovePlan, MoveReport, MoveRun, SwitchHindrance } from '../../domain/streaming/move/move';
 import { paceOf, withSample, type PaceSample } from '../../domain/streaming/move/pace';
+import { sleep } from '../../lib/waiting';
 import { ChannelMove } from './channel-move';
-import { inParallel, rest, sourceSilent, twoActive, type MoveContext } from './context';
+import { inParallel, sourceSilent, twoActive, type MoveContext } from './context';
 import { makePlan } from './make-plan';
 import { roomOf } from './read-target';
 import { switchOver } from './switch-over';
@@ -127,8 +128,7 @@ export class RunningMove implements RunDriver {
     if (all.every(({ step }) => step === 'switched')) this.#isSwitching = true;
     else if (all.every(({ isOver }) => isOver)) this.#end = 'failed';
     const isBusy = due.some((move) => move.trouble === null && !move.isFollowing);
-    if (!isBusy && !this.#isSwitching && this.#end === null)
-      await rest({ deps: context.deps, signal: this.#woken.signal }, pause);
+    if (!isBusy && !this.#isSwitching && this.#end === null) await sleep(clock, pause, this.#woken.signal);
   }
 
   /** One list for all channels, so that an idle one costs no request of its own. `false`: none may be read now. */

@@ -2,8 +2,9 @@ import type { DurationMs } from '../../domain/base/time';
 import { hindrancesBetween, isPassing, unswitched } from '../../domain/streaming/move/hindrances';
 import type { ChannelPlan, MovedDurable, MovePlan, SwitchHindrance } from '../../domain/streaming/move/move';
 import { err, ok, type Result } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
 import type { ChannelMove } from './channel-move';
-import { inParallel, rest, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
+import { inParallel, sourceSilent, targetSilent, type Attempt, type MoveContext } from './context';
 import { moveDurables, openStream } from './switch-channel';
 
 /** No channel may receive a message for this long before the durables are touched (ms). */
@@ -21,11 +22,10 @@ export async function switchOver(
   context: MoveContext,
   movesFor: (plan: MovePlan) => ReadonlyMap<string, ChannelMove>,
 ): Outcome<MovePlan> {
-  const replan = (): Outcome<MovePlan> => currentPlan(context);
-  const first = await replan();
+  const first = await currentPlan(context);
   if (!first.ok) return first;
   const standsStill = async (moved: Parameters<typeof hindrancesBetween>[2]): Outcome<MovePlan> => {
-    const now = await replan();
+    const now = await currentPlan(context);
     const hindrances = now.ok ? hindrancesBetween(first.value, now.value, moved) : [];
     return hindrances.length > 0 ? err(hindrances) : now;
   };
@@ -44,7 +44,7 @@ export async function switchOver(
     return hindrances.length > 0 ? err(hindrances) : ok(null);
   };
 
-  await rest(context, quietTime);
+  await sleep(context.deps.clock, quietTime, context.signal);
   const quiet = await standsStill(null);
   if (!quiet.ok) return quiet;
   const complete = await forAll(quiet.value, catchUp);
@@ -76,7 +76,7 @@ export async function switchOver(
     if (done.ok) move.step = 'switched';
     return done;
   });
-  return opened.ok ? replan() : opened;
+  return opened.ok ? currentPlan(context) : opened;
 }
 
 async function catchUp(move: ChannelMove, plan: ChannelPlan): Attempt<SwitchHindrance | null> {
@@ -119,7 +119,7 @@ async function persist<Value>(context: MoveContext, attempt: () => Attempt<Value
     const result = await attempt();
     if (result.ok || !isPassing(result.error) || deps.clock.now() >= deadline) return result;
     deadline = Math.min(deadline, deps.clock.now() + giveUpAfter);
-    await rest(context, 500);
+    await sleep(deps.clock, 500, signal);
   }
   return err(sourceSilent);
 }

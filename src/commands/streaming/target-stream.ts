@@ -14,18 +14,10 @@ import type { Family } from '../../wire/decoded';
 import { targetStreamReply } from '../../wire/ops/account';
 import { streamReply } from '../../wire/ops/change';
 import { storedMessageReply } from '../../wire/ops/stored-message';
-import { failureOf, refusalOf, requestApi } from '../account/api-request';
+import { errorCodes, failureOf, isRefusal, refusalOf, requestApi } from '../account/api-request';
 import { ownConnection } from '../account/own-connection';
 import { targetSilent, type Attempt, type MoveContext } from './context';
 
-/** https://github.com/nats-io/nats-server/blob/v2.14.5/server/errors.json */
-const errorCodes = {
-  unavailable: 10008,
-  consumerNotFound: 10014,
-  messageNotFound: 10037,
-  streamNotFound: 10059,
-  wrongLastSequence: 10071,
-};
 const { unavailable, wrongLastSequence } = errorCodes;
 /** Also: stream offline, consumer offline, a last sequence that is still in flight, too many requests. */
 const passingCodes = new Set([unavailable, wrongLastSequence, 10118, 10119, 10164, 10167]);
@@ -61,14 +53,14 @@ export class StreamApi {
 
   /** `null`: there is no such stream. */
   info(): Attempt<TargetStream | null> {
-    return this.#find(['STREAM', 'INFO', this.name], targetStreamReply, errorCodes.streamNotFound);
+    return this.#find(['STREAM', 'INFO', this.name], targetStreamReply, 'streamNotFound');
   }
 
   /** The last message that was copied from this channel. `null`: the stream has none. */
   async lastCopied(channel: string): Attempt<MessageStamp | null> {
     const tokens = ['STREAM', 'MSG', 'GET', this.name];
     const body = JSON.stringify({ last_by_subj: channel });
-    const found = await this.#find(tokens, storedMessageReply, errorCodes.messageNotFound, body);
+    const found = await this.#find(tokens, storedMessageReply, 'messageNotFound', body);
     if (!found.ok) return found;
     if (found.value === null) return ok(null);
     const { seq, headers } = found.value;
@@ -77,7 +69,7 @@ export class StreamApi {
 
   /** `null`: there is no such consumer. */
   consumerInfo<Info>(consumer: string, family: Family<Info>): Attempt<Info | null> {
-    return this.#find(['CONSUMER', 'INFO', this.name, consumer], family, errorCodes.consumerNotFound);
+    return this.#find(['CONSUMER', 'INFO', this.name, consumer], family, 'consumerNotFound');
   }
 
   /** For the copy's own upkeep: purges and temporary consumers. Whatever lasts goes through {@link act}. */
@@ -122,12 +114,12 @@ export class StreamApi {
   async #find<Info>(
     tokens: readonly string[],
     family: Family<Info>,
-    notFound: number,
+    notFound: keyof typeof errorCodes,
     body = '',
   ): Attempt<Info | null> {
     const info = await requestApi(this.context.deps, this.context.choices, tokens, body, family);
     if (info.ok) return info;
-    return info.error.kind === 'refused' && info.error.code === notFound ? ok(null) : err(targetTrouble(info.error));
+    return isRefusal(info.error, notFound) ? ok(null) : err(targetTrouble(info.error));
   }
 }
 
