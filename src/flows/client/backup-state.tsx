@@ -2,6 +2,7 @@ import type { BackupReport } from '../../domain/account/backup/backup';
 import { unpackCommand } from '../../domain/account/backup/commands';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { failureOf } from '../../state/actions/follow-job';
 import type { JobControl } from '../../state/actions/use-job';
 import { formatBytes } from '../../text/format';
 import { literal } from '../../text/literal';
@@ -24,7 +25,9 @@ interface BackupStateProps {
 
 /** Shows a backup's progress and outcome. */
 export function BackupState({ stream, job, isChecked }: BackupStateProps) {
+  const { t } = useTranslation();
   const { view } = job;
+  const failure = failureOf(view);
   const report = view.state === 'idle' || view.state === 'starting' ? null : view.report;
   const content = report?.content ?? null;
   const name = report?.name ?? '';
@@ -36,12 +39,19 @@ export function BackupState({ stream, job, isChecked }: BackupStateProps) {
       {(view.state === 'starting' || view.state === 'running') && (
         <Running report={report} isChecked={isChecked} onStop={job.stop} />
       )}
-      {view.state === 'ended' && view.end.kind === 'done' && report !== null && content !== null && (
+      {end === 'done' && report !== null && content !== null && (
         <Done stream={stream} report={report} size={content.size} saved={saved} />
       )}
-      {view.state === 'ended' && view.end.kind === 'stopped' && <Stopped />}
-      {view.state === 'ended' && view.end.kind === 'failed' && <Failed report={report} failure={view.end.failure} />}
-      {view.state === 'lost' && <Failed report={null} failure={view.failure} />}
+      {end === 'stopped' && <Notice tone="warn" title={t('backup:stopped')} announce />}
+      {(end === 'failed' || end === 'lost') && (
+        <Notice tone="crit" title={t('backup:failed')} announce>
+          {end === 'failed' && report?.fault != null
+            ? describeBackupFault(t, report.fault)
+            : failure === null
+              ? t('client:jobLost')
+              : describeQueryFailure(t, failure)}
+        </Notice>
+      )}
     </div>
   );
 }
@@ -132,29 +142,5 @@ function Done({ stream, report, size, saved }: DoneProps) {
         <p className="type-small text-text-3">{t('backup:toolOlder')}</p>
       </div>
     </>
-  );
-}
-
-function Stopped() {
-  const { t } = useTranslation();
-  return <Notice tone="warn" title={t('backup:stopped')} announce />;
-}
-
-interface FailedProps {
-  readonly report: BackupReport | null;
-  readonly failure: Parameters<typeof describeQueryFailure>[1] | null;
-}
-
-function Failed({ report, failure }: FailedProps) {
-  const { t } = useTranslation();
-  const fault = report?.fault ?? null;
-  return (
-    <Notice tone="crit" title={t('backup:failed')} announce>
-      {fault !== null
-        ? describeBackupFault(t, fault)
-        : failure === null
-          ? t('client:jobLost')
-          : describeQueryFailure(t, failure)}
-    </Notice>
   );
 }

@@ -7,6 +7,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { unescaped } from '../../lib/typed-text';
 import { useOwnConnection } from '../../state/account/use-access';
 import { useKeys } from '../../state/account/use-keys';
+import { failureOf } from '../../state/actions/follow-job';
 import { useMay } from '../../state/sign-in/use-person';
 import { useKeptState } from '../../state/stored/kept-input';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -62,14 +63,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const bucket = bucketOf(place.name)?.name ?? place.name;
   const href = (key: string) => paths.bucket(cluster, 'keyValue', place, { ...at, key });
   const { view } = keys;
-  const failure =
-    view.state === 'ended'
-      ? view.end.kind === 'failed'
-        ? view.end.failure
-        : null
-      : view.state === 'lost'
-        ? view.failure
-        : null;
+  const failure = failureOf(view);
   const isKnown = keys.complete || keys.rows.length > 0;
   const isOver = view.state === 'ended' || view.state === 'lost';
   return (

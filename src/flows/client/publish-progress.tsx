@@ -1,3 +1,4 @@
+import { failureOf } from '../../state/actions/follow-job';
 import type { JobControl } from '../../state/actions/use-job';
 import type { HostQuestion } from '../../state/frame';
 import { formatCount } from '../../text/format';
@@ -26,6 +27,7 @@ export function PublishProgress({ control, question, onContinue }: PublishProgre
   if (view.state === 'idle') return null;
   const report = view.state === 'starting' ? null : view.report;
   const state = view.state === 'ended' ? view.end.kind : view.state;
+  const failure = failureOf(view);
   const isRunning = view.state === 'running';
   const next = report?.next ?? 1;
   // After a completed run, offer the same count again.
@@ -77,14 +79,9 @@ export function PublishProgress({ control, question, onContinue }: PublishProgre
             />
           </>
         )}
-        {view.state === 'ended' && view.end.kind === 'failed' && (
+        {(state === 'failed' || state === 'lost') && (
           <p role="alert" className="text-warn-ink">
-            {describeQueryFailure(t, view.end.failure)}
-          </p>
-        )}
-        {view.state === 'lost' && (
-          <p role="alert" className="text-warn-ink">
-            {view.failure === null ? t('client:jobLost') : describeQueryFailure(t, view.failure)}
+            {failure === null ? t('client:jobLost') : describeQueryFailure(t, failure)}
           </p>
         )}
         {!isRunning && report !== null && onContinue !== null && (

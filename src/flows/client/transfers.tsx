@@ -1,7 +1,7 @@
 import type { TransferReport } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
 import { failureOf, type JobView } from '../../state/actions/follow-job';
-import { useJob, type JobControl } from '../../state/actions/use-job';
+import { useJob } from '../../state/actions/use-job';
 import { formatBytes } from '../../text/format';
 import { fullName } from '../../text/name-label';
 import { Bar } from '../../ui/bar';
@@ -13,24 +13,22 @@ import { useSaveOnce } from './use-save-once';
 
 /** Shows an object store's running uploads and downloads and the outcome of the last ones. */
 export function Transfers({ stream }: { readonly stream: StreamKey }) {
-  const upload = useJob('upload', stream);
-  const download = useJob('download', stream);
   return (
     <>
-      <Transfer kind="upload" control={upload} />
-      <Transfer kind="download" control={download} />
+      <Transfer kind="upload" stream={stream} />
+      <Transfer kind="download" stream={stream} />
     </>
   );
 }
 
 interface TransferProps {
   readonly kind: 'upload' | 'download';
-  readonly control: JobControl<'upload'> | JobControl<'download'>;
+  readonly stream: StreamKey;
 }
 
-function Transfer({ kind, control }: TransferProps) {
+function Transfer({ kind, stream }: TransferProps) {
   const { t } = useTranslation();
-  const { view, clear, stop } = control;
+  const { view, clear, stop } = useJob(kind, stream);
   const report = view.state === 'running' || view.state === 'ended' || view.state === 'lost' ? view.report : null;
   const content = report?.content ?? null;
   const name = report?.name ?? '';
@@ -41,7 +39,9 @@ function Transfer({ kind, control }: TransferProps) {
   const failure = failureOf(view);
   const state = view.state === 'ended' ? view.end.kind : view.state;
   const left = report?.left;
+  const size = formatBytes(report?.size ?? 0);
   const values = { name: fullName(name), bytes: formatBytes(report?.bytes ?? 0) };
+  const progress = t('buckets:objects.progress', { bytes: values.bytes, size });
   return (
     <div
       data-testid={`${kind}-state`}
@@ -67,14 +67,8 @@ function Transfer({ kind, control }: TransferProps) {
       </div>
       {!isOver && left === undefined && report !== null && (
         <>
-          <Bar
-            label={t('buckets:objects.progress', { bytes: formatBytes(report.bytes), size: formatBytes(report.size) })}
-            used={report.bytes}
-            limit={report.size}
-          />
-          <p className="type-small text-text-3">
-            {t('buckets:objects.progress', { bytes: formatBytes(report.bytes), size: formatBytes(report.size) })}
-          </p>
+          <Bar label={progress} used={report.bytes} limit={report.size} />
+          <p className="type-small text-text-3">{progress}</p>
         </>
       )}
       {failure !== null && (

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { AckResponse, DeliveredMessage, FetchEnd } from '../../domain/account/queries/consume';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { compare } from '../../domain/base/count';
@@ -60,72 +60,60 @@ export function useDeliveries(consumer: ConsumerKey, acknowledges: 'one' | 'allB
   const pins = useRef(new Map<string, string | null>());
   useEffect(() => () => fetching.current?.abort(), []);
 
-  const mark = useCallback(
-    (id: number, state: DeliveryState) =>
-      setRows((before) => before.map((row) => (row.id === id ? { ...row, state } : row))),
-    [],
-  );
-  const renew = useCallback((id: number) => {
+  const mark = (id: number, state: DeliveryState) =>
+    setRows((before) => before.map((row) => (row.id === id ? { ...row, state } : row)));
+  const renew = (id: number) => {
     const since = currentTime();
     setRows((before) => before.map((row) => (row.id === id ? { ...row, state: { kind: 'open' }, since } : row)));
-  }, []);
-  const fetch = useCallback(
-    async ({ batch, wait, group }: FetchParams) => {
-      const abort = new AbortController();
-      fetching.current = abort;
-      setFetching(true);
-      const turn = group === null ? null : { name: group, pin: pins.current.get(group) ?? null };
-      const answer = await ask('fetchNext', { consumer, batch, wait, group: turn }, abort.signal);
-      setFetching(false);
-      if (abort.signal.aborted) {
-        setOutcome({ kind: 'givenUp' });
-        return;
-      }
-      if (!answer.ok) {
-        setOutcome({ kind: 'failed', failure: answer.error });
-        return;
-      }
-      const { deliveries, end, text, pin } = answer.value;
-      if (group !== null) pins.current.set(group, pin);
-      const since = currentTime();
-      setOutcome({ kind: 'ended', end, text, count: deliveries.length });
-      const fresh = deliveries.map((delivery): DeliveryItem => {
-        last.current += 1;
-        return { id: last.current, delivery, state: { kind: 'open' }, since };
-      });
-      setRows((before) => [...fresh.reverse(), ...before].slice(0, maxDeliveriesShown));
+  };
+  const fetch = async ({ batch, wait, group }: FetchParams) => {
+    const abort = new AbortController();
+    fetching.current = abort;
+    setFetching(true);
+    const turn = group === null ? null : { name: group, pin: pins.current.get(group) ?? null };
+    const answer = await ask('fetchNext', { consumer, batch, wait, group: turn }, abort.signal);
+    setFetching(false);
+    if (abort.signal.aborted) {
+      setOutcome({ kind: 'givenUp' });
+      return;
+    }
+    if (!answer.ok) {
+      setOutcome({ kind: 'failed', failure: answer.error });
+      return;
+    }
+    const { deliveries, end, text, pin } = answer.value;
+    if (group !== null) pins.current.set(group, pin);
+    const since = currentTime();
+    setOutcome({ kind: 'ended', end, text, count: deliveries.length });
+    const fresh = deliveries.map((delivery): DeliveryItem => {
+      last.current += 1;
+      return { id: last.current, delivery, state: { kind: 'open' }, since };
+    });
+    setRows((before) => [...fresh.reverse(), ...before].slice(0, maxDeliveriesShown));
+  };
+  const settle = async ({ id, delivery }: DeliveryItem, verdict: AckResponse) => {
+    if (delivery.reply === null) return;
+    mark(id, { kind: 'sending', verdict: verdict.kind });
+    const answer = await ask('settle', { consumer, reply: delivery.reply, verdict });
+    if (!answer.ok) mark(id, { kind: 'failed', failure: answer.error });
+    // An in-progress ack only extends the wait; the message is still outstanding.
+    else if (verdict.kind === 'inProgress') renew(id);
+    else mark(id, { kind: 'settled', verdict: verdict.kind });
+    if (!answer.ok || verdict.kind !== 'acknowledge' || acknowledges === 'one') return;
+    setRows((before) => before.map((row) => (isSettledBy(row, delivery) ? settledRow(row) : row)));
+  };
+  return {
+    rows,
+    isFetching,
+    outcome,
+    fetch,
+    giveUp: () => fetching.current?.abort(),
+    settle,
+    acknowledge: async (open) => {
+      for (const row of [...open].reverse()) await settle(row, { kind: 'acknowledge' });
     },
-    [ask, consumer],
-  );
-  const settle = useCallback(
-    async ({ id, delivery }: DeliveryItem, verdict: AckResponse) => {
-      if (delivery.reply === null) return;
-      mark(id, { kind: 'sending', verdict: verdict.kind });
-      const answer = await ask('settle', { consumer, reply: delivery.reply, verdict });
-      if (!answer.ok) mark(id, { kind: 'failed', failure: answer.error });
-      // An in-progress ack only extends the wait; the message is still outstanding.
-      else if (verdict.kind === 'inProgress') renew(id);
-      else mark(id, { kind: 'settled', verdict: verdict.kind });
-      if (!answer.ok || verdict.kind !== 'acknowledge' || acknowledges === 'one') return;
-      setRows((before) => before.map((row) => (isSettledBy(row, delivery) ? settledRow(row) : row)));
-    },
-    [ask, consumer, mark, renew, acknowledges],
-  );
-  return useMemo(
-    () => ({
-      rows,
-      isFetching,
-      outcome,
-      fetch,
-      giveUp: () => fetching.current?.abort(),
-      settle,
-      acknowledge: async (open) => {
-        for (const row of [...open].reverse()) await settle(row, { kind: 'acknowledge' });
-      },
-      clear: () => setRows([]),
-    }),
-    [rows, isFetching, outcome, fetch, settle],
-  );
+    clear: () => setRows([]),
+  };
 }
 
 /** Whether acknowledging `later` also acknowledges this row. */

@@ -2,21 +2,44 @@ import { useState } from 'react';
 import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
 import { withDomainOption } from '../../domain/base/shell';
+import type { ExportedConfig, NatsCommand } from '../../domain/config/schema/export';
+import { printable } from '../../lib/plain-json';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { usePlan } from '../../state/actions/use-command';
 import { literal } from '../../text/literal';
+import { formatList } from '../../text/locale';
 import { CodeBlock } from '../../ui/code-block';
 import { Segmented } from '../../ui/segmented';
-import { useTranslation } from '../../ui/translate';
+import { useTranslation, type Translate } from '../../ui/translate';
+import type { FormTexts } from './form/form-texts';
 
 const forms = ['cli', 'json', 'kubernetes', 'terraform'] as const;
-export type ExportForm = (typeof forms)[number];
+type ExportForm = (typeof forms)[number];
 
 /** A configuration exported for another tool. */
-export interface ExportText {
+interface ExportText {
   readonly text: string;
   /** A caveat about the export; empty if it is complete. */
   readonly note: string;
+}
+
+interface ToolConfigs {
+  readonly cli: NatsCommand<string>;
+  readonly json: string;
+  readonly kubernetes: ExportedConfig<string>;
+  readonly terraform: ExportedConfig<string>;
+}
+
+/** Adds to each export which fields its tool cannot express. */
+export function withCaveats(t: Translate, texts: FormTexts, { cli, json, kubernetes, terraform }: ToolConfigs) {
+  const note = (why: 'byFile' | 'missing', fields: readonly string[]) =>
+    fields.length === 0 ? '' : t(`wizard:review.${why}`, { fields: formatList(fields.map(texts.label), 'comma') });
+  return {
+    cli: { text: cli.text, note: note('byFile', cli.byFile) },
+    json: { text: printable(json), note: '' },
+    kubernetes: { text: kubernetes.text, note: note('missing', kubernetes.missing) },
+    terraform: { text: terraform.text, note: note('missing', terraform.missing) },
+  };
 }
 
 interface ExportsPanelProps {

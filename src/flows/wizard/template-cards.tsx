@@ -1,8 +1,8 @@
-import type { Version } from '../../domain/base/version';
 import type { SinceRelease } from '../../domain/config/schema/field';
 import { supportsRelease } from '../../domain/config/schema/release';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { useFormFrame } from './form/frame';
 
 /** A template as offered to the user. */
 export interface TemplateCard {
@@ -15,13 +15,8 @@ export interface TemplateCard {
 }
 
 /** Lists proven templates and marks those that need newer servers. */
-export function TemplateCards({
-  cards,
-  version,
-}: {
-  readonly cards: readonly TemplateCard[];
-  readonly version: Version | null;
-}) {
+export function TemplateCards({ cards }: { readonly cards: readonly TemplateCard[] }) {
+  const { version } = useFormFrame();
   const { t } = useTranslation();
   return (
     <Panel title={t('wizard:start.templates')}>

@@ -21,15 +21,13 @@ export function UnknownFieldsNotice({ unknown, leaveOut }: UnknownFieldsNoticePr
     <Notice
       tone="unknown"
       title={t('wizard:review.kept', { fields: pathsText(unknown) })}
-      {...(leaveOut === null
-        ? {}
-        : {
-            actions: (
-              <Button size="small" onClick={leaveOut}>
-                {t('wizard:review.leaveOut')}
-              </Button>
-            ),
-          })}
+      actions={
+        leaveOut === null ? undefined : (
+          <Button size="small" onClick={leaveOut}>
+            {t('wizard:review.leaveOut')}
+          </Button>
+        )
+      }
     />
   );
 }

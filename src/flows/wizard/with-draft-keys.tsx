@@ -15,9 +15,12 @@ interface WithDraftKeysProps {
 
 /** Drafts are stored per cluster, so the form waits until the cluster is identified. */
 export function WithDraftKeys({ what, place, title, children }: WithDraftKeysProps) {
-  const { t } = useTranslation();
   const keys = useDraftKeys(what, place);
-  if (keys !== null) return <Fragment key={keys.own}>{children(keys)}</Fragment>;
+  return keys === null ? <LoadingWizard title={title} /> : <Fragment key={keys.own}>{children(keys)}</Fragment>;
+}
+
+export function LoadingWizard({ title }: { readonly title: string }) {
+  const { t } = useTranslation();
   return (
     <Page title={title}>
       <Skeleton label={t('wizard:loading')} lines={8} />

@@ -15,27 +15,31 @@ import { FormFrameProvider, type FormFrame } from './form/frame';
 import { FieldGrid, GroupList } from './form/group-list';
 import { fieldOf } from './form/path';
 import { ProblemSummary } from './form/problem-summary';
-import { focusStep, StepBar, type WizardStep } from './steps';
+import { createSteps, focusStep, plainSteps, StepBar, type WizardStep } from './steps';
 import { FooterSlot, WizardFooter } from './wizard-footer';
 import type { WizardForm } from './wizard-form';
 
-interface WizardPageProps {
+/** What the screen that opens a wizard decides. */
+export interface WizardScreenProps {
   readonly title: ReactNode;
   readonly lead?: ReactNode;
-  readonly steps: readonly WizardStep[];
   readonly step: WizardStep;
   readonly hrefOf: (step: WizardStep) => string;
-  readonly onStep: (step: WizardStep) => void;
-  readonly frame: FormFrame;
-  /** Fields of the first page. */
-  readonly essentials: readonly string[];
-  readonly gaps: readonly string[];
-  readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'restoredAt' | 'undo' | 'restart'>;
+  readonly onStep: (step: Exclude<WizardStep, 'start'>) => void;
   /** A notice about the input. */
   readonly notice?: ReactNode;
   /** The choice of the account, above the first page's fields. */
   readonly place?: ReactNode;
-  readonly start: ReactNode;
+  /** The start step, if there is one. */
+  readonly start?: ReactNode;
+}
+
+interface WizardPageProps extends WizardScreenProps {
+  readonly frame: Omit<FormFrame, 'isTouched'>;
+  /** Fields of the first page. */
+  readonly essentials: readonly string[];
+  readonly gaps: readonly string[];
+  readonly wizard: Pick<WizardForm<ConfigFields>, 'form' | 'isTouched' | 'restoredAt' | 'undo' | 'restart'>;
   readonly review: ReactNode;
   /** Shown next to the form: possible placement and storage estimates. */
   readonly aside: ReactNode;
@@ -43,12 +47,12 @@ interface WizardPageProps {
 
 /** Layout of every wizard: the steps, the form, its problems and a side panel with its consequences. */
 export function WizardPage(props: WizardPageProps) {
-  const { title, lead, steps, step, hrefOf, onStep, wizard, notice, essentials, gaps, start, review, aside } = props;
+  const { title, lead, step, hrefOf, onStep, wizard, notice, essentials, gaps, start, review, aside } = props;
   const { t } = useTranslation();
   const [search, setSearch] = useState('');
   const [hasTried, setHasTried] = useState(false);
   // A form that nobody has typed in or tried to leave shows no errors.
-  const frame = { ...props.frame, isTouched: props.frame.isTouched || hasTried || step === 'review' };
+  const frame = { ...props.frame, isTouched: wizard.isTouched || hasTried || step === 'review' };
   const wanted = useRef<string | null>(null);
   useEffect(() => {
     if (wanted.current !== null && focusField(wanted.current)) wanted.current = null;
@@ -85,7 +89,7 @@ export function WizardPage(props: WizardPageProps) {
         {/* The guard of a frame looks for typing in its button's section. The margin keeps focus clear of the footer. */}
         <section className="**:scroll-mb-16">
           <Page title={title} lead={lead}>
-            <StepBar steps={steps} current={step} hrefOf={hrefOf} />
+            <StepBar steps={start === undefined ? plainSteps : createSteps} current={step} hrefOf={hrefOf} />
             <DraftNotice {...wizard} />
             {notice}
             <div

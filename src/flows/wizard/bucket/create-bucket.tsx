@@ -22,7 +22,6 @@ import { paths } from '../../../text/paths';
 import { useTranslation } from '../../../ui/translate';
 import { shownProblems } from '../form/problems';
 import { bucketSearch } from '../search';
-import { plainSteps } from '../steps';
 import { Estimates } from '../stream/estimates';
 import { InAccount, type AccountStart } from '../stream/in-account';
 import { PlacementPreview } from '../stream/placement-preview';
@@ -113,16 +112,14 @@ function BucketWizard<F extends ConfigFields>({ kind, fields, empty, start, stre
         t('wizard:stream.lead', { account: fullName(name) }),
         ...(config['name'] === '' ? [] : [t('bucket-fields:made', { name: fullName(stream.name) })]),
       ])}
-      steps={plainSteps}
       step={search.step}
       hrefOf={(step) => paths.createBucket(cluster.key, kind, { ...search, step })}
-      onStep={(step) => set({ step: step === 'start' ? 'essentials' : step })}
+      onStep={(step) => set({ step })}
       wizard={wizard}
-      frame={{ fields, texts, problems, locks: noLocks, version: known.context.version, isTouched: wizard.isTouched }}
+      frame={{ fields, texts, problems, locks: noLocks, version: known.context.version }}
       essentials={essentials.filter((field) => field in fields)}
       place={choice(wizard.handOver)}
       gaps={known.gaps}
-      start={null}
       review={
         <StreamReview
           config={stream}

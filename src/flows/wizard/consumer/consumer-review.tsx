@@ -4,9 +4,14 @@ import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import { consumerChanges } from '../../../domain/config/consumer/diff';
 import { effectiveConsumer } from '../../../domain/config/consumer/effective';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig } from '../../../domain/config/consumer/fields';
+import { kubernetesConsumer } from '../../../domain/config/consumer/kubernetes';
+import { natsConsumerAdd, natsConsumerEdit } from '../../../domain/config/consumer/nats-command';
+import { terraformConsumer } from '../../../domain/config/consumer/terraform';
+import { consumerSettings } from '../../../domain/config/consumer/wire';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
-import type { UnknownField } from '../../../domain/config/schema/read';
+import { jsonText } from '../../../domain/config/schema/json-text';
+import { isRefused } from '../../../domain/config/stream/validate';
 import { useFlows } from '../../../state/flows';
 import { useClusterKey } from '../../../state/use-page-search';
 import { paths } from '../../../text/paths';
@@ -14,26 +19,24 @@ import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { nameInWidth } from '../../../widgets/text-width';
 import { Differences } from '../differences';
-import { ExportsPanel } from '../exports-panel';
+import { ExportsPanel, withCaveats } from '../exports-panel';
 import { useFormFrame } from '../form/frame';
 import { SendPanel } from '../send-panel';
 import { UnknownFieldsNotice } from '../unknown-fields-notice';
-import type { WizardProgress } from '../wizard-form';
-import { consumerExports } from './consumer-exports';
+import type { WizardForm } from '../wizard-form';
 
 interface ConsumerReviewProps {
   readonly stream: StreamKey;
-  readonly config: ConsumerConfig;
-  readonly unknown: readonly UnknownField[];
-  readonly leaveOut: (() => void) | null;
+  readonly wizard: WizardForm<typeof consumerFields>;
   readonly context: ConsumerContext;
-  readonly command: Command;
-  readonly onProgress: (to: WizardProgress) => void;
+  readonly commandOf: (config: string) => Command;
 }
 
 /** Review step: the differences, the exports for other tools and the request. */
-export function ConsumerReview(props: ConsumerReviewProps) {
-  const { stream, config, unknown, leaveOut, context, command, onProgress } = props;
+export function ConsumerReview({ stream, wizard, context, commandOf }: ConsumerReviewProps) {
+  const { config, unknown, leaveOut } = wizard;
+  const json = jsonText(consumerSettings(config, unknown));
+  const command = commandOf(json);
   const { t } = useTranslation();
   const { texts, problems } = useFormFrame();
   const { edited } = context;
@@ -44,13 +47,21 @@ export function ConsumerReview(props: ConsumerReviewProps) {
   const link = <ButtonLink href={href}>{t('wizard:consumer.open', { name: nameInWidth(consumer, 24) })}</ButtonLink>;
   const mayFetch = useFlows().ConsumerFetchScreen !== undefined && !isPush(config);
   const screen = mayFetch ? { href: paths.fetch(cluster, place, consumer), link } : { href };
-  const isRefused = problems.some(({ severity }) => severity === 'error');
   const isNameless = consumer === '';
   const effective = (one: ConsumerConfig) => effectiveConsumer(one, context);
   const differences =
     edited === null
       ? changesBetween(consumerFields, defaults(consumerFields), config, () => ({ kind: 'free' }))
       : consumerChanges(effective(edited), effective(config));
+  const exports = withCaveats(t, texts, {
+    cli:
+      edited === null
+        ? natsConsumerAdd(place.name, config)
+        : { text: natsConsumerEdit(place.name, config), byFile: [] },
+    json,
+    kubernetes: kubernetesConsumer(place.name, config),
+    terraform: terraformConsumer(place.name, config),
+  });
   return (
     <>
       <Differences
@@ -62,15 +73,12 @@ export function ConsumerReview(props: ConsumerReviewProps) {
       <UnknownFieldsNotice unknown={unknown} leaveOut={leaveOut} />
       <SendPanel
         command={command}
-        refusal={isRefused ? t('wizard:problems.fix') : isNameless ? t('wizard:consumer.nameless') : null}
-        onProgress={onProgress}
+        refusal={isRefused(problems) ? t('wizard:problems.fix') : isNameless ? t('wizard:consumer.nameless') : null}
+        onProgress={wizard.progress}
         after={link}
         created={edited === null ? { stream, consumer, ...screen } : null}
       />
-      <ExportsPanel
-        exports={consumerExports(t, texts, place.name, config, unknown, edited !== null)}
-        command={command}
-      />
+      <ExportsPanel exports={exports} command={command} />
     </>
   );
 }

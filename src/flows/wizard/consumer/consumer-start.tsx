@@ -1,7 +1,6 @@
 import { nameOfConsumer, type ConsumerConfig, type consumerFields } from '../../../domain/config/consumer/fields';
 import { consumerTemplates, type ConsumerTemplateName } from '../../../domain/config/consumer/templates';
 import { useTranslation } from '../../../ui/translate';
-import { useFormFrame } from '../form/frame';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
 import type { InitialConfig } from '../wizard-form';
@@ -14,11 +13,9 @@ interface ConsumerStartProps {
 /** Other ways to start: a template, which keeps the name and the filter, or a pasted configuration. */
 export function ConsumerStart({ typed, onStart }: ConsumerStartProps) {
   const { t } = useTranslation();
-  const { version } = useFormFrame();
   return (
     <>
       <TemplateCards
-        version={version}
         cards={templateNames.map((id) => ({
           id,
           since: consumerTemplates[id].since,

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import { consumerFields, isPush } from '../../../domain/config/consumer/fields';
 import { defaults } from '../../../domain/config/schema/config';
@@ -53,7 +52,6 @@ function Create({ stream, streamConfig, keys, title }: CreateProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const [{ step }, set] = usePageSearch(createStep);
-  const [first] = useState(streamConfig);
   const wizard = useNewForm(consumerFields, empty, keys);
   const place = streamPlace(stream);
   return (
@@ -63,7 +61,7 @@ function Create({ stream, streamConfig, keys, title }: CreateProps) {
         stream: fullName(place.name),
       })}
       stream={stream}
-      streamConfig={first}
+      streamConfig={streamConfig}
       wizard={wizard}
       edited={null}
       step={step}

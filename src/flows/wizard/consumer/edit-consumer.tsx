@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import type { ConsumerInfoResult } from '../../../domain/account/queries/consumer';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/base/ids';
 import { consumerFields } from '../../../domain/config/consumer/fields';
@@ -58,7 +58,6 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
   const texts = useMemo(() => consumerFormTexts(t), [t]);
   const wizard = useEditForm(consumerFields, detail, keys, step === 'review');
   const { present } = wizard;
-  const [first] = useState(streamConfig);
   const { stream, name } = consumerPlace(consumer);
   const place = streamPlace(stream);
   return (
@@ -66,7 +65,7 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
       title={title}
       lead={t('wizard:consumer.lead', { stream: fullName(place.name) })}
       stream={stream}
-      streamConfig={first}
+      streamConfig={streamConfig}
       wizard={wizard}
       edited={present.config}
       notice={<OldDraft fields={consumerFields} texts={texts} keys={keys} wizard={wizard} />}
@@ -79,9 +78,7 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
       )}
       step={step}
       hrefOf={(next) => paths.editConsumer(cluster, place, name, { step: next })}
-      onStep={(next) => {
-        if (next !== 'start') set({ step: next });
-      }}
+      onStep={(next) => set({ step: next })}
       commandOf={(config) => ({
         kind: 'consumerUpdate',
         consumer,

@@ -35,25 +35,7 @@ export function UnitControl(place: FormFieldSlot) {
 /** Returns the value that an empty field stands for. */
 function placeholderOf(t: Translate, shape: Shape, serverDefault: Limit | undefined): string {
   if (serverDefault !== undefined && serverDefault !== 'unlimited') return formatServerDefault(shape, serverDefault);
-  switch (shape.kind) {
-    case 'limit':
-    case 'byteLimit':
-      return shape.default === 'unlimited' ? t('wizard:unlimited') : t('wizard:serverDefault');
-    case 'count':
-      return shape.default === 0 ? '' : String(shape.default);
-    case 'duration':
-    case 'durations':
-    case 'time':
-    case 'name':
-    case 'text':
-    case 'subject':
-    case 'subjects':
-    case 'texts':
-    case 'flag':
-    case 'entries':
-    case 'choice':
-    case 'part':
-    case 'parts':
-      return '';
-  }
+  if (shape.kind === 'limit' || shape.kind === 'byteLimit')
+    return shape.default === 'unlimited' ? t('wizard:unlimited') : t('wizard:serverDefault');
+  return shape.kind === 'count' && shape.default !== 0 ? String(shape.default) : '';
 }

@@ -108,9 +108,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
       )}
       step={step}
       hrefOf={(next) => paths.editStream(cluster, place, { step: next })}
-      onStep={(next) => {
-        if (next !== 'start') set({ step: next });
-      }}
+      onStep={(next) => set({ step: next })}
       commandOf={(config) => ({
         kind: 'streamUpdate',
         stream,

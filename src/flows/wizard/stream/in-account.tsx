@@ -5,8 +5,8 @@ import { useStreams } from '../../../state/cluster/use-streams';
 import type { KeptDraft } from '../../../state/stored/saved-drafts';
 import { Page } from '../../../ui/page';
 import { Panel } from '../../../ui/panel';
-import { Skeleton } from '../../../ui/skeleton';
 import { useTranslation } from '../../../ui/translate';
+import { LoadingWizard } from '../with-draft-keys';
 import { AccountChoice } from './account-choice';
 import { useStreamContext, type KnownContext } from './use-stream-context';
 
@@ -77,7 +77,7 @@ function FirstAccount({
   useEffect(() => {
     if (account !== undefined) onChoose({ account, domain });
   }, [account, domain, onChoose]);
-  if (!loaded || account !== undefined) return <Loading title={title} />;
+  if (!loaded || account !== undefined) return <LoadingWizard title={title} />;
   return (
     <Page title={title} lead={t('wizard:chooseAccountBody')}>
       <Panel title={t('wizard:account')}>{children}</Panel>
@@ -101,14 +101,5 @@ function WithReplicas({ title, account, domain, children }: WithReplicasProps) {
   const known = useStreamContext(accountId(account), domainName(domain), null);
   const [replicas, setReplicas] = useState<number | null>(null);
   if (replicas === null && known.replicas !== null) setReplicas(known.replicas);
-  return replicas === null ? <Loading title={title} /> : children(known, replicas);
-}
-
-function Loading({ title }: { readonly title: string }) {
-  const { t } = useTranslation();
-  return (
-    <Page title={title}>
-      <Skeleton label={t('wizard:loading')} lines={8} />
-    </Page>
-  );
+  return replicas === null ? <LoadingWizard title={title} /> : children(known, replicas);
 }

@@ -5,20 +5,22 @@ import { changesBetween } from '../../../domain/config/schema/diff';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import type { UnknownField } from '../../../domain/config/schema/read';
 import { streamChanges } from '../../../domain/config/stream/diff';
-import { effectiveIn } from '../../../domain/config/stream/effective';
+import { effectiveIn, normalizeForTools } from '../../../domain/config/stream/effective';
 import { streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
+import { kubernetesStream } from '../../../domain/config/stream/kubernetes';
+import { natsStreamAdd, natsStreamEdit } from '../../../domain/config/stream/nats-command';
+import { terraformStream } from '../../../domain/config/stream/terraform';
 import { isRefused } from '../../../domain/config/stream/validate';
 import { streamRequest } from '../../../domain/config/stream/wire';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { nameInWidth } from '../../../widgets/text-width';
 import { Differences } from '../differences';
-import { ExportsPanel } from '../exports-panel';
+import { ExportsPanel, withCaveats } from '../exports-panel';
 import { useFormFrame } from '../form/frame';
 import { SendPanel } from '../send-panel';
 import { UnknownFieldsNotice } from '../unknown-fields-notice';
 import type { WizardProgress } from '../wizard-form';
-import { streamExports } from './stream-exports';
 import { streamFormTexts } from './stream-form-text';
 import type { KnownContext } from './use-stream-context';
 
@@ -57,6 +59,12 @@ export function StreamReview({
       ? changesBetween(streamFields, defaults(streamFields), config, () => ({ kind: 'free' }))
       : streamChanges(effective(edited.config), effective(config), version, edited.stored);
   const command = commandOf(jsonText(streamRequest(config, unknown)));
+  const exports = withCaveats(t, texts, {
+    cli: edited === null ? natsStreamAdd(config) : { text: natsStreamEdit(config), byFile: [] },
+    json: jsonText(streamRequest(normalizeForTools(config), unknown)),
+    kubernetes: kubernetesStream(config),
+    terraform: terraformStream(config),
+  });
   return (
     <>
       <Differences
@@ -77,7 +85,7 @@ export function StreamReview({
           </ButtonLink>
         }
       />
-      <ExportsPanel exports={streamExports(t, texts, config, unknown, edited !== null)} command={command} />
+      <ExportsPanel exports={exports} command={command} />
     </>
   );
 }

@@ -9,7 +9,6 @@ import { Select } from '../../../ui/field';
 import { Panel } from '../../../ui/panel';
 import { useTranslation } from '../../../ui/translate';
 import { useHasOneAccount } from '../../../widgets/one-account';
-import { useFormFrame } from '../form/frame';
 import { PastePanel } from '../paste-panel';
 import { TemplateCards } from '../template-cards';
 import type { InitialConfig } from '../wizard-form';
@@ -28,12 +27,10 @@ interface StreamStartProps {
 /** Other ways to start: a template, a pasted configuration or an existing stream. */
 export function StreamStart({ account, domain, replicas, name, subjects, onStart }: StreamStartProps) {
   const { t } = useTranslation();
-  const { version } = useFormFrame();
   const cluster = useClusterKey();
   return (
     <>
       <TemplateCards
-        version={version}
         cards={templateNames.map((id) => ({
           id,
           since: streamTemplates[id].since,

@@ -5,9 +5,8 @@ import { locksOf } from '../../../domain/config/form/field-locks';
 import { effectiveIn } from '../../../domain/config/stream/effective';
 import { streamConfig, streamFields, type StreamConfig } from '../../../domain/config/stream/fields';
 import { useTranslation } from '../../../ui/translate';
-import { createSteps, plainSteps, type WizardStep } from '../steps';
 import type { WizardForm } from '../wizard-form';
-import { WizardPage } from '../wizard-page';
+import { WizardPage, type WizardScreenProps } from '../wizard-page';
 import { Estimates } from './estimates';
 import { PlacementPreview } from './placement-preview';
 import { checkStream, essentialsOf } from './stream-check';
@@ -16,20 +15,11 @@ import { StreamReview } from './stream-review';
 import { upstreamSuggestions } from './upstream-suggestions';
 import type { KnownContext } from './use-stream-context';
 
-interface StreamWizardProps {
-  readonly title: string;
-  readonly lead: ReactNode;
+interface StreamWizardProps extends WizardScreenProps {
   readonly account: AccountId;
   readonly domain: DomainName;
   readonly wizard: WizardForm<typeof streamFields>;
   readonly known: KnownContext;
-  readonly step: WizardStep;
-  readonly hrefOf: (step: WizardStep) => string;
-  readonly onStep: (step: WizardStep) => void;
-  /** The start step, if there is one. */
-  readonly start?: ReactNode;
-  readonly place?: ReactNode;
-  readonly notice?: ReactNode;
   /** Wraps the review step. */
   readonly around?: (review: ReactNode) => ReactNode;
   readonly commandOf: (config: string) => Command;
@@ -40,8 +30,7 @@ const plain = streamConfig({ name: 'S' });
 
 /** Wizard for creating or editing a stream. */
 export function StreamWizard(props: StreamWizardProps) {
-  const { title, lead, account, domain, wizard, known, step, hrefOf, onStep } = props;
-  const { start = null, notice, around, commandOf, streamHref } = props;
+  const { account, domain, wizard, known, around, commandOf, streamHref, ...screen } = props;
   const { t } = useTranslation();
   const texts = useMemo(() => streamFormTexts(t), [t]);
   const { config, faults, unknown, isDone } = wizard;
@@ -69,28 +58,19 @@ export function StreamWizard(props: StreamWizardProps) {
   );
   return (
     <WizardPage
-      title={title}
-      lead={lead}
-      steps={edited === null ? createSteps : plainSteps}
-      step={step}
-      hrefOf={hrefOf}
-      onStep={onStep}
+      {...screen}
       wizard={wizard}
-      notice={notice}
       frame={{
         fields: streamFields,
         texts,
         problems,
         locks,
         version: context.version,
-        isTouched: wizard.isTouched,
         filledIn: { duplicateWindow: effectiveIn(context, plain).duplicateWindow },
         suggestions: (path) => upstreamSuggestions(path, config, context),
       }}
       essentials={essentialsOf(wizard.base)}
       gaps={known.gaps}
-      place={props.place}
-      start={start}
       review={around?.(review) ?? review}
       aside={
         <>
