@@ -1,4 +1,5 @@
 import type { CommandKind } from '../domain/actions/commands/command';
+import type { Need } from '../domain/session/access/grants';
 import type { Rights } from '../domain/session/access/roles';
 import type { Scope } from '../domain/session/access/scopes';
 import { allows, ofAccount } from './access';
@@ -52,4 +53,8 @@ export function mayRun(rights: Rights, kind: CommandKind): boolean {
   const scope = scopeOf[kind];
   if (scope === null) return rights.account === undefined && rights.scopes === undefined;
   return rights.scopes?.includes(scope) ?? true;
+}
+
+export function runs(kind: CommandKind): Need {
+  return (rights) => mayRun(rights, kind);
 }

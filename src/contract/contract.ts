@@ -1,4 +1,5 @@
 import type { AccountQueryFailure } from '../domain/account/queries/queries';
+import type { Need } from '../domain/session/access/grants';
 import { roles, type Rights, type Role } from '../domain/session/access/roles';
 import { isRecord } from '../lib/is-record';
 import type { Result } from '../lib/result';
@@ -108,4 +109,9 @@ export function may(rights: Rights, operation: Operation): boolean {
 /** The lowest role that has an operation within this account and these scopes. `null`: no role has. */
 export function roleNeededFor(operation: Operation, within: Omit<Rights, 'role'> = {}): Role | null {
   return roles.find((role) => may({ ...within, role }, operation)) ?? null;
+}
+
+/** Any one of them is enough. */
+export function asks(...operations: readonly Operation[]): Need {
+  return (rights) => operations.some((operation) => may(rights, operation));
 }

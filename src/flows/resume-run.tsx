@@ -1,13 +1,13 @@
 import { compareStreams } from '../domain/cluster/model/stream-order';
 import { isBulk, isStepDone, type Run } from '../domain/runs/run';
-import { useRunSteps } from '../state/actions/use-runs';
 import { useStreams } from '../state/cluster/use-streams';
+import { useRows } from '../state/engine/use-topic';
 import { BulkDialog } from './bulk/bulk-dialog';
 import { LeadersDialog } from './leaders-dialog';
 
 /** Plans what a run has left anew, to be confirmed again: the streams and the leaders may have changed since. */
 export function ResumeRun({ run: { id, task }, onClose }: { readonly run: Run; readonly onClose: () => void }) {
-  const steps = useRunSteps(id);
+  const steps = useRows('runSteps', { run: id });
   const streams = useStreams();
   if (task.kind === 'leaders') return <LeadersDialog away={task.server} onClose={onClose} />;
   if (!isBulk(task) || !steps.loaded || !streams.loaded) return null;

@@ -3,8 +3,7 @@ import { planLeaderBalance, planLeadersOff, stepOf, type LeaderPlan } from '../d
 import type { SequenceStep } from '../domain/actions/balance/run-steps';
 import { preferredSince } from '../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../domain/base/ids';
-import { compareVersions, lowestVersion } from '../domain/base/version';
-import type { ServerModel } from '../domain/cluster/model/cluster-model';
+import { allAtLeast } from '../domain/base/version';
 import { useIsAccountReachable } from '../state/account/use-access';
 import { useCluster, useServers } from '../state/cluster/use-rows';
 import { useAllConsumers, useStreams } from '../state/cluster/use-streams';
@@ -36,7 +35,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const rateOf = useStreamRates(true);
   return useMemo(() => {
     const input = { servers, streams, consumers, rateOf, isReached };
-    const steers = supportsPreferredLeader(servers);
+    const steers = allAtLeast(servers, preferredSince);
     const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
     const metas = (cluster?.metas ?? []).filter(
       ({ leadership }) => leadership.kind === 'led' && leadership.by === away,
@@ -51,9 +50,4 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
     const unread = streams.filter((stream) => (stream.consumers?.count ?? 0) > 0 && !read.has(stream.key)).length;
     return { loaded, plan, steps, metaLeads: metas.length > 0, unread, steers };
   }, [away, cluster, consumers, isReached, loaded, rateOf, servers, streams]);
-}
-
-function supportsPreferredLeader(servers: readonly ServerModel[]): boolean {
-  const version = lowestVersion(servers);
-  return version !== null && compareVersions(version, preferredSince) >= 0;
 }

@@ -1,8 +1,8 @@
 import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
-import { mayRun } from '../contract/command-rights';
-import { may, type Operation } from '../contract/contract';
+import { mayRun, runs } from '../contract/command-rights';
+import { asks } from '../contract/contract';
 import type { FailedMessage } from '../domain/actions/audit/failed-message';
-import type { Command, CommandKind } from '../domain/actions/commands/command';
+import type { Command } from '../domain/actions/commands/command';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { BucketKind } from '../domain/base/bucket-names';
 import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
@@ -91,15 +91,6 @@ export interface Flows {
   /** Sends a test message to the service's webhook. */
   readonly WebhookTest?: ComponentType;
 }
-
-const asks =
-  (...operations: readonly Operation[]): Need =>
-  (rights) =>
-    operations.some((operation) => may(rights, operation));
-const runs =
-  (kind: CommandKind): Need =>
-  (rights) =>
-    mayRun(rights, kind);
 
 /** A group of controls is offered if any of them may be. Each of its controls then asks for itself. */
 const needs: Readonly<Record<keyof Flows, Need>> = {

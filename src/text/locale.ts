@@ -158,3 +158,11 @@ export function formatExact(ms: number): string {
   const zone = locale.zone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
   return `${formatDay(ms)} ${locale.exactClock.format(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
 }
+
+export function isTimeZone(timeZone: string): boolean {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
+  } catch {
+    return false;
+  }
+}

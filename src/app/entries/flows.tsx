@@ -4,7 +4,7 @@ import { FleetActions } from '../../flows/checklists/links';
 import { CommandHost } from '../../flows/command-host';
 import type { Flows } from '../../state/flows';
 import { lazyComponent as part } from '../../ui/lazy-component';
-import { addMessages, loadWizardMessages } from '../i18n/start';
+import { loadWizardMessages } from '../i18n/start';
 import { screen } from '../screens';
 
 /** Lazily loads a wizard together with its translations. */
@@ -19,19 +19,10 @@ const WallsScreen = wizard(async () => {
   ]);
   return () => <Screen Frame={WallFrame} />;
 });
-const StreamingMove = wizard(async () => {
-  const [{ StreamingMove: Screen }, { moveMessages }] = await Promise.all([
-    import('../../flows/streaming-move/streaming-move'),
-    import('../../text/catalogues/move-messages'),
-  ]);
-  addMessages('en', moveMessages);
-  return Screen;
-});
 
 const flows: Required<Flows> = {
   CommandHost,
   FleetActions,
-  StreamingMove,
   WallsScreen,
   AccountActions: part(async () => (await import('../../flows/account-actions')).AccountActions),
   BalanceActions: part(async () => (await import('../../flows/actions')).BalanceActions),
@@ -68,6 +59,7 @@ const flows: Required<Flows> = {
   EditConsumer: wizard(async () => (await import('../../flows/wizard/consumer/edit-consumer')).EditConsumer),
   EditStream: wizard(async () => (await import('../../flows/wizard/stream/edit-stream')).EditStream),
   RestoreStream: wizard(async () => (await import('../../flows/restore/restore-screen')).RestoreScreen),
+  StreamingMove: wizard(async () => (await import('../../flows/streaming-move/streaming-move')).StreamingMove),
 };
 
 /** All code that writes. The console starts with it, and a frame loads it only for a scope beyond `read`. */

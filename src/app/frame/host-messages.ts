@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { scopes } from '../../domain/session/access/scopes';
 import type { EmbedConfig, HostPayloads, Message } from '../../sdk/protocol';
+import { isTimeZone } from '../../text/locale';
 
 /** As JSON in UTF-8. */
 const maxBytes = 64 * 1024;
@@ -108,14 +109,6 @@ function fits(data: unknown): boolean {
     return text.length <= maxBytes && new TextEncoder().encode(text).length <= maxBytes;
   } catch {
     // A cycle, a BigInt, or nothing at all.
-    return false;
-  }
-}
-
-function isTimeZone(timeZone: string): boolean {
-  try {
-    return Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
-  } catch {
     return false;
   }
 }

@@ -4,9 +4,10 @@ import { subjectOf } from '../../domain/actions/commands/subject';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { isBulk, nameOfTask, phaseOfRun, type Run, type RunTask } from '../../domain/runs/run';
 import { useAccountNames } from '../../state/account/use-account-names';
-import { controlRun, useRunSteps } from '../../state/actions/use-runs';
+import { controlRun } from '../../state/actions/use-runs';
 import { useEngine } from '../../state/engine/engine-context';
 import { useIsReadOnly } from '../../state/engine/use-engine-state';
+import { useRows } from '../../state/engine/use-topic';
 import { useRights } from '../../state/sign-in/use-person';
 import { useClusterKey } from '../../state/use-page-search';
 import { formatBytes, formatCount } from '../../text/format';
@@ -88,7 +89,7 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
 function Steps({ run, showsAll }: { readonly run: string; readonly showsAll: boolean }) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
-  return useRunSteps(run).rows.map(({ command, state }, index) => {
+  return useRows('runSteps', { run }).rows.map(({ command, state }, index) => {
     if (!showsAll && (state.kind !== 'stopped' || state.why.kind === 'called')) return null;
     const { account, names } = subjectOf(command);
     return (

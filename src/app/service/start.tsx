@@ -10,11 +10,8 @@ import { setPageSubject } from '../../ui/page-subject';
 import { setMessageContext } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
 import { addMessages } from '../i18n/start';
-import { setServiceParts } from '../shell/service-parts';
 import { watchForCode } from './one-time-address';
-import { ServiceBanners } from './service-banners';
 import { ServiceScreen } from './service-screen';
-import { ServiceSignOut } from './service-sign-out';
 
 /**
  * Sets the page up for the service that served it. Returns the screen that is shown until there is a cluster to show.
@@ -23,7 +20,6 @@ import { ServiceSignOut } from './service-sign-out';
 export function prepareForService(): ReactNode {
   addMessages('en', serviceMessages);
   setMessageContext('service');
-  setServiceParts({ Banners: ServiceBanners, SignOut: ServiceSignOut });
   watchForCode((code) => void signInWithCode(code));
   return <ServiceScreen />;
 }

@@ -10,19 +10,19 @@ import { joinSentences } from '../../text/locale';
 import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
+import { ServiceBanners } from '../service/service-banners';
 import { Banner } from './banner';
 import { ConfigBanner } from './config-banner';
 import { NewVersionBanner } from './new-version-banner';
-import { serviceParts } from './service-parts';
 import { SizeBanner } from './size-banner';
 import { useDataAge } from './use-data-age';
 
 /** Shows when and why the displayed data is stale. `controls` is off on a wall display, which has no input. */
 export function Banners({ controls }: { readonly controls: boolean }) {
-  const service = serviceParts();
+  const isService = useEngine().home === 'service';
   return (
     <>
-      {service === null ? <SessionBanner controls={controls} /> : <service.Banners controls={controls} />}
+      {isService ? <ServiceBanners controls={controls} /> : <SessionBanner controls={controls} />}
       <FramedBanner />
       <SizeBanner controls={controls} />
     </>

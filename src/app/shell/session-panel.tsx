@@ -1,6 +1,7 @@
 import { clsx } from 'clsx';
 import { LogOut, Moon, Sun } from 'lucide-react';
 import { useAccountNames } from '../../state/account/use-account-names';
+import { useEngine } from '../../state/engine/engine-context';
 import { useStatus } from '../../state/engine/use-engine-state';
 import { useConnect } from '../../state/sign-in/use-connect';
 import { useMissingRole, usePerson } from '../../state/sign-in/use-person';
@@ -11,15 +12,15 @@ import { IconButton } from '../../ui/button';
 import { Message } from '../../ui/message';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
+import { ServiceSignOut } from '../service/service-sign-out';
 import { Freshness } from './freshness';
 import { LanguageSwitch } from './language-switch';
-import { serviceParts } from './service-parts';
 import { useTheme } from './theme';
 
 /** Shows data freshness, the signed-in user and the connected server, with theme and sign-out buttons. */
 export function SessionPanel({ className }: { readonly className?: string }) {
   const { t } = useTranslation();
-  const service = serviceParts();
+  const isService = useEngine().home === 'service';
   const isOnlyLooking = useMissingRole('runCommand') !== null;
   return (
     <div className={clsx('flex flex-col gap-1', className)}>
@@ -27,11 +28,11 @@ export function SessionPanel({ className }: { readonly className?: string }) {
       <SignedInPerson />
       {isOnlyLooking && <p className="type-small text-text-2">{t('shell:noFlow.title')}</p>}
       <SignedInUser />
-      {service !== null && <p className="type-small text-text-3">{t('service:inUse')}</p>}
+      {isService && <p className="type-small text-text-3">{t('service:inUse')}</p>}
       <div className="mt-1 flex flex-wrap items-center gap-1">
         <ThemeSwitch />
         <LanguageSwitch />
-        {service === null ? <DisconnectButton /> : <service.SignOut />}
+        {!isService ? <DisconnectButton /> : <ServiceSignOut />}
       </div>
     </div>
   );

@@ -10,7 +10,7 @@ import { command, planBasis } from '../arguments/command-reader';
 import { byKind, domain, list, server, shape, stream, text, upTo, whole } from '../arguments/fields';
 import { limited } from '../arguments/reading';
 import { failed } from '../audit-rule';
-import { actionAccess, mayRun } from '../command-rights';
+import { actionAccess, mayRun, runs } from '../command-rights';
 import { operation, topic, typed } from '../declare';
 import { jobAccess, mayStart } from '../job-rights';
 import { maxConfigLength } from '../limits';
@@ -19,11 +19,11 @@ const ofOperators = ofCluster('operator');
 
 /** Whoever may start a kind of run may pause and cancel one. A tenant only those of tenants of its account. */
 export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
-  streamStepDown: (rights) => mayRun(rights, 'streamStepDown'),
-  streamScale: (rights) => mayRun(rights, 'streamScale'),
-  streamPeerRemove: (rights) => mayRun(rights, 'streamPeerRemove'),
-  streamPurge: (rights) => mayRun(rights, 'streamPurge'),
-  streamDelete: (rights) => mayRun(rights, 'streamDelete'),
+  streamStepDown: runs('streamStepDown'),
+  streamScale: runs('streamScale'),
+  streamPeerRemove: runs('streamPeerRemove'),
+  streamPurge: runs('streamPurge'),
+  streamDelete: runs('streamDelete'),
   leaders: (rights) => allows(ofCluster('operator', 'stepdown'), rights),
   evacuation: (rights) => allows(ofOperators, rights),
   maintenance: (rights) => allows(ofOperators, rights),

@@ -1,5 +1,6 @@
 import type { Clock } from '../../domain/base/clock';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
+import { sleep } from '../../lib/waiting';
 
 interface SharedRead<Value> {
   readonly sentAt: LocalMs;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { lazy, Suspense } from 'react';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
-import { useEvacuationRun } from '../../state/cluster/use-rows';
+import { useRow } from '../../state/engine/use-topic';
 import { searchChoice, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
@@ -22,7 +22,7 @@ export interface ServerEvacuationProps {
 export function ServerEvacuation({ server, offered, onOpen }: ServerEvacuationProps) {
   const { t } = useTranslation();
   const [{ open }, set] = usePageSearch(search);
-  const run = useEvacuationRun();
+  const run = useRow('evacuation');
   const runs = run?.server === server.name && (run.state.kind === 'running' || run.state.kind === 'cancelling');
   // A server without JetStream has nothing to move, and one that is not responding is treated as dead.
   const isPossible = offered && server.presence.kind === 'answering' && server.jetstream !== false;

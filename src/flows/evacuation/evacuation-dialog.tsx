@@ -4,7 +4,7 @@ import { evacuation } from '../../domain/actions/evacuation/plan';
 import type { DomainName, ServerName } from '../../domain/base/ids';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useEvacuate, useEvacuationCluster, type EvacuationAnswer } from '../../state/actions/use-evacuation';
-import { useEvacuationRun } from '../../state/cluster/use-rows';
+import { useRow } from '../../state/engine/use-topic';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
@@ -30,7 +30,7 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const cluster = useEvacuationCluster();
-  const latest = useEvacuationRun();
+  const latest = useRow('evacuation');
   const run = latest?.server === server && latest.domain === domain ? latest : null;
   const known = useMemo(() => cluster && evacuation(cluster, server, domain, run), [cluster, server, domain, run]);
   const [pace, setPace] = useState<EvacuationPace>('paced');

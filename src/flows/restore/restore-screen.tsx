@@ -3,7 +3,8 @@ import { restoredStream, unfinishedRestores } from '../../domain/account/backup/
 import { accountId, domainName } from '../../domain/base/ids';
 import { useOwnConnection } from '../../state/account/use-access';
 import { useJob } from '../../state/actions/use-job';
-import { useAudit, useCluster } from '../../state/cluster/use-rows';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useRows } from '../../state/engine/use-topic';
 import { EmptyState } from '../../ui/empty-state';
 import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
@@ -24,7 +25,7 @@ export function RestoreScreen() {
   const { t } = useTranslation();
   const cluster = useCluster();
   const [{ account, domain, again }, set] = usePlaceSearch(search);
-  const before = unfinishedRestores(useAudit().rows).find(({ id }) => id === again)?.command ?? null;
+  const before = unfinishedRestores(useRows('audit').rows).find(({ id }) => id === again)?.command ?? null;
   const job = useJob('restore', `${account}\n${domain}`);
   const { own, name } = useOwnConnection(accountId(account));
   const isIdle = job.view.state === 'idle';

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { restoredStream, unfinishedRestores, type RestoreEntry } from '../../domain/account/backup/restore-leftovers';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
-import { useAudit } from '../../state/cluster/use-rows';
+import { useRows } from '../../state/engine/use-topic';
 import { useDismissed } from '../../state/stored/dismissed';
 import { useClusterKey } from '../../state/use-page-search';
 import { formatCount } from '../../text/format';
@@ -28,7 +28,7 @@ interface UnfinishedRestoresProps {
 
 /** Lists this browser's interrupted restores, for one stream or all, with what they left on the servers. */
 export function UnfinishedRestores({ stream, isAgain = false }: UnfinishedRestoresProps) {
-  const { rows } = useAudit();
+  const { rows } = useRows('audit');
   const [dismissed, dismiss] = useDismissed();
   const open = unfinishedRestores(rows).filter(
     ({ id, command }) => !dismissed.includes(id) && (stream === undefined || restoredStream(command) === stream),

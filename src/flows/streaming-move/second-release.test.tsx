@@ -11,7 +11,7 @@ import stored from '../../testing/second-release/local-storage.json';
 import released from '../../testing/second-release/streaming-move.json';
 import { showMove } from '../../testing/streaming-move';
 import { stubWindowSize } from '../../testing/window-size';
-import { moveMessages } from '../../text/catalogues/move-messages';
+import { streamingMessages } from '../../text/catalogues/streaming-messages';
 import { reportJson } from './report-files';
 import { StreamingMove } from './streaming-move';
 
@@ -40,7 +40,7 @@ it('the choices for a move that the second release remembered are filled in', as
     if (key.startsWith('conclave.streaming-move.')) localStorage.setItem(key.replace(/~\w+/, 'c1'), text);
   stubWindowSize();
   await loadEnglishMessages();
-  addMessages('en', moveMessages);
+  addMessages('en', streamingMessages);
   await showMove(StreamingMove);
   expect((await screen.findByLabelText<HTMLInputElement>('Prefix for stream names')).value).toBe('STAN_');
 });

@@ -16,7 +16,7 @@ import {
   type FakeMove,
 } from '../../testing/streaming-move';
 import { stubWindowSize } from '../../testing/window-size';
-import { moveMessages } from '../../text/catalogues/move-messages';
+import { streamingMessages } from '../../text/catalogues/streaming-messages';
 import { StreamingMove } from './streaming-move';
 
 beforeAll(async () => {
@@ -27,7 +27,7 @@ beforeAll(async () => {
   };
   HTMLDialogElement.prototype.close = () => undefined;
   await loadEnglishMessages();
-  addMessages('en', moveMessages);
+  addMessages('en', streamingMessages);
 });
 
 function closePage() {

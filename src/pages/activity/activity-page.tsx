@@ -2,8 +2,9 @@ import { Download } from 'lucide-react';
 import { useMemo } from 'react';
 import { auditLines, type AuditEntry } from '../../domain/actions/audit/entry';
 import { useAccountNames } from '../../state/account/use-account-names';
-import { useAudit, useIsRecognised } from '../../state/cluster/use-rows';
+import { useIsRecognised } from '../../state/cluster/use-rows';
 import { useStatus } from '../../state/engine/use-engine-state';
+import { useRows } from '../../state/engine/use-topic';
 import { useMay } from '../../state/sign-in/use-person';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { Button } from '../../ui/button';
@@ -44,7 +45,7 @@ function MatchingOperations() {
   const { t } = useTranslation();
   const [search] = usePageSearch(eventSearch);
   const nameOf = useAccountNames();
-  const { rows } = useAudit();
+  const { rows } = useRows('audit');
   const entries = useMemo(() => {
     const textOf = (entry: AuditEntry) =>
       [entryName(t, entry), entryPath(entry, nameOf), entry.actor.person, entry.actor.user].join('\n');
@@ -56,7 +57,7 @@ function MatchingOperations() {
 function AuditLog() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { rows, loaded } = useAudit();
+  const { rows, loaded } = useRows('audit');
   const certain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain !== true), [rows]);
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   // The audit log is read once the cluster is recognised, or later if the browser's database does not respond.

@@ -4,8 +4,8 @@ import { useAccessHref } from '../../state/account/use-access-href';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useShortPath } from '../../state/account/use-only-account';
 import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
-import { useActivity } from '../../state/cluster/use-rows';
 import { useStatus } from '../../state/engine/use-engine-state';
+import { useRows } from '../../state/engine/use-topic';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { formatNumber, joinSentences } from '../../text/locale';
 import { paths } from '../../text/paths';
@@ -36,7 +36,7 @@ export function EventsPanel() {
   const cluster = useClusterKey();
   const [typed, set] = usePageSearch(eventSearch);
   const search = useDeferredValue(typed);
-  const { rows, loaded } = useActivity();
+  const { rows, loaded } = useRows('activity');
   const nameOf = useAccountNames();
   const isObserver = useStatus()?.identity?.role === 'observer';
   const coverage = useAdvisoryCoverage().filter(({ account }) => search.account === '' || account === search.account);

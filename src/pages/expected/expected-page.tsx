@@ -2,7 +2,8 @@ import { useCallback, useMemo } from 'react';
 import * as v from 'valibot';
 import type { Signature } from '../../domain/actions/expected/expected-list';
 import { expectedStates, type ExpectedAsset, type ExpectedState } from '../../domain/actions/expected/rows';
-import { useExpectedAssets, useExpectedStatus } from '../../state/cluster/use-expected';
+import { useExpectedAssets } from '../../state/cluster/use-expected';
+import { useRow } from '../../state/engine/use-topic';
 import { useFlows } from '../../state/flows';
 import { useMissingRole } from '../../state/sign-in/use-person';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -39,7 +40,7 @@ const rowTone = ({ state }: ExpectedAsset): RowTone =>
 export function ExpectedPage() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const status = useExpectedStatus();
+  const status = useRow('expectedStatus');
   const { rows: all, loaded, isStale } = useExpectedAssets();
   const { SaveExpected } = useFlows();
   const role = useMissingRole('editExpected');

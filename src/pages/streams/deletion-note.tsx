@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { deletionOf } from '../../domain/actions/audit/activity-filter';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import { useActivity } from '../../state/cluster/use-rows';
+import { useRows } from '../../state/engine/use-topic';
 import { useClusterKey } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
 import { useTranslation } from '../../ui/translate';
@@ -19,7 +19,7 @@ export function DeletionNote({ thing, children }: DeletionNoteProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const now = useNow();
-  const deletion = deletionOf(useActivity().rows, thing);
+  const deletion = deletionOf(useRows('activity').rows, thing);
   if (deletion === null) return children;
   return (
     <p data-testid="deletion" className="wrap-anywhere">

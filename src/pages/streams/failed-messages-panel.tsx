@@ -4,7 +4,8 @@ import { maxFailedMessages, type FailedMessage } from '../../domain/actions/audi
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import { useAccessHref } from '../../state/account/use-access-href';
 import { useAccountNames } from '../../state/account/use-account-names';
-import { useAdvisoryCoverage, useFailedMessages } from '../../state/cluster/use-activity';
+import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
+import { useRows } from '../../state/engine/use-topic';
 import { useFlows } from '../../state/flows';
 import { formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
@@ -34,7 +35,7 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
   const { account } = streamPlace(stream);
   const nameOf = useAccountNames();
   const coverage = useAdvisoryCoverage().find((row) => row.account === account);
-  const { rows: ofStream } = useFailedMessages(stream);
+  const { rows: ofStream } = useRows('failedMessages', { stream });
   const rows = useMemo(
     () => ofStream.filter((row) => row.consumer === consumer).sort((a, b) => b.at - a.at),
     [ofStream, consumer],

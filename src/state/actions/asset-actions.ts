@@ -1,7 +1,6 @@
-import { mayRun } from '../../contract/command-rights';
-import { may, type Operation } from '../../contract/contract';
+import { runs } from '../../contract/command-rights';
+import { asks } from '../../contract/contract';
 import { mayStart } from '../../contract/job-rights';
-import type { CommandKind } from '../../domain/actions/commands/command';
 import type { ConsumerName, StreamAddress } from '../../domain/base/ids';
 import type { Need } from '../../domain/session/access/grants';
 import { paths } from '../../text/paths';
@@ -11,14 +10,6 @@ import { paths } from '../../text/paths';
 /** `visible`: a button of its own. `final`: cannot be undone, and stands apart. */
 export type ActionGroup = 'visible' | 'replicas' | 'data' | 'delivery' | 'final';
 
-const asks =
-  (operation: Operation): Need =>
-  (rights) =>
-    may(rights, operation);
-const runs =
-  (kind: CommandKind): Need =>
-  (rights) =>
-    mayRun(rights, kind);
 const backsUp: Need = (rights) => mayStart(rights, 'backup');
 
 /** The ids are part of addresses. */

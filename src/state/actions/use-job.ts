@@ -1,4 +1,5 @@
-import { useMemo, useSyncExternalStore } from 'react';
+import { createStore, useStore } from 'zustand';
+import { useMemo } from 'react';
 import type { JobReport, JobRequest } from '../../domain/account/queries/client-queries';
 import type { Outcome } from '../../domain/actions/commands/command';
 import { nameInConfig } from '../../domain/actions/commands/config-name';
@@ -6,8 +7,6 @@ import { streamPlace } from '../../domain/base/ids';
 import { ok, type Result } from '../../lib/result';
 import { onHolderChange } from '../../lib/storage';
 import { useRunAccountQuery, type RunAccountQuery } from '../account/use-account-query';
-import type { EngineClient } from '../engine/engine-client';
-import { useEngine } from '../engine/engine-context';
 import { trust } from '../engine/trust';
 import { useClusterKey } from '../use-page-search';
 import { followJob, type JobHandle, type JobView } from './follow-job';
@@ -22,58 +21,34 @@ type ReportOf<Kind extends BoardKind> = Extract<
 >;
 
 /** A page's jobs, keyed by their target. They keep running while other screens are shown. */
-class JobBoard {
-  readonly #views = new Map<string, JobView>();
-  readonly #followed = new Map<string, { readonly followed: JobHandle; readonly over: () => void }>();
-  readonly #listeners = new Set<() => void>();
+export const jobs = createStore<
+  Readonly<Record<string, { readonly view: JobView; readonly handle: JobHandle } | undefined>>
+>(() => ({}));
+onHolderChange(() => jobs.setState({}, true));
 
-  view(key: string): JobView {
-    return this.#views.get(key) ?? idle;
-  }
-
-  subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+/** Replaces the previous job with the same key. */
+function startJob(key: string, ask: RunAccountQuery, order: BoardOrder): void {
+  clearJob(key);
+  const endWork = beginWork(workOf(order));
+  let finish: (view: JobView) => void;
+  const last = new Promise<JobView>((resolve) => (finish = resolve)).finally(endWork);
+  if (order.kind === 'restore') announceAction(order.args.plan.command, last.then(endingOf));
+  const leave = () => {
+    followed.leave();
+    finish(idle);
   };
+  const handle: JobHandle = { stop: () => followed.stop(), leave };
+  const followed = followJob(ask, order, (view) => {
+    // After a change of the frame's person, the job is no longer theirs to see.
+    if (view.state === 'starting' || jobs.getState()[key]?.handle === handle)
+      jobs.setState({ [key]: { view, handle } });
+    if (view.state === 'ended' || view.state === 'lost') finish(view);
+  });
+}
 
-  set(key: string, view: JobView): void {
-    this.#views.set(key, view);
-    for (const listener of this.#listeners) listener();
-  }
-
-  /** Replaces the previous job with the same key. */
-  start(key: string, ask: RunAccountQuery, order: BoardOrder): void {
-    this.#leave(key);
-    const endWork = beginWork(workOf(order));
-    let tell: (view: JobView) => void;
-    const last = new Promise<JobView>((resolve) => (tell = resolve));
-    const over = () => {
-      endWork();
-      tell(this.view(key));
-    };
-    if (order.kind === 'restore') announceAction(order.args.plan.command, last.then(endingOf));
-    const followed = followJob(ask, order, (view) => {
-      this.set(key, view);
-      if (view.state === 'ended' || view.state === 'lost') over();
-    });
-    this.#followed.set(key, { followed, over });
-  }
-
-  clear(key: string): void {
-    this.#leave(key);
-    this.set(key, idle);
-  }
-
-  #leave(key: string): void {
-    const before = this.#followed.get(key);
-    before?.followed.leave();
-    before?.over();
-    this.#followed.delete(key);
-  }
-
-  stop(key: string): void {
-    this.#followed.get(key)?.followed.stop();
-  }
+function clearJob(key: string): void {
+  jobs.getState()[key]?.handle.leave();
+  jobs.setState({ [key]: undefined });
 }
 
 const idle: JobView = { state: 'idle' };
@@ -98,15 +73,6 @@ function workOf({ kind, args }: BoardOrder): WorkInProgress {
   };
 }
 
-let boards = new WeakMap<EngineClient, JobBoard>();
-onHolderChange(() => (boards = new WeakMap()));
-
-function boardOf(engine: EngineClient): JobBoard {
-  const board = boards.get(engine) ?? new JobBoard();
-  boards.set(engine, board);
-  return board;
-}
-
 export interface JobControl<Kind extends BoardKind> {
   readonly view: JobView<ReportOf<Kind>>;
   readonly start: (order: Extract<JobRequest, { kind: Kind }>) => void;
@@ -122,22 +88,17 @@ export interface JobControl<Kind extends BoardKind> {
  */
 export function useJob<Kind extends BoardKind>(kind: Kind, about: string): JobControl<Kind> {
   const ask = useRunAccountQuery();
-  const board = boardOf(useEngine());
   // Several clusters may have a stream of the same name, and the page may switch between them.
   const key = `${kind} ${useClusterKey()} ${about}`;
-  const view = useSyncExternalStore(board.subscribe, () => board.view(key));
+  const view = useStore(jobs, (all) => all[key]?.view ?? idle);
   return useMemo(
     () => ({
       // A key holds only jobs of the kind that it starts with.
-      view: trustKind<Kind>(view),
-      start: (order) => board.start(key, ask, order),
-      stop: () => board.stop(key),
-      clear: () => board.clear(key),
+      view: trust<JobView<ReportOf<Kind>>>(view),
+      start: (order) => startJob(key, ask, order),
+      stop: () => jobs.getState()[key]?.handle.stop(),
+      clear: () => clearJob(key),
     }),
-    [ask, board, key, view],
+    [ask, key, view],
   );
-}
-
-function trustKind<Kind extends BoardKind>(view: JobView): JobView<ReportOf<Kind>> {
-  return trust<JobView<ReportOf<Kind>>>(view);
 }

@@ -1,16 +1,11 @@
-import type { Run, RunControl, RunStep } from '../../domain/runs/run';
+import type { Run, RunControl } from '../../domain/runs/run';
 import type { EngineClient } from '../engine/engine-client';
-import type { TopicListing } from '../engine/row-store';
 import { useRows } from '../engine/use-topic';
 import { useMay } from '../sign-in/use-person';
 
 /** All long-running work that this page may see, oldest first. */
 export function useRuns(): readonly Run[] {
   return useRows('runs', useMay('watch:runs') ? {} : null).rows;
-}
-
-export function useRunSteps(run: string): TopicListing<RunStep> {
-  return useRows('runSteps', { run });
 }
 
 /** Resolves with whether the engine has taken the request. */

@@ -1,14 +1,9 @@
 import type { EditRefusal, ListEdit } from '../../domain/actions/expected/edit';
-import type { ExpectedAsset, ExpectedStatus } from '../../domain/actions/expected/rows';
+import type { ExpectedAsset } from '../../domain/actions/expected/rows';
 import { useEngine } from '../engine/engine-context';
 import type { TopicListing } from '../engine/row-store';
 import { useStaleness } from '../engine/use-engine-state';
-import { useRow, useRows } from '../engine/use-topic';
-
-/** `null` until the list has been read. */
-export function useExpectedStatus(): ExpectedStatus | null {
-  return useRow('expectedStatus');
-}
+import { useRows } from '../engine/use-topic';
 
 /** `isStale`: the rows are as of the last check, because the connection or the engine is lost. */
 export function useExpectedAssets(): TopicListing<ExpectedAsset> & { readonly isStale: boolean } {

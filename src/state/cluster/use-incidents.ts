@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import { withoutAccount } from '../../domain/cluster/diagnosis/without-account';
-import type { Loss } from '../../domain/cluster/losses/loss';
 import { useOnlyAccount } from '../account/use-only-account';
 import type { TopicListing } from '../engine/row-store';
 import { useRows } from '../engine/use-topic';
@@ -14,8 +13,4 @@ export function useIncidents(): TopicListing<Incident> {
     () => (account === null ? listing : { ...listing, rows: listing.rows.map((row) => withoutAccount(row, account)) }),
     [listing, account],
   );
-}
-
-export function useLosses(): TopicListing<Loss> {
-  return useRows('losses');
 }

@@ -1,8 +1,5 @@
 import { useState } from 'react';
 import type { ClusterRow } from '../../contract/features/cluster';
-import type { ActivityRow } from '../../domain/actions/audit/activity';
-import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import { type ServerName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { toStaleMeta, toStaleServer } from '../../domain/cluster/model/stale-model';
@@ -49,19 +46,4 @@ export function useServer(name: ServerName): ServerModel | null | undefined {
     listing.loaded ? (listing.rows.find((server) => server.name === name) ?? null) : undefined,
   );
   return useStaleIfEngineLost<ServerModel | null | undefined>(row, toStaleServer);
-}
-
-/** The engine's current or most recent evacuation, or `null` if there is none. */
-export function useEvacuationRun(): EvacuationRun | null {
-  return useRow('evacuation');
-}
-
-/** Actions requested from this browser, unordered. */
-export function useAudit(): TopicListing<AuditEntry> {
-  return useRows('audit');
-}
-
-/** The timeline, in the engine's order. */
-export function useActivity(): TopicListing<ActivityRow> {
-  return useRows('activity');
 }

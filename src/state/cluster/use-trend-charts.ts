@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import type { TrendKind, TrendRange } from '../../domain/cluster/trends/trend';
 import { paths } from '../../text/paths';
+import { useRows } from '../engine/use-topic';
 import { searchChoice, useClusterKey, usePageSearch } from '../use-page-search';
 import { useIncidentRecords } from './use-periods';
-import { useActivity } from './use-rows';
 import { useTrend } from './use-trends';
 
 /** The range of an address without one. */
@@ -30,7 +30,7 @@ export function useTrendCharts(kind: TrendKind, id: string) {
     trend: loaded ?? (last.id === id ? last.trend : null),
     range,
     onRange: (next: TrendRange) => set({ range: next }),
-    activity: useActivity().rows,
+    activity: useRows('activity').rows,
     incidents: useIncidentRecords().rows,
     hrefOf,
   };

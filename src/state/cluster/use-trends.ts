@@ -1,7 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import type { StreamKey } from '../../domain/base/ids';
 import { toStaleConsumerRow, type ConsumerRow } from '../../domain/cluster/trends/consumer-row';
-import type { ConsumersBehind } from '../../domain/cluster/trends/consumers-behind';
 import {
   toStaleRowTrend,
   toStaleTrend,
@@ -36,9 +35,4 @@ export function useStreamRates(isWanted: boolean): (stream: StreamKey) => number
 export function useConsumerList(stream?: StreamKey | null): TopicListing<ConsumerRow> {
   const listing = useRows('consumerList', stream === undefined ? {} : stream && { stream });
   return useStaleRows(useLateMarks(listing), toStaleConsumerRow);
-}
-
-/** `null` until known. Only current while the cluster's `link` is live. */
-export function useConsumersBehind(): ConsumersBehind | null {
-  return useRow('consumersBehind');
 }

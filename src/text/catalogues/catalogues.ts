@@ -1,6 +1,5 @@
 import { embedMessages } from './embed-messages';
 import { firstMessages } from './first-messages';
-import { moveMessages } from './move-messages';
 import { pageMessages } from './page-messages';
 import { serviceMessages } from './service-messages';
 import { streamingMessages } from './streaming-messages';
@@ -14,5 +13,4 @@ export const english = {
   ...wizardMessages,
   ...embedMessages,
   ...streamingMessages,
-  ...moveMessages,
 };

@@ -1,5 +1,5 @@
 import type { DurationMs } from '../../domain/base/time';
-import { languages, type Language } from '../../text/locale';
+import { isTimeZone, languages, type Language } from '../../text/locale';
 
 export const wallPages = [
   'verdict',
@@ -120,12 +120,4 @@ export function suggestedScale(
   const shorterSide = diagonalInches * 0.0254 * (9 / Math.hypot(16, 9));
   const needed = Math.ceil((20 * distanceMetres * legibleAngle) / (shorterSide * smallestText * capHeight)) / 20;
   return { scale: Math.min(Math.max(needed, scaleRange.min), scaleRange.max), isEnough: needed <= scaleRange.max };
-}
-
-function isTimeZone(timeZone: string): boolean {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
-  } catch {
-    return false;
-  }
 }

@@ -27,9 +27,7 @@ export type Preflight =
   | { readonly kind: 'leaderless'; readonly domain: DomainName; readonly peers: readonly ServerId[] }
   | AssetPreflight;
 
-/**
- * Pre-flight checks on streams and consumers. Their handler knows every field, so it is loaded lazily, on first use.
- */
+/** Pre-flight checks on streams and consumers. */
 export type AssetPreflight =
   /** Compares the named stream with a requested configuration. */
   | { readonly kind: 'streamAgainst'; readonly stream: StreamKey; readonly config: ConfigText }

@@ -20,7 +20,7 @@ export interface RuleSources extends AccountSources {
   readonly thresholds: Thresholds;
   /** Why the service cannot write its state folder, such as `ENOSPC`. */
   readonly stateFault?: string | null;
-  /** `null` until its code is loaded. */
+  /** `null` for a tenant of the service. */
   readonly trends: TrendHistory | null;
   /** One reply for each process that responded. */
   readonly varz: Surveyed<readonly VarzReply[]> | null;

@@ -13,6 +13,7 @@ import {
 } from '../../../domain/runs/run';
 import type { OpError } from '../../../domain/session/access/errors';
 import { err, ok, type Result } from '../../../lib/result';
+import { sleep } from '../../../lib/waiting';
 import type { ModuleContext } from '../../session/module';
 import { ActionsModule, type Asker } from '../actions/module';
 

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { lossFindingId, lossId, type Loss } from '../../../domain/cluster/losses/loss';
 import { useOnlyAccount } from '../../../state/account/use-only-account';
-import { useLosses } from '../../../state/cluster/use-incidents';
+import { useRows } from '../../../state/engine/use-topic';
 import { useMay } from '../../../state/sign-in/use-person';
 import { formatBytes, formatCount } from '../../../text/format';
 import { formatMoment } from '../../../text/locale';
@@ -41,7 +41,7 @@ const largestFirst = (a: Loss, b: Loss) => b.messages - a.messages;
 
 function LossTable({ finding }: { readonly finding: string }) {
   const { t } = useTranslation();
-  const { rows: all, loaded } = useLosses();
+  const { rows: all, loaded } = useRows('losses');
   const rows = useMemo(() => all.filter((loss) => lossFindingId(loss) === finding), [all, finding]);
   const onlyAccount = useOnlyAccount();
   const columns = useMemo(() => lossColumns(t, onlyAccount), [t, onlyAccount]);

@@ -1,7 +1,7 @@
 import { approximate } from '../../../domain/base/count';
 import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
 import type { ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
-import { useConsumersBehind } from '../../../state/cluster/use-trends';
+import { useRow } from '../../../state/engine/use-topic';
 import { formatCountParts, joinValueAndUnit } from '../../../text/format';
 import { joinFacts } from '../../../text/locale';
 import { NameScope } from '../../../ui/names/name-scope';
@@ -15,7 +15,7 @@ import { PageLayout, type WallPageProps } from './page-layout';
 
 export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();
-  const found = useConsumersBehind();
+  const found = useRow('consumersBehind');
   if (found === null) return <PageLayout page="consumers" sentence={null} />;
   const isCounted = summary.reading === null && summary.readingConsumers === null;
   const backlog = ({ unprocessed }: ConsumerRow) => approximate(unprocessed ?? 0);

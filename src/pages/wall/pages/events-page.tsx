@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { isRoutine, type ActivityRow } from '../../../domain/actions/audit/activity';
 import type { DurationMs } from '../../../domain/base/time';
 import { useShortPath } from '../../../state/account/use-only-account';
-import { useActivity } from '../../../state/cluster/use-rows';
+import { useRows } from '../../../state/engine/use-topic';
 import { formatAge } from '../../../text/format';
 import { NameScope } from '../../../ui/names/name-scope';
 import { toneText } from '../../../ui/tone';
@@ -24,7 +24,7 @@ export function EventsPage() {
   const shortPath = useShortPath();
   const nameOf = ({ subject, to }: ActivityRow) => shortPath(subject) || (to ?? '');
   const now = useNow();
-  const { rows, loaded } = useActivity();
+  const { rows, loaded } = useRows('activity');
   const events = useMemo(
     () =>
       rows
