@@ -1,5 +1,4 @@
 import { leadsToCluster } from '../commands/account-cluster';
-import type { InstallationSettings } from '../contract/features/sign-in';
 import type { DurationMs } from '../domain/base/time';
 import type { ServerModel } from '../domain/cluster/model/cluster-model';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
@@ -11,6 +10,7 @@ import type { EngineSession } from '../engine/session/engine-session';
 import { SessionHolder } from '../engine/session/session-holder';
 import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
+import type { ClusterSetup } from './clusters/read-clusters';
 import type { StartFailure } from './failure';
 import { explainProblem } from './nats/explain-problem';
 import type { NatsTarget } from './nats/target';
@@ -24,11 +24,7 @@ const accountPause: DurationMs = 10_000;
 const clockSetBack =
   "This machine's clock was set back, so Conclave signs in again. An evacuation starts no further moves, and account users that were entered on a page must be entered again.";
 
-export interface ClusterSessionOptions {
-  readonly target: NatsTarget;
-  /** Users of accounts, for publishing, keys, objects and backups. */
-  readonly accounts: readonly NatsTarget[];
-  readonly settings: InstallationSettings;
+export interface ClusterSessionOptions extends Pick<ClusterSetup, 'target' | 'accounts' | 'settings'> {
   readonly terminal: Terminal;
   readonly onConnected: () => Promise<void>;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { temporaryFolder } from '../testing/state-folder';
 import { knownServers } from './known-servers';
-import { replacementsDone } from './state/replace-file';
+import { replacementsDone } from './state/put-file';
 
 const configured = ['nats://n1:4222'];
 const unknown = { wereReached: false, remembered: [] };

@@ -1,4 +1,4 @@
-import { deleteMany, keysOf, openDatabase, putMany, readOne } from '../storage/indexed-db';
+import { readTable, writeTable } from '../storage/indexed-db';
 
 /** Stores the keys that seal credentials, one per page. This origin can use them, but they cannot be exported. */
 export interface KeyStore {
@@ -17,14 +17,14 @@ export function indexedDbKeyStore(): KeyStore | null {
   if (typeof indexedDB === 'undefined' || typeof crypto === 'undefined' || !('subtle' in crypto)) return null;
   return {
     async load(name) {
-      const key = await readOne(await openDatabase(), table, name);
+      const key = await readTable<unknown>(table, (rows) => rows.get(name));
       return key instanceof CryptoKey ? key : null;
     },
     async save(name, key) {
-      const database = await openDatabase();
-      await deleteMany(database, table, (await keysOf(database, table)).slice(0, 1 - maxKeys));
-      await putMany(database, table, [{ key: name, value: key }]);
+      const oldestFirst = await readTable(table, (rows) => rows.getAllKeys());
+      await writeTable(table, (rows) => oldestFirst.slice(0, 1 - maxKeys).forEach((old) => rows.delete(old)));
+      await writeTable(table, (rows) => rows.put(key, name));
     },
-    clear: async (name) => deleteMany(await openDatabase(), table, [name]),
+    clear: (name) => writeTable(table, (rows) => rows.delete(name)),
   };
 }

@@ -1,17 +1,17 @@
 import type { ConnectRequest, SealedCredentials } from '../../contract/features/sign-in';
+import { isRecord } from '../../lib/is-record';
+import { Serial } from '../../lib/serial';
 import type { KeyStore } from './key-store';
 
 const algorithm = 'AES-GCM';
 /** Bytes. The IV is random for each seal, so it is never reused with a key. */
 const ivLength = 12;
 /** Seals take turns, or each would create a key and replace the other's. */
-let lastKey: Promise<unknown> = Promise.resolve();
+const keyTurns = new Serial();
 
 /** Encrypts a connect request so that only an engine of this origin can decrypt it. */
 export async function seal(keys: KeyStore, keyName: string, request: ConnectRequest): Promise<SealedCredentials> {
-  const own = lastKey.then(async () => (await keys.load(keyName)) ?? newKey(keys, keyName));
-  lastKey = own.catch(() => null);
-  const key = await own;
+  const key = await keyTurns.run(async () => (await keys.load(keyName)) ?? newKey(keys, keyName));
   const iv = crypto.getRandomValues(new Uint8Array(ivLength));
   const plain = new TextEncoder().encode(JSON.stringify(request));
   return { keyName, iv, data: new Uint8Array(await crypto.subtle.encrypt({ name: algorithm, iv }, key, plain)) };
@@ -36,9 +36,7 @@ export async function unseal(keys: KeyStore, sealed: SealedCredentials): Promise
  * app.
  */
 function isConnectRequest(value: unknown): value is ConnectRequest {
-  return (
-    typeof value === 'object' && value !== null && 'urls' in value && 'credentials' in value && 'accountPrefix' in value
-  );
+  return isRecord(value) && 'urls' in value && 'credentials' in value && 'accountPrefix' in value;
 }
 
 async function newKey(keys: KeyStore, name: string): Promise<CryptoKey> {

@@ -1,6 +1,7 @@
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
+import { sleep } from '../../lib/waiting';
 import type { AuditStore } from './audit-store';
 import { withStorageTimeout } from './storage-timeout';
 
@@ -88,7 +89,7 @@ export class AuditBacklog implements AuditStore {
         return await store.load(cluster);
       } catch (error) {
         onError(error);
-        await new Promise<void>((resolve) => void clock.after(retryAfter, resolve));
+        await sleep(clock, retryAfter);
       }
     }
   }

@@ -1,5 +1,6 @@
 import { auditIdsToEvict, type AuditEntry } from '../../domain/actions/audit/entry';
-import { deleteMany, openDatabase, putMany, readRange } from './indexed-db';
+import { isRecord } from '../../lib/is-record';
+import { readRange, writeTable } from './indexed-db';
 
 /** Persists a cluster's audit log beyond the page's lifetime. */
 export interface AuditStore {
@@ -33,23 +34,16 @@ const table = 'audit';
 export function indexedDbAuditStore(): AuditStore {
   return {
     async load(cluster) {
-      const database = await openDatabase();
-      const entries = (await readRange(database, table, [version, cluster])).filter(isEntry);
+      const entries = (await readRange(table, [version, cluster])).filter(isEntry);
       const surplus = auditIdsToEvict(entries.map(({ id }) => id));
-      await deleteMany(
-        database,
-        table,
-        surplus.map((id) => [version, cluster, id]),
-      );
+      await writeTable(table, (rows) => surplus.forEach((id) => rows.delete([version, cluster, id])));
       return entries.filter(({ id }) => !surplus.includes(id));
     },
-    async put(cluster, entry) {
-      await putMany(await openDatabase(), table, [{ key: [version, cluster, entry.id], value: entry }]);
-    },
+    put: (cluster, entry) => writeTable(table, (rows) => rows.put(entry, [version, cluster, entry.id])),
   };
 }
 
 /** A shallow check is enough: the row was written by this app, in this format version. */
 function isEntry(value: unknown): value is AuditEntry {
-  return typeof value === 'object' && value !== null && 'id' in value && 'command' in value && 'end' in value;
+  return isRecord(value) && 'id' in value && 'command' in value && 'end' in value;
 }

@@ -1,4 +1,3 @@
-import type { Clock } from '../../domain/base/clock';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { RecognitionRequest } from '../../domain/cluster/diagnosis/incident';
 import { streamsIn, type Inventory, type RememberedStream } from '../../domain/cluster/inventory/inventory';
@@ -18,17 +17,14 @@ import {
   type KnownCluster,
 } from '../../domain/cluster/known-clusters/known-cluster';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import type { EngineDeps } from '../deps';
 import type { InventoryStore } from './inventory-store';
-import type { KnownClusterStore } from './known-cluster-store';
 import { withStorageTimeout } from './storage-timeout';
 
 /** Delay before trying again after the database failed, or after nothing was recognised (ms). */
 const retryAfter: DurationMs = 10_000;
 
-export interface ClusterIdentifierDeps {
-  readonly clock: Clock;
-  readonly isLabelled?: boolean;
-  readonly clusters: KnownClusterStore;
+export interface ClusterIdentifierDeps extends Pick<EngineDeps, 'clock' | 'isLabelled' | 'clusters'> {
   readonly inventory: Pick<InventoryStore, 'load'>;
   /** The cluster has been identified, also again on a new connection, or {@link ClusterIdentifier.stranger} has changed. */
   readonly onKnown: (cluster: KnownCluster) => void;

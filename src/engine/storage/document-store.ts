@@ -1,4 +1,4 @@
-import { openDatabase, putMany, readOne } from './indexed-db';
+import { readTable, writeTable } from './indexed-db';
 
 /** A kind of document. Increment `version` when its format changes; other versions are then left alone. */
 export interface DocumentKind {
@@ -35,8 +35,8 @@ export function memoryDocumentStore(): DocumentStore {
 
 export function indexedDbDocumentStore(): DocumentStore {
   return {
-    read: async (cluster, kind) => (await readOne(await openDatabase(), 'inventory', keyOf(cluster, kind))) ?? null,
-    write: async (cluster, kind, value) =>
-      putMany(await openDatabase(), 'inventory', [{ key: keyOf(cluster, kind), value }]),
+    read: async (cluster, kind) =>
+      (await readTable<unknown>('inventory', (rows) => rows.get(keyOf(cluster, kind)))) ?? null,
+    write: (cluster, kind, value) => writeTable('inventory', (rows) => rows.put(value, keyOf(cluster, kind))),
   };
 }

@@ -46,50 +46,28 @@ export function keysFrom(prefix: readonly (string | number)[]): IDBKeyRange {
 }
 
 /** The rows whose array keys begin with `prefix`. */
-export function readRange(
-  database: IDBDatabase,
-  table: Table,
-  prefix: readonly (string | number)[],
-): Promise<readonly unknown[]> {
-  return done<unknown[]>(database.transaction(table).objectStore(table).getAll(keysFrom(prefix)));
+export function readRange(table: Table, prefix: readonly (string | number)[]): Promise<readonly unknown[]> {
+  return readTable<unknown[]>(table, (rows) => rows.getAll(keysFrom(prefix)));
 }
 
-/** In ascending order. */
-export function keysOf(database: IDBDatabase, table: Table): Promise<readonly IDBValidKey[]> {
-  return done(database.transaction(table).objectStore(table).getAllKeys());
+export async function readTable<T>(table: Table, ask: (rows: IDBObjectStore) => IDBRequest<T>): Promise<T> {
+  return done(ask((await openDatabase()).transaction(table).objectStore(table)));
 }
 
-export function readOne(database: IDBDatabase, table: Table, key: IDBValidKey): Promise<unknown> {
-  return done<unknown>(database.transaction(table).objectStore(table).get(key));
-}
-
-export function putMany(
-  database: IDBDatabase,
-  table: Table,
-  rows: readonly { readonly key: IDBValidKey; readonly value: unknown }[],
-): Promise<void> {
-  const transaction = database.transaction(table, 'readwrite');
-  for (const { key, value } of rows) transaction.objectStore(table).put(value, key);
-  return ended(transaction);
-}
-
-export function deleteMany(database: IDBDatabase, table: Table, keys: readonly IDBValidKey[]): Promise<void> {
-  const transaction = database.transaction(table, 'readwrite');
-  for (const key of keys) transaction.objectStore(table).delete(key);
-  return ended(transaction);
+/** Makes the changes in one transaction, and resolves once that is complete. */
+export async function writeTable(table: Table, change: (rows: IDBObjectStore) => void): Promise<void> {
+  const transaction = (await openDatabase()).transaction(table, 'readwrite');
+  change(transaction.objectStore(table));
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(failure(transaction.error));
+  });
 }
 
 function done<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);
     request.onerror = () => reject(failure(request.error));
-  });
-}
-
-function ended(transaction: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    transaction.oncomplete = () => resolve();
-    transaction.onabort = () => reject(failure(transaction.error));
   });
 }
 

@@ -1,6 +1,7 @@
 import type { StreamName } from '../../domain/base/ids';
 import type { BlockKey, Inventory, RememberedStream } from '../../domain/cluster/inventory/inventory';
-import { deleteMany, keysFrom, openDatabase, putMany, readRange } from './indexed-db';
+import { isRecord } from '../../lib/is-record';
+import { keysFrom, readRange, writeTable } from './indexed-db';
 
 type StoredBlock = ReadonlyMap<StreamName, RememberedStream>;
 
@@ -42,25 +43,19 @@ export function inventoryRange(cluster: string): IDBKeyRange {
 export function indexedDbInventoryStore(): InventoryStore {
   return {
     async load(cluster) {
-      const rows = await readRange(await openDatabase(), table, prefix(cluster));
+      const rows = await readRange(table, prefix(cluster));
       return { blocks: new Map(rows.filter(isRow).map(({ key, block }) => [key, block])) };
     },
     async save(cluster, changed, gone) {
-      const database = await openDatabase();
-      const rows = [...changed].map(([key, block]) => ({ key: [...prefix(cluster), key], value: { key, block } }));
-      await putMany(database, table, rows);
-      await deleteMany(
-        database,
-        table,
-        gone.map((key) => [...prefix(cluster), key]),
-      );
+      await writeTable(table, (rows) => {
+        for (const [key, block] of changed) rows.put({ key, block }, [...prefix(cluster), key]);
+      });
+      await writeTable(table, (rows) => gone.forEach((key) => rows.delete([...prefix(cluster), key])));
     },
   };
 }
 
 /** A shallow check is enough: the row was written by this app, in this format version. */
 function isRow(value: unknown): value is { readonly key: BlockKey; readonly block: StoredBlock } {
-  return (
-    typeof value === 'object' && value !== null && 'key' in value && 'block' in value && value.block instanceof Map
-  );
+  return isRecord(value) && 'key' in value && 'block' in value && value.block instanceof Map;
 }

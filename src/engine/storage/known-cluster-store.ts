@@ -1,5 +1,6 @@
 import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
-import { keysFrom, openDatabase } from './indexed-db';
+import { isRecord } from '../../lib/is-record';
+import { keysFrom, writeTable } from './indexed-db';
 import { inventoryRange } from './inventory-store';
 
 /** Stores the clusters that this browser has seen, shared by all its pages. */
@@ -30,10 +31,8 @@ const prefix = ['clusters', 1];
 export function indexedDbKnownClusterStore(): KnownClusterStore {
   return {
     async settle(choose) {
-      const transaction = (await openDatabase()).transaction(table, 'readwrite');
-      const rows = transaction.objectStore(table);
-      return new Promise((resolve, reject) => {
-        let chosen: KnownCluster | null = null;
+      let chosen: KnownCluster | null = null;
+      await writeTable(table, (rows) => {
         const reading: IDBRequest<unknown[]> = rows.getAll(keysFrom(prefix));
         reading.onsuccess = () => {
           const known = reading.result.filter(isKnownCluster);
@@ -46,14 +45,13 @@ export function indexedDbKnownClusterStore(): KnownClusterStore {
             rows.delete(inventoryRange(store));
           }
         };
-        transaction.oncomplete = () => resolve(chosen);
-        transaction.onabort = () => reject(transaction.error ?? new Error('the database gave no reason'));
       });
+      return chosen;
     },
   };
 }
 
 /** A shallow check is enough: the row was written by this app, in this format version. */
 function isKnownCluster(value: unknown): value is KnownCluster {
-  return typeof value === 'object' && value !== null && 'store' in value && 'runs' in value && 'clusters' in value;
+  return isRecord(value) && 'store' in value && 'runs' in value && 'clusters' in value;
 }

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import type { Person } from '../../domain/session/access/roles';
 import { ok } from '../../lib/result';
-import { Serial } from '../state/serial';
+import { Serial } from '../../lib/serial';
 import { admitWhile, type Admission, type Decision } from './admission';
 import { readGrant, type Grant } from './grant';
 import type { Secrets } from './secrets';

@@ -3,8 +3,7 @@ import { dirname } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { err, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
-import { errorCode } from '../nats/small-file';
-import { unlessMissing } from '../state/files';
+import { errorCode, unlessMissing } from '../state/files';
 
 /** Waiting for another command, in steps of 100 ms. */
 const maxWaits = 30;

@@ -12,14 +12,16 @@ function setUp() {
   return { folder, files, secrets: new Secrets(folder, hour) };
 }
 
+const isValid = async (among: Secrets, secret: string) => (await among.noteOf(secret)) !== null;
+
 describe('secrets', () => {
   it('are valid for any process with the same folder, until they are used up', async () => {
     const { folder, secrets } = setUp();
-    expect(await secrets.isValid('none yet')).toBe(false);
+    expect(await isValid(secrets, 'none yet')).toBe(false);
     const [first, second] = [await secrets.issue(), await secrets.issue()];
     const other = new Secrets(folder, hour);
     expect(await other.useUp(first)).toBe(true);
-    expect([await secrets.isValid(first), await other.isValid(second)]).toEqual([false, true]);
+    expect([await isValid(secrets, first), await isValid(other, second)]).toEqual([false, true]);
   });
 
   it('are used up by exactly one of many simultaneous calls', async () => {
@@ -34,8 +36,8 @@ describe('secrets', () => {
     const old = await secrets.issue();
     const then = new Date(Date.now() - 2 * hour);
     for (const file of files()) utimesSync(file, then, then);
-    expect([await secrets.isValid(old), await secrets.useUp(old)]).toEqual([false, false]);
-    expect(await secrets.isValid(await secrets.issue())).toBe(true);
+    expect([await isValid(secrets, old), await secrets.useUp(old)]).toEqual([false, false]);
+    expect(await isValid(secrets, await secrets.issue())).toBe(true);
     expect(files()).toHaveLength(1);
   });
 
@@ -46,7 +48,7 @@ describe('secrets', () => {
     expect(file).not.toContain(secret);
     expect(statSync(file).size).toBe(0);
     expect([folder, file].map((path) => statSync(path).mode & 0o077)).toEqual([0, 0]);
-    for (const guess of [...readdirSync(folder), '', '.', '..']) expect(await secrets.isValid(guess)).toBe(false);
+    for (const guess of [...readdirSync(folder), '', '.', '..']) expect(await isValid(secrets, guess)).toBe(false);
   });
 
   it('keep their note, and do not pass for one without if a crash has emptied it', async () => {
@@ -65,14 +67,14 @@ describe('secrets', () => {
     for (const file of files()) utimesSync(file, then, then);
     for (let n = 0; n < 99; n++) writeFileSync(join(folder, `${String(n)}.json`), 'alice');
     await secrets.issue('alice');
-    expect([await secrets.isValid(oldest), await secrets.isValid(other), files().length]).toEqual([false, true, 101]);
+    expect([await isValid(secrets, oldest), await isValid(secrets, other), files().length]).toEqual([false, true, 101]);
   });
 
   it('are kept apart by kind, so that a code is no cookie and a cookie no code', async () => {
     const folder = temporaryFolder();
     const [codes, tokens] = [oneTimeCodes(folder), browserTokens(folder)];
     const [code, token] = [await codes.issue(), await tokens.issue()];
-    expect([await tokens.isValid(code), await codes.isValid(token)]).toEqual([false, false]);
-    expect([await codes.isValid(code), await tokens.isValid(token)]).toEqual([true, true]);
+    expect([await isValid(tokens, code), await isValid(codes, token)]).toEqual([false, false]);
+    expect([await isValid(codes, code), await isValid(tokens, token)]).toEqual([true, true]);
   });
 });

@@ -2,8 +2,8 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { DurationMs } from '../../domain/base/time';
+import { Serial } from '../../lib/serial';
 import { readStateFile, replaceOrHold, stateFilesIn } from '../state/replace-file';
-import { Serial } from '../state/serial';
 
 const day: DurationMs = 24 * 3_600_000;
 /** A further secret with the same note replaces the oldest, so that nobody can fill the disk by signing in. */
@@ -26,7 +26,7 @@ export class Secrets {
   async issue(note = '', save: (file: string, note: string) => Promise<void> = replaceOrHold): Promise<string> {
     // Only another process than the service can fail at this, and the next call makes up for it.
     await this.#makeRoom(note).catch(() => undefined);
-    const secret = randomBytes(24).toString('base64url');
+    const secret = newSecret();
     await save(`${this.#fileOf(secret)}${note === '' ? '' : noted}`, note);
     return secret;
   }
@@ -34,10 +34,6 @@ export class Secrets {
   /** `null`: the secret is not valid. */
   async noteOf(secret: string): Promise<string | null> {
     return (await this.#find(secret))?.note ?? null;
-  }
-
-  async isValid(secret: string): Promise<boolean> {
-    return (await this.#find(secret)) !== null;
   }
 
   /** Returns whether the secret was valid. Of several simultaneous calls, that is true for one at most. */
@@ -104,6 +100,10 @@ export function browserTokens(stateFolder: string): Secrets {
 /** The code goes in the fragment, which browsers send neither to servers nor to proxies. */
 export function addressWithCode(url: string, code: string): string {
   return `${url}/#code=${code}`;
+}
+
+export function newSecret(): string {
+  return randomBytes(24).toString('base64url');
 }
 
 /** SHA-256, in hexadecimal. Enough for random secrets, not for passwords. */

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
-import { errorCode } from '../nats/small-file';
+import { errorCode } from '../state/files';
 import type { Terminal } from '../terminal';
 
 /** What some files say now. The same object until one of them changes. */

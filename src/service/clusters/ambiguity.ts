@@ -32,7 +32,7 @@ export function ambiguousOptions(flags: ServiceFlags, env: NodeJS.ProcessEnv): S
   };
 }
 
-interface LabelledTarget {
+export interface LabelledTarget {
   readonly label: string;
   readonly target: NatsTarget;
 }

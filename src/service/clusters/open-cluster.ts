@@ -74,13 +74,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     locks: null,
     commands: () => Promise.resolve(createCommands),
   };
-  const session = new ClusterSession(engine, {
-    target,
-    accounts,
-    settings,
-    terminal,
-    onConnected: () => servers.reached(),
-  });
+  const session = new ClusterSession(engine, { ...setup, terminal, onConnected: () => servers.reached() });
   const { holder } = session;
   const webhook =
     deps.webhook &&

@@ -6,7 +6,7 @@ import { resolveAccountTarget, resolveTarget, type NatsTarget } from '../nats/ta
 import { readSettings, type ClusterConfig } from '../settings';
 import { safeName } from '../state/safe-name';
 import { terminalOf, type Terminal } from '../terminal';
-import { ambiguousClusters, ambiguousOptions, foreignAccount } from './ambiguity';
+import { ambiguousClusters, ambiguousOptions, foreignAccount, type LabelledTarget } from './ambiguity';
 import { forCluster, splitLabel } from './labels';
 import { readStreaming, type StreamingSetup } from './read-streaming';
 
@@ -17,14 +17,13 @@ export interface ClusterSetup extends ClusterConfig {
   /** As given, or else the target's name. */
   readonly label: string;
   readonly target: NatsTarget;
+  /** Users of accounts, for publishing, keys, objects and backups. */
   readonly accounts: readonly NatsTarget[];
   readonly streaming: readonly StreamingSetup[];
 }
 
 /** In the order of the command line. */
 export type ClusterSetups = readonly [ClusterSetup, ...ClusterSetup[]];
-
-type Named = Pick<ClusterSetup, 'label' | 'target'>;
 
 export function readClusters(
   flags: ServiceFlags,
@@ -73,11 +72,11 @@ export function readClusters(
   return ok([first, ...rest]);
 }
 
-function readTargets(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<readonly Named[], StartFailure> {
+function readTargets(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<readonly LabelledTarget[], StartFailure> {
   const words = flags.context ?? [undefined];
   const refusal = words.length > 1 ? ambiguousOptions(flags, env) : null;
   if (refusal !== null) return err(refusal);
-  const named: Named[] = [];
+  const named: LabelledTarget[] = [];
   for (const { label, context } of words.map((word) => splitLabel(word, env))) {
     const target = resolveTarget({ ...flags, context }, env);
     if (!target.ok) return target;

@@ -3,6 +3,7 @@ import { accountId } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { roles, type Person } from '../../domain/session/access/roles';
 import { scopes } from '../../domain/session/access/scopes';
+import { isRecord } from '../../lib/is-record';
 import { err, ok, type Result } from '../../lib/result';
 import { isName, nameRule } from '../access/grant';
 import { accountRule, isAccountName } from '../access/holder';
@@ -37,8 +38,7 @@ export interface AskedToken {
 export function readTokenRequest(body: string): Result<AskedToken, string> {
   const fields = `The fields are ${Object.keys(rules).join(', ')}.`;
   const json = parseJson(body, v.unknown());
-  if (typeof json !== 'object' || json === null || Array.isArray(json))
-    return err(`The body must be a JSON object. ${fields}`);
+  if (!isRecord(json)) return err(`The body must be a JSON object. ${fields}`);
   const unknown = Object.keys(json).find((field) => !Object.hasOwn(rules, field));
   if (unknown !== undefined) return err(`There is no field ${JSON.stringify(unknown.slice(0, 20))}. ${fields}`);
   const read = v.safeParse(schema, json);

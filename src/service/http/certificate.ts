@@ -2,8 +2,8 @@ import { createSecureContext } from 'node:tls';
 import { err, ok, type Result } from '../../lib/result';
 import { watch, type Watched } from '../access/watched';
 import type { StartFailure } from '../failure';
-import { errorCode } from '../nats/small-file';
 import { readChain, readKey } from '../nats/tls-files';
+import { errorCode } from '../state/files';
 import type { Terminal } from '../terminal';
 
 /** The service's own certificate with its chain, and its key, as PEM. */

@@ -1,22 +1,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServedClusters } from '../served-cluster';
-import type { Walls } from '../walls/walls';
 import { splitPath } from './place';
 import { targetOf } from './respond.mjs';
+import type { RouteDeps } from './routes';
 import { sendFile } from './static-files.mjs';
-
-interface ClusterPathDeps {
-  readonly pages: ReadonlyMap<string, Buffer>;
-  readonly clusters: ServedClusters;
-  readonly walls: Walls;
-}
 
 /**
  * Handles a request for a page whose path does not name one of the clusters. Returns whether it did. The pages of a
  * cluster that is gone still load, because they are what says so, and what notices its return.
  */
 export function serveOutsideClusters(
-  { pages, clusters, walls }: ClusterPathDeps,
+  { pages, clusters, walls }: Pick<RouteDeps, 'pages' | 'clusters' | 'walls'>,
   request: IncomingMessage,
   response: ServerResponse,
 ): boolean {

@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
+import { errorCode } from '../state/files';
 
 /** Enough for a bundle of all public CAs. */
 const maxFileBytes = 1024 * 1024;
@@ -32,9 +33,4 @@ export function readSmallFile(path: string, what: string): Result<Buffer, StartF
     if (code === 'ENOENT' || code === 'ENOTDIR') return fail('does not exist', 'Correct the path, or create the file.');
     return fail(`cannot be read (${code})`, 'Allow the user who runs Conclave to read it.');
   }
-}
-
-/** The code of an error from Node, such as `ENOENT`. */
-export function errorCode(error: unknown): string {
-  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }

@@ -1,7 +1,7 @@
 import type { ProblemCause } from '../../domain/session/access/errors';
 import { sanitize } from '../../transport/connection-problem';
 import type { LinkProblem, LinkProblemCode } from '../../transport/transport';
-import { errorCode } from './small-file';
+import { errorCode } from '../state/files';
 
 /** Why a socket failed, below the NATS protocol. */
 export type SocketFault = Omit<LinkProblem, 'url'>;

@@ -3,8 +3,9 @@ import { createSecureContext, type SecureContext } from 'node:tls';
 import { err, ok, type Result } from '../../lib/result';
 import { decodeText } from '../../lib/unicode-text';
 import type { StartFailure } from '../failure';
+import { errorCode } from '../state/files';
 import type { ContextFields } from './contexts';
-import { errorCode, expandPath, readSmallFile } from './small-file';
+import { expandPath, readSmallFile } from './small-file';
 
 export interface TlsFiles {
   readonly secureContext: SecureContext;

@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { WebSocket } from 'ws';
+import { errorCode } from '../state/files';
 import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
-import { errorCode } from './small-file';
 import { fault, faultOf } from './socket-fault';
 
 /** The WebSocket port of a server. Without compression, which `ws` falls behind with on a busy machine. */

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { auditIdsToEvict, maxAuditEntries, type AuditEntry } from '../../domain/actions/audit/entry';
 import type { Clock } from '../../domain/base/clock';
 import type { AuditStore } from '../../engine/storage/audit-store';
+import { Serial } from '../../lib/serial';
 import { appendEntry, readEntries, removeLinesBefore } from './audit-file';
-import { causeOf, unlessMissing } from './files';
+import { causeOf, folderClosed, unlessMissing } from './files';
 import { safeName } from './safe-name';
-import { Serial } from './serial';
 import { diskOf } from './state-disk';
 
 /** For all clusters together. About 100,000 actions. */
@@ -83,7 +83,7 @@ export class FileAuditStore implements AuditStore {
   async close(): Promise<void> {
     await this.#serial.idle();
     for (const { cluster, entry } of this.#unwritten.values()) this.put(cluster, entry).catch(() => undefined);
-    await this.#serial.close();
+    await this.#serial.close(folderClosed);
   }
 
   /** Never rejects, and never removes the last lines of the file that was just `written`. */

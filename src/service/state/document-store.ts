@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { DocumentKind, DocumentStore } from '../../engine/storage/document-store';
+import { Serial } from '../../lib/serial';
+import { folderClosed } from './files';
 import { readJsonFile } from './json-file';
 import { replaceOrHold } from './replace-file';
 import { safeName } from './safe-name';
-import { Serial } from './serial';
 
 /** Keeps each document in a file of its own, in a folder for each cluster. */
 export class FileDocumentStore implements DocumentStore {
@@ -29,7 +30,7 @@ export class FileDocumentStore implements DocumentStore {
   }
 
   close(): Promise<void> {
-    return this.#serial.close();
+    return this.#serial.close(folderClosed);
   }
 
   #path(cluster: string, { name, version }: DocumentKind): string {

@@ -38,7 +38,7 @@ export function unusable(path: string, error: unknown): StartFailure {
     problem: `The state folder ${path} is not writable: ${why}.`,
     next: `${next}, or ${elsewhere}.`,
   });
-  switch (errorCode(error) ?? '') {
+  switch (errorCode(error)) {
     case 'EACCES':
     case 'EPERM':
       return notWritable('permission denied', 'Give this user write access to the folder and everything in it');

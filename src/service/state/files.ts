@@ -4,20 +4,21 @@ import { dirname, resolve } from 'node:path';
 /** Only the user who runs the service may read its state. */
 export const folderMode = 0o700;
 export const fileMode = 0o600;
+export const folderClosed = 'the state folder is closed';
 
-/** The system's name for an error, such as `ENOENT`. */
-export function errorCode(error: unknown): string | null {
-  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
+/** The system's name for an error, such as `ENOENT`. Empty if it has none. */
+export function errorCode(error: unknown): string {
+  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
 
 /** Whether the disk is full, read-only or broken, as opposed to a folder that is set up wrongly. */
 export function isDiskFault(error: unknown): boolean {
-  return ['ENOSPC', 'EDQUOT', 'EROFS', 'EIO'].includes(errorCode(error) ?? '');
+  return ['ENOSPC', 'EDQUOT', 'EROFS', 'EIO'].includes(errorCode(error));
 }
 
 /** Why a file operation failed, for a message. */
 export function causeOf(error: unknown): string {
-  return errorCode(error) ?? (error instanceof Error ? error.message : String(error));
+  return errorCode(error) || (error instanceof Error ? error.message : String(error));
 }
 
 /** Resolves with `null` if the file or folder does not exist. */

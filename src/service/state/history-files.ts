@@ -1,10 +1,10 @@
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Serial } from '../../lib/serial';
 import { errorCode, unlessMissing } from './files';
 import { decodePart, encodePart, type HistoryContent, type HistoryPart } from './history-format';
 import { replaceFile } from './replace-file';
 import { safeName } from './safe-name';
-import { Serial } from './serial';
 
 /** A test cluster counts as new after each reset. */
 export const maxClusterHistories = 10;
@@ -91,4 +91,4 @@ export class HistoryFiles {
 }
 
 const ownerOf = (fileName: string) => fileName.split('.', 1)[0] ?? '';
-const reasonOf = (error: unknown) => errorCode(error) ?? String(error);
+const reasonOf = (error: unknown) => errorCode(error) || String(error);

@@ -6,11 +6,11 @@ import type { DurationMs } from '../../domain/base/time';
 import type { BlockKey, Inventory, RememberedStream } from '../../domain/cluster/inventory/inventory';
 import { restoreInventory, storedInventory, storeInventory } from '../../domain/cluster/inventory/stored';
 import type { InventoryStore } from '../../engine/storage/inventory-store';
-import { causeOf } from './files';
+import { Serial } from '../../lib/serial';
+import { causeOf, folderClosed } from './files';
 import { readJsonFile } from './json-file';
 import { replaceFile } from './replace-file';
 import { safeName } from './safe-name';
-import { Serial } from './serial';
 
 /** Positions and times change with every poll, and matter little after a crash. They wait this long (ms). */
 const routineDelay: DurationMs = 300_000;
@@ -69,7 +69,7 @@ export class FileInventoryStore implements InventoryStore {
 
   /** Writes what has changed. */
   async close(): Promise<void> {
-    await this.#serial.close();
+    await this.#serial.close(folderClosed);
     for (const [cluster, open] of this.#open) {
       this.#forget(cluster);
       if (open.isChanged) await this.#write(cluster, open);

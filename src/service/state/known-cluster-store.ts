@@ -4,9 +4,10 @@ import { clusterName, serverId } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { clustersToEvict, type KnownCluster } from '../../domain/cluster/known-clusters/known-cluster';
 import type { KnownClusterStore } from '../../engine/storage/known-cluster-store';
+import { Serial } from '../../lib/serial';
+import { folderClosed } from './files';
 import { readJsonFile } from './json-file';
 import { replaceOrHold } from './replace-file';
-import { Serial } from './serial';
 import { storedClusters } from './stored-clusters';
 
 export interface FileKnownClusterStoreDeps {
@@ -52,7 +53,7 @@ export class FileKnownClusterStore implements KnownClusterStore {
   }
 
   close(): Promise<void> {
-    return this.#serial.close();
+    return this.#serial.close(folderClosed);
   }
 }
 

@@ -60,7 +60,7 @@ export async function askHolder(path: string, message = ''): Promise<LockHolder 
   try {
     return parseJson(await withShortPath(path, (short) => readResponse(short, message)), lockHolder) ?? unresponsive;
   } catch (error) {
-    const code = errorCode(error) ?? '';
+    const code = errorCode(error);
     if (['ECONNREFUSED', 'ENOENT', 'ENOTSOCK'].includes(code)) return null;
     // Usually the holder has just exited, but only a refused connection proves that.
     if (code === 'ECONNRESET') return askHolder(path, message);

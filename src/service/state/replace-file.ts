@@ -5,8 +5,6 @@ import { unlessMissing } from './files';
 import { putFile, type FileContent } from './put-file';
 import { diskOf } from './state-disk';
 
-export { replacementsDone } from './put-file';
-
 /** Rejects unless the change is on disk. In an open state folder it applies even so, and is written later. */
 export function replaceFile(path: string, content: FileContent): Promise<void> {
   return diskOf(path)?.change(resolve(path), content) ?? putFile(path, content);

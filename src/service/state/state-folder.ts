@@ -16,7 +16,7 @@ import { takeOver } from './hand-over';
 import { FileInventoryStore } from './inventory-store';
 import { FileKnownClusterStore } from './known-cluster-store';
 import { holderOf } from './lock';
-import { replacementsDone } from './replace-file';
+import { replacementsDone } from './put-file';
 import { safeName } from './safe-name';
 import { StateDisk } from './state-disk';
 

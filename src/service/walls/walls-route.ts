@@ -12,23 +12,13 @@ import {
 } from '../../domain/session/access/walls';
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal } from '../access/admission';
-import type { Gate } from '../access/gate';
 import { auditRoute } from '../audit-route';
-import type { PageSockets } from '../http/page-sockets';
 import type { HttpCall } from '../http/place';
 import { refuse, sendJson } from '../http/reply';
-import type { ServedClusters } from '../served-cluster';
+import type { RouteDeps } from '../http/routes';
 import { parseJson } from '../state/json-file';
 import type { StoredWall } from './wall-file';
 import { sessionOfWall } from './wall-way';
-import type { Walls } from './walls';
-
-interface WallsRouteDeps {
-  readonly walls: Walls;
-  readonly gate: Gate;
-  readonly sockets: PageSockets;
-  readonly clusters: ServedClusters;
-}
 
 type Change = Result<AuditedWallChange & { readonly wall: StoredWall; readonly code: string | null }, HttpRefusal>;
 
@@ -44,7 +34,7 @@ const invalidDraft: HttpRefusal = {
 };
 
 /** Lists and changes the walls, for a person who may. A new wall shows the cluster under whose path it is created. */
-export async function serveWalls(deps: WallsRouteDeps, call: HttpCall, person: Person): Promise<void> {
+export async function serveWalls(deps: RouteDeps, call: HttpCall, person: Person): Promise<void> {
   const { request, response, target } = call;
   if (request.method === 'GET' && target.pathname === '/walls') {
     const list = deps.walls.list().map((wall) => listed(deps, wall));
@@ -63,7 +53,7 @@ export async function serveWalls(deps: WallsRouteDeps, call: HttpCall, person: P
   else refuse(response, notSaved);
 }
 
-async function change({ walls, sockets }: WallsRouteDeps, call: HttpCall, person: Person): Promise<Change> {
+async function change({ walls, sockets }: RouteDeps, call: HttpCall, person: Person): Promise<Change> {
   const { request, target, cluster } = call;
   const [, id, part = ''] = /^\/walls\/([^/]*)(.*)$/.exec(target.pathname) ?? [];
   const draft = await readDraft(request);
@@ -98,7 +88,7 @@ async function readDraft(request: IncomingMessage): Promise<WallDraft | null> {
   return fits ? parseJson(await text(request), wallDraftSchema) : null;
 }
 
-function listed({ gate, sockets, clusters }: WallsRouteDeps, wall: StoredWall): ListedWall {
+function listed({ gate, sockets, clusters }: RouteDeps, wall: StoredWall): ListedWall {
   const { id, name, query, cluster, createdBy, createdAt, lastContact } = wall;
   const served = clusters.find((one) => one.id === cluster);
   return {

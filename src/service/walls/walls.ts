@@ -1,6 +1,7 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import type { DurationMs } from '../../domain/base/time';
 import { provisionedWall, wallCodeLifetime, wallLimits, type WallDraft } from '../../domain/session/access/walls';
+import { digest, newSecret } from '../access/secrets';
 import { causeOf } from '../state/files';
 import { readWalls, writeWalls, type StoredWall } from './wall-file';
 
@@ -55,13 +56,13 @@ export class Walls {
   /** Makes the provisioned wall match the command line. It keeps its cluster, and stays revoked, until its code changes. */
   provision(code: string | null, cluster: string): void {
     const known = this.find(provisionedWall);
-    if (known !== undefined && code !== null && known.keys[0]?.hash === hashOf(code)) {
+    if (known !== undefined && code !== null && known.keys[0]?.hash === digest(code)) {
       if (known.isRevoked) this.#deps.warn('The wall of --wall-code-file was revoked. Put a new code into that file.');
       return;
     }
     if (this.#walls.delete(provisionedWall)) this.#isChanged = true;
     if (code === null) return;
-    const keys = [{ hash: hashOf(code), isStanding: true }];
+    const keys = [{ hash: digest(code), isStanding: true }];
     this.#add({ id: provisionedWall, name: provisionedWall, query: '', cluster, createdBy: null, keys });
   }
 
@@ -72,14 +73,14 @@ export class Walls {
   /** Returns the code of a new one-time address, which replaces an unused one. */
   issueCode(wall: StoredWall): string {
     const code = newSecret();
-    this.#change(wall, { address: { code: hashOf(code), issuedAt: this.#deps.now(), cookie: null } });
+    this.#change(wall, { address: { code: digest(code), issuedAt: this.#deps.now(), cookie: null } });
     return code;
   }
 
   /** Returns a new standing token. */
   issueToken(wall: StoredWall): string {
     const token = newSecret();
-    this.#useKey(wall, { hash: hashOf(token), isStanding: true });
+    this.#useKey(wall, { hash: digest(token), isStanding: true });
     return token;
   }
 
@@ -97,20 +98,20 @@ export class Walls {
    * response may be lost. Until then, each exchange cancels the one before it, so it never lets in two browsers.
    */
   exchange(wall: StoredWall, code: string): string | null {
-    const hash = hashOf(code);
+    const hash = digest(code);
     const { address, keys, isRevoked } = wall;
     if (isRevoked) return null;
     // A kiosk that forgets its cookies comes again and again, and must leave nothing behind.
     if (keys.some((key) => key.isStanding && key.hash === hash)) return code;
     if (address?.code !== hash || this.#deps.now() - address.issuedAt >= wallCodeLifetime) return null;
     const cookie = newSecret();
-    this.#change(wall, { address: { ...address, cookie: hashOf(cookie) } });
+    this.#change(wall, { address: { ...address, cookie: digest(cookie) } });
     return cookie;
   }
 
   /** Whether the cookie opens the wall. If so, this is a contact. */
   async admit(wall: StoredWall, cookie: string): Promise<boolean> {
-    const hash = hashOf(cookie);
+    const hash = digest(cookie);
     const isFirstUse = wall.address?.cookie === hash;
     const key = isFirstUse ? { hash, isStanding: false } : wall.keys.find((known) => known.hash === hash);
     if (wall.isRevoked || key === undefined) return false;
@@ -124,7 +125,7 @@ export class Walls {
   }
 
   isOpenedBy({ isRevoked, keys }: StoredWall, cookie: string): boolean {
-    const hash = hashOf(cookie);
+    const hash = digest(cookie);
     return !isRevoked && keys.some((key) => key.hash === hash);
   }
 
@@ -167,12 +168,4 @@ export class Walls {
     Object.assign(wall, changes);
     this.#isChanged = true;
   }
-}
-
-function newSecret(): string {
-  return randomBytes(24).toString('base64url');
-}
-
-function hashOf(secret: string): string {
-  return createHash('sha256').update(secret).digest('hex');
 }

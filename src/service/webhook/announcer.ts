@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { ClusterRow } from '../../contract/features/cluster';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { Diagnosis } from '../../domain/cluster/diagnosis/diagnosis';
@@ -7,6 +6,7 @@ import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incid
 import type { Incidents } from '../../domain/cluster/diagnosis/incident-board';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { WebhookLevel } from '../../domain/session/installation/webhook-status';
+import { digest } from '../access/secrets';
 import type { StartFailure } from '../failure';
 import { covers, isAboutConnection, partsOf, placesOf, type Announcement } from './announcement';
 import { Follower, type Outlook } from './follower';
@@ -133,7 +133,7 @@ export class Announcer {
   #start(one: Omit<Announcement, 'key' | 'unseenSince'>): WebhookMessage {
     const { id, at, report } = one;
     const identity = [report.cluster, id, report.start, at, ...(report.context === undefined ? [] : [report.context])];
-    const key = createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 16);
+    const key = digest(JSON.stringify(identity)).slice(0, 16);
     this.announced = [...this.announced, { ...one, key, unseenSince: null }];
     return messageOf(key, 'firing', report);
   }

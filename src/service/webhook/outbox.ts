@@ -1,10 +1,10 @@
 import type { Cancel, Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import type { Delivery, DeliveryFailure } from '../../domain/session/installation/webhook-status';
+import { withTimeout } from '../../lib/waiting';
 import type { WebhookMessage } from './message';
 import type { FailedPost } from './post';
 import { isRejection, pauseAfter, Rejections } from './rejections';
-import { waitAtMost } from './wait-at-most';
 
 export const maxWaiting = 200;
 /** How long a message waits for the disk (ms). */
@@ -124,8 +124,8 @@ export class Outbox {
     this.#deps.onDone(message);
   }
 
-  #save(): Promise<void> {
-    return waitAtMost(saveWait, this.#deps.save(), this.#deps.clock);
+  #save(): Promise<unknown> {
+    return withTimeout(this.#deps.clock, this.#deps.save(), saveWait);
   }
 
   async #attempt(message: WebhookMessage): Promise<FailedPost | null> {

@@ -3,7 +3,7 @@ import { request as httpsRequest } from 'node:https';
 import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
-import { errorCode } from '../nats/small-file';
+import { errorCode } from '../state/files';
 
 /** Until the status of the response (ms). */
 export const responseTimeout: DurationMs = 10_000;

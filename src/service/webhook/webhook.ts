@@ -8,7 +8,8 @@ import {
   type DeliveryFailure,
   type WebhookStatus,
 } from '../../domain/session/installation/webhook-status';
-import { errorCode } from '../nats/small-file';
+import { withTimeout } from '../../lib/waiting';
+import { errorCode } from '../state/files';
 import { readJsonFile } from '../state/json-file';
 import { replaceFile } from '../state/replace-file';
 import type { Terminal } from '../terminal';
@@ -21,7 +22,6 @@ import { post, type FailedPost } from './post';
 import { endsAfter, recentEndSchema, repeatEvery, repeatsOf, type RecentEnd } from './repeats';
 import { Reports, type ReportOrigin } from './reports';
 import type { WebhookSetup } from './setup';
-import { waitAtMost } from './wait-at-most';
 
 const lookEvery: DurationMs = 1000;
 /** How long a stop waits for a response. A message without one is sent again after the next start (ms). */
@@ -115,7 +115,7 @@ export class Webhook {
   async stop(): Promise<void> {
     this.#cancelLook?.();
     this.#cancelRepeat?.();
-    await waitAtMost(stopWait, this.#outbox.stop(), this.#deps.clock);
+    await withTimeout(this.#deps.clock, this.#outbox.stop(), stopWait);
     this.#isClosed = true;
   }
 

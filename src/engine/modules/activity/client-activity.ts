@@ -1,7 +1,6 @@
 import type { Collector } from '../../../collect/collector';
 import { ClientEventListener } from '../../../collect/intake/client-event-listener';
 import type { AdvisoryCoverage } from '../../../domain/actions/audit/advisory-coverage';
-import type { Clock } from '../../../domain/base/clock';
 import { keepIdentity } from '../../../domain/base/equality';
 import type { AccountId } from '../../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
@@ -11,6 +10,7 @@ import type { AccountEvent, EventChannel, RefusedLogin } from '../../../domain/r
 import { subject, tokens } from '../../../transport/subject';
 import type { Reply, Transport } from '../../../transport/transport';
 import { accountEvents, mayAuditChange, refusedLoginEvent } from '../../../wire/client-event';
+import type { ModuleContext } from '../../session/module';
 import type { Activity } from './activity';
 import { assetSubject, serverSubject, threadOf } from './activity-subject';
 import { AdvisoryCheck } from './advisory-check';
@@ -25,12 +25,9 @@ const maxRefusedSignIns = 2000;
 /** How an account's advisories come: on its own connection, if that has a socket, or under a prefix. `null`: paused. */
 type Way = Transport | string | null;
 
-export interface ClientActivityDeps {
-  readonly transport: Transport;
-  readonly clock: Clock;
+export interface ClientActivityDeps extends Pick<ModuleContext, 'transport' | 'clock' | 'onError'> {
   readonly history: { readonly since: LocalMs; readonly activity: Activity; readonly failedMessages: FailedMessages };
   readonly collector: Pick<Collector, 'reaches'>;
-  readonly onError: (error: unknown) => void;
 }
 
 /**

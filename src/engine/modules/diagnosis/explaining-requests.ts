@@ -1,9 +1,9 @@
 import type { ActivityRow } from '../../../domain/actions/audit/activity';
 import type { ActionName } from '../../../domain/actions/commands/action-name';
-import type { StreamKey } from '../../../domain/base/ids';
 import type { DurationMs } from '../../../domain/base/time';
 import type { Damage } from '../../../domain/cluster/losses/compare';
 import type { DamageExplainer } from '../../../domain/cluster/losses/loss-watch';
+import { groupedOnce } from '../../../lib/grouped-once';
 
 /** A replica may report the old state for this long after a request (ms). */
 const reportDelay: DurationMs = 3000;
@@ -16,13 +16,15 @@ const removals: readonly (ActionName | ActivityRow['kind'])[] = [
   'messageDeleted',
 ];
 
+const rowsAbout = groupedOnce(
+  (activity: ReadonlyMap<string, ActivityRow>) => activity.values(),
+  ({ place }) => (place?.kind === 'stream' ? place.stream : null),
+);
+
 /** Finds in the activity the requests that have removed a stream or its messages. */
 export function explainingRequests(activity: ReadonlyMap<string, ActivityRow>): DamageExplainer {
-  let byStream: Map<StreamKey, ActivityRow[]> | undefined;
-  return (stream, damage, since) => {
-    byStream ??= groupByStream(activity.values());
-    return byStream.get(stream)?.some((row) => row.at >= since - reportDelay && explains(row, damage)) ?? false;
-  };
+  return (stream, damage, since) =>
+    rowsAbout(activity, stream).some((row) => row.at >= since - reportDelay && explains(row, damage));
 }
 
 function explains(row: ActivityRow, damage: Damage): boolean {
@@ -33,11 +35,4 @@ function explains(row: ActivityRow, damage: Damage): boolean {
   // Applications send the same settings again whenever they connect.
   const isChange = what === 'streamChanged' && row.changes !== undefined && row.changes.length > 0;
   return damage === 'thinned' && (isChange || removals.includes(what));
-}
-
-function groupByStream(activity: Iterable<ActivityRow>): Map<StreamKey, ActivityRow[]> {
-  const rows = new Map<StreamKey, ActivityRow[]>();
-  for (const row of activity)
-    if (row.place?.kind === 'stream') rows.set(row.place.stream, [...(rows.get(row.place.stream) ?? []), row]);
-  return rows;
 }

@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import type { ActivityRow } from '../../../domain/actions/audit/activity';
-import type { Clock } from '../../../domain/base/clock';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import { streamsIn, type Inventory } from '../../../domain/cluster/inventory/inventory';
 import { rememberedStream, storeStream } from '../../../domain/cluster/inventory/stored';
@@ -19,13 +18,13 @@ import { isHeld, type HeldStream, type Loss } from '../../../domain/cluster/loss
 import { LossWatch } from '../../../domain/cluster/losses/loss-watch';
 import { restartedHolders } from '../../../domain/cluster/losses/restarts';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { Serial } from '../../../lib/serial';
+import type { ModuleContext } from '../../session/module';
 import type { ClusterDocuments } from '../../storage/document-store';
 import { withStorageTimeout } from '../../storage/storage-timeout';
 import { explainingRequests } from './explaining-requests';
 
-export interface LossBookDeps {
-  readonly clock: Clock;
-  readonly documents: () => ClusterDocuments | null;
+export interface LossBookDeps extends Pick<ModuleContext, 'clock' | 'documents' | 'onError'> {
   /**
    * What the previous run saw last; `null` until that is read. Omitted in the browser, where anybody may have deleted
    * anything between two visits.
@@ -34,7 +33,6 @@ export interface LossBookDeps {
   readonly activity: () => ReadonlyMap<string, ActivityRow>;
   /** Whether anybody who uses this session can close an incident. */
   readonly canClose: boolean;
-  readonly onError: (error: unknown) => void;
 }
 
 const ledgerKind = { name: 'losses', version: 1 };
@@ -60,7 +58,7 @@ export class LossBook {
   #isRead = false;
   #checkedAt = -Infinity;
   #syncedAt = -Infinity;
-  #last: Promise<void> = Promise.resolve();
+  readonly #syncs = new Serial();
 
   constructor(deps: LossBookDeps) {
     this.#deps = deps;
@@ -94,7 +92,7 @@ export class LossBook {
     // Every model for a few streams, and every 5 s for 10,000.
     const isDue = link === 'live' && Math.abs(now - this.#checkedAt) >= streams.size / 2;
     const hasChanged = isDue && this.#check(model, inventory);
-    if (hasChanged || Math.abs(now - this.#syncedAt) >= syncPeriod) this.#syncSoon(now);
+    if (hasChanged || Math.abs(now - this.#syncedAt) >= syncPeriod) void this.#syncSoon(now);
   }
 
   /** Resolves with whether there was such a loss. */
@@ -103,15 +101,14 @@ export class LossBook {
     const before = this.#ledger;
     this.#ledger = endLosses(before, isClosed, clock.now());
     if (this.#ledger === before) return false;
-    this.#syncSoon(clock.now());
-    await withStorageTimeout(clock, this.#last);
+    await withStorageTimeout(clock, this.#syncSoon(clock.now()));
     return true;
   }
 
   /** Stops waiting for the streams that are not reported. */
   giveUp(model: ClusterModel): void {
     this.#ledger = withLosses(this.#ledger, this.#watch.giveUp(model));
-    this.#syncSoon(model.now);
+    void this.#syncSoon(model.now);
   }
 
   /** A browser takes a wiped cluster for a new one. This tells the new one's session what became of the streams. */
@@ -135,14 +132,14 @@ export class LossBook {
     return this.#ledger !== before || !isSameList(doubted, this.#watch.doubted);
   }
 
-  #syncSoon(now: LocalMs): void {
+  async #syncSoon(now: LocalMs): Promise<void> {
     const own = this.#documents;
     if (own === null) return;
     this.#syncedAt = now;
-    this.#last = this.#last
-      .then(() => this.#sync(own, now))
-      .catch(this.#deps.onError)
-      .finally(() => (this.#isRead = true));
+    await this.#syncs.run(async () => {
+      await this.#sync(own, now).catch(this.#deps.onError);
+      this.#isRead = true;
+    });
   }
 
   async #sync(own: ClusterDocuments, now: LocalMs): Promise<void> {

@@ -35,7 +35,7 @@ import { ExpectedModule } from '../expected/module';
 import { forgetBeforeRebuild } from './forget-before-rebuild';
 import { LossBook } from './loss-book';
 import { RememberedServers } from './remembered-servers';
-import { RuleSourcesReader } from './rule-sources';
+import { ruleSourcesReader, type RuleSourcesReader } from './rule-sources';
 import { TenantDiagnosis } from './tenant-diagnosis';
 import { TriageBook } from './triage-book';
 
@@ -51,7 +51,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   readonly #triage: TriageBook;
   readonly #losses: LossBook;
   readonly #rememberedServers: RememberedServers;
-  readonly #sources: RuleSourcesReader;
+  readonly #readSources: RuleSourcesReader;
   readonly #diagnosis: Diagnosis;
 
   constructor(deps: ModuleContext) {
@@ -68,7 +68,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     });
     this.#triage = new TriageBook(deps);
     this.#rememberedServers = new RememberedServers(deps, this.#triage);
-    this.#sources = new RuleSourcesReader(deps);
+    this.#readSources = ruleSourcesReader(deps);
     this.#diagnosis = new Diagnosis(tenancy === undefined ? createRules() : createTenantRules(), deps.onError);
   }
 
@@ -87,7 +87,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   update(model: ClusterModel): void {
     this.#losses.observe(model, this.#deps.host.inventory);
     this.sources = {
-      ...this.#sources.read(model),
+      ...this.#readSources(model),
       deviations: this.#expected.deviations,
       losses: [...this.#losses.open.values()],
       unrecognised: this.#deps.storage.stranger?.missing ?? null,

@@ -4,14 +4,14 @@ import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';
 import type { TriageList } from '../../../domain/cluster/diagnosis/triage';
 import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
 import { isInService, isNotResponding } from '../../../domain/cluster/model/presence';
+import { Serial } from '../../../lib/serial';
 import type { ModelHost } from '../../session/model-host';
+import type { ModuleContext } from '../../session/module';
 import type { ClusterDocuments } from '../../storage/document-store';
 import type { TriageBook } from './triage-book';
 
-export interface RememberedServersDeps {
+export interface RememberedServersDeps extends Pick<ModuleContext, 'documents' | 'onError'> {
   readonly host: Pick<ModelHost, 'expectServers' | 'forgetServer'>;
-  readonly documents: () => ClusterDocuments | null;
-  readonly onError: (error: unknown) => void;
 }
 
 const kind = { name: 'servers', version: 1 };
@@ -27,7 +27,8 @@ export class RememberedServers {
   /** `null` until the document is read. */
   #names: Set<ServerName> | null = null;
   /** Changes are made one after another, each to what is stored, because other tabs write the same document. */
-  #last: Promise<void> | null = null;
+  readonly #changes = new Serial();
+  #isStarted = false;
 
   constructor(deps: RememberedServersDeps, triage: Pick<TriageBook, 'decide'>) {
     this.#deps = deps;
@@ -39,7 +40,8 @@ export class RememberedServers {
     const { documents, host, onError } = this.#deps;
     const own = documents();
     if (own === null) return;
-    this.#last ??= this.#recall(own).catch(onError);
+    if (!this.#isStarted) this.#recall(own).catch(onError);
+    this.#isStarted = true;
     const names = this.#names;
     if (names === null) return;
     for (const server of servers.values()) {
@@ -69,7 +71,7 @@ export class RememberedServers {
       stored[change](name);
       await own.write(kind, [...stored]);
     };
-    this.#last = Promise.resolve(this.#last).then(store).catch(this.#deps.onError);
+    this.#changes.run(store).catch(this.#deps.onError);
   }
 }
 

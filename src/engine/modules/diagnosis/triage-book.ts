@@ -1,16 +1,13 @@
-import type { Clock } from '../../../domain/base/clock';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { Triage } from '../../../domain/cluster/diagnosis/incident';
 import type { Incidents } from '../../../domain/cluster/diagnosis/incident-board';
 import { pruneTriage, readTriage, type TriageList } from '../../../domain/cluster/diagnosis/triage';
+import { Serial } from '../../../lib/serial';
+import { withTimeout } from '../../../lib/waiting';
+import type { ModuleContext } from '../../session/module';
 import type { ClusterDocuments } from '../../storage/document-store';
-import { withStorageTimeout } from '../../storage/storage-timeout';
 
-export interface TriageBookDeps {
-  readonly clock: Clock;
-  readonly documents: () => ClusterDocuments | null;
-  readonly onError: (error: unknown) => void;
-}
+type TriageBookDeps = Pick<ModuleContext, 'clock' | 'documents' | 'onError'>;
 
 const kind = { name: 'triage', version: 1 };
 
@@ -29,7 +26,7 @@ export class TriageBook {
   #documents: ClusterDocuments | null = null;
   #readAt: LocalMs | null = null;
   /** Changes are made one after another, each to what is stored. */
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #changes = new Serial();
 
   constructor(deps: TriageBookDeps) {
     this.#deps = deps;
@@ -65,15 +62,13 @@ export class TriageBook {
       this.#list = changed;
       return true;
     };
-    const done = this.#last.then(async () => {
+    const done = this.#changes.run(async () => {
       const own = this.#documents;
-      return own !== null && (await withStorageTimeout(clock, apply(own), changeTimeout)) === true;
+      return own !== null && (await withTimeout(clock, apply(own), changeTimeout)) === true;
     });
-    const isStored = done.catch((error: unknown) => {
+    return done.catch((error: unknown) => {
       onError(error);
       return false;
     });
-    this.#last = isStored;
-    return isStored;
   }
 }

@@ -17,6 +17,8 @@ import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { Deviation } from '../../../domain/cluster/diagnosis/expected/deviation';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { randomId } from '../../../lib/random-id';
+import { Serial } from '../../../lib/serial';
+import type { ModuleContext } from '../../session/module';
 import type { ClusterDocuments } from '../../storage/document-store';
 import { listKind, revisionKind, tracesKind } from './expected-kinds';
 
@@ -25,16 +27,13 @@ const revisionPeriod: DurationMs = 10_000;
 /** A save polls so many accounts first. The others are as recent as the regular polls. */
 const maxRefreshed = 10;
 
-export interface ExpectedViewDeps {
+export interface ExpectedViewDeps extends Pick<ModuleContext, 'documents' | 'onError'> {
   readonly clock: Pick<Clock, 'now'>;
-  /** `null` while it is uncertain which cluster the model is of. */
-  readonly documents: () => ClusterDocuments | null;
   readonly activity: () => ReadonlyMap<string, ActivityRow>;
   /** Polls these accounts with their consumers and configuration. */
   readonly freshModel: (accounts: readonly AccountId[]) => Promise<ClusterModel | null>;
   /** Has to lead to a call of {@link ExpectedView.observe}. */
   readonly onChange: () => void;
-  readonly onError: (error: unknown) => void;
 }
 
 /** Keeps a cluster's list of expected assets, and compares it with each model. */
@@ -47,7 +46,7 @@ export class ExpectedView {
   #revision: unknown = null;
   #model: ClusterModel | null = null;
   /** Reads and edits, one at a time. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new Serial();
   #isReading = false;
   #readAt = -Infinity;
   #checkedAt = -Infinity;
@@ -95,7 +94,7 @@ export class ExpectedView {
 
   /** Resolves with `null` once the changed list is stored. */
   edit(edit: ListEdit, by: string | null): Promise<EditRefusal | null> {
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       const { clock, documents, freshModel, onError } = this.#deps;
       const model = await freshModel(this.#accountsToPoll(edit));
       const store = documents();
@@ -124,15 +123,10 @@ export class ExpectedView {
     return [...new Set(streams.map(({ account }) => account))].slice(0, maxRefreshed);
   }
 
-  #inTurn<Value>(task: () => Promise<Value>): Promise<Value> {
-    const result = this.#queue.then(task);
-    this.#queue = result.catch(() => undefined);
-    return result;
-  }
-
   #readSoon(store: ClusterDocuments, now: LocalMs): void {
     [this.#isReading, this.#readAt] = [true, now];
-    this.#inTurn(() => this.#read(store))
+    this.#queue
+      .run(() => this.#read(store))
       .catch(this.#deps.onError)
       .finally(() => (this.#isReading = false));
   }

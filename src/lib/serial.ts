@@ -2,7 +2,7 @@
 export class Serial {
   #last: Promise<unknown> = Promise.resolve();
   #size = 0;
-  #isClosed = false;
+  #refusal: string | null = null;
 
   get isIdle(): boolean {
     return this.#size === 0;
@@ -10,7 +10,7 @@ export class Serial {
 
   /** A task that fails does not stop later ones. */
   run<T>(task: () => Promise<T>): Promise<T> {
-    if (this.#isClosed) return Promise.reject(new Error('the state folder is closed'));
+    if (this.#refusal !== null) return Promise.reject(new Error(this.#refusal));
     this.#size += 1;
     const result = this.#last.then(task).finally(() => (this.#size -= 1));
     this.#last = result.catch(() => undefined);
@@ -23,8 +23,8 @@ export class Serial {
   }
 
   /** Waits for the tasks that were added so far, and refuses later ones. */
-  close(): Promise<void> {
-    this.#isClosed = true;
+  close(reason: string): Promise<void> {
+    this.#refusal = reason;
     return this.idle();
   }
 }
