@@ -1,3 +1,4 @@
+import { isMoving } from '../domain/actions/checklists/decommission';
 import type { Outcome } from '../domain/actions/commands/command';
 import {
   evacuationClusterOf,
@@ -342,10 +343,6 @@ export class EvacuationDriver {
   #change(change: Partial<EvacuationRun>): void {
     if (this.#run) this.#run = { ...this.#run, ...change };
   }
-}
-
-function isMoving({ phase }: EvacuationRow): boolean {
-  return phase.kind === 'moves' || phase.kind === 'fills';
 }
 
 function keyOf({ stream }: EvacuationRow): StreamKey {

@@ -23,6 +23,6 @@ it('the service does nothing that is unrecorded as a page’s own business', () 
 });
 
 it('no account query narrows its response for a tenant: its arguments name the account', () => {
-  const narrows = (name: Operation) => Object.keys(ruleOf(name).tenant ?? {}).some((key) => key !== 'isLasting');
+  const narrows = (name: Operation) => Object.keys(ruleOf(name).tenant ?? {}).some((key) => key !== 'rate');
   expect(asked.filter((name) => name.startsWith('query:') && narrows(name))).toEqual([]);
 });

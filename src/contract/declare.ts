@@ -31,8 +31,8 @@ export interface TenantRule<Args, Value> {
   readonly value?: (value: Value, account: AccountId) => Value;
   /** All tenants together cause one request in this time. */
   readonly every?: DurationMs;
-  /** It is stored, or outlasts its response, and so has a lower rate limit. */
-  readonly isLasting?: true;
+  /** The lower rate limit of what is stored. Runs have their own, so that one that is held up can be cancelled. */
+  readonly rate?: 'changes' | 'runs';
 }
 
 export const operation = <Args, Value>(rule: OperationRule<Args, Value>) => rule;

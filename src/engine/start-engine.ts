@@ -3,7 +3,7 @@ import { sessionDispatch } from './dispatch';
 import { protocolVersion, type FromEngine, type ToEngine } from './protocol';
 import { servePage } from './serving/serve-page';
 import { SessionHolder } from './session/session-holder';
-import { FrameOps } from './sign-in/frame-ops';
+import { FrameCredentials } from './sign-in/frame-credentials';
 import { signInOps } from './sign-in/sign-in-ops';
 
 /** The host's handle on a running engine. */
@@ -17,10 +17,10 @@ export interface RunningEngine {
 export function startEngine(port: WorkerPort, deps: EngineDeps): RunningEngine {
   const post = (message: FromEngine) => port.postMessage(message);
   post({ type: 'hello', protocol: protocolVersion, build: deps.build, entry: deps.entry });
-  const frame = new FrameOps(deps);
+  const frame = new FrameCredentials(deps);
   const holder = new SessionHolder({ ...deps, connectTransport: frame.connectTransport }, null);
   const closed = new AbortController();
-  const own = { ...signInOps(holder), ...frame.handlers(holder) };
+  const own = signInOps(holder, frame);
   const page = servePage(holder, sessionDispatch(holder, { closed: closed.signal, service: null }, own), post);
   const listener = ({ data }: { readonly data: ToEngine }) => page.receive(data);
   port.addEventListener('message', listener);

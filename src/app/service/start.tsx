@@ -4,12 +4,10 @@ import { serviceSpawner, type ServiceAccess } from '../../state/engine/service-p
 import { servedCluster } from '../../state/service/served-cluster';
 import { cookieAccess } from '../../state/sign-in/cookie-access';
 import { accessDenial, clusterGone, signInWithCode } from '../../state/sign-in/service-access';
-import { serviceMessages } from '../../text/catalogues/service-messages';
 import { literal } from '../../text/literal';
 import { setPageSubject } from '../../ui/page-subject';
 import { setMessageContext } from '../../ui/translate';
 import { setClockOffset } from '../../ui/use-now';
-import { addMessages } from '../i18n/start';
 import { watchForCode } from './one-time-address';
 import { ServiceScreen } from './service-screen';
 
@@ -18,7 +16,6 @@ import { ServiceScreen } from './service-screen';
  * Call after `startI18n` and before the router is created.
  */
 export function prepareForService(): ReactNode {
-  addMessages('en', serviceMessages);
   setMessageContext('service');
   watchForCode((code) => void signInWithCode(code));
   return <ServiceScreen />;

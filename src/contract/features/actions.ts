@@ -10,6 +10,6 @@ export const actionsContract = {
     args: confirmedPlan,
     value: typed<Outcome>(),
     audit: 'actions',
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
 };

@@ -37,7 +37,7 @@ export const bucketsContract = {
       entry: ({ stream, key, write }) => ({ kind: keyWrites[write.kind], stream, item: key }),
       end: ({ revision }) => (revision === null ? {} : { tally: { sequences: [revision, revision] } }),
     },
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
   'query:objectList': operation({
     access: reading,
@@ -53,7 +53,7 @@ export const bucketsContract = {
     audit: {
       entry: ({ stream, entry }) => ({ kind: 'objectDelete', stream, item: nameOfEntry(entry) }),
     },
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
   /** What interrupted uploads have left. `null`: unknown, because entries that could not be parsed may refer to chunks. */
   'query:orphanedChunks': operation({
@@ -69,6 +69,6 @@ export const bucketsContract = {
     args: v.object({ stream }),
     value: typed<{ readonly left: number }>(),
     audit: 'actions',
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
 };

@@ -40,7 +40,7 @@ export const jobsContract = {
     args: limited(anyJob, (rights, { kind }) => mayStart(rights, kind)),
     value: typed<JobId>(),
     audit: { entry: jobEntry, end: async (job, _, endOfJob) => jobEnding(await endOfJob(job)) },
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
   /** Responds when there is an update newer than `after`, or after a few seconds. `null`: the job no longer exists. */
   'query:readJob': operation({

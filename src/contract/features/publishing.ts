@@ -53,7 +53,7 @@ export const publishingContract = {
         tally: { ...tallyOf(duplicate ? [] : [sequence]), ...(purged !== undefined && { purged }) },
       }),
     },
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
   'query:rollupPlan': operation({
     access: ofAccount('operator', 'stream-delete'),
@@ -79,7 +79,7 @@ export const publishingContract = {
         return { tally, outcome: end === 'silent' || end === 'connectionLost' ? unconfirmed : failed(end) };
       },
     },
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
   /** Confirmed by the consumer's leader. */
   'query:settle': operation({

@@ -37,6 +37,6 @@ export const restoreContract = {
     args: v.object({ command: restore }),
     value: typed<null>(),
     audit: 'actions',
-    tenant: { isLasting: true },
+    tenant: { rate: 'changes' },
   }),
 };

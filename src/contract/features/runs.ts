@@ -67,6 +67,7 @@ export const runsContract = {
     }),
     value: typed<RunStart>(),
     audit: 'actions',
+    tenant: { rate: 'runs' },
   }),
   moveLeaders: operation({
     access: ofCluster('operator', 'stepdown'),
@@ -86,6 +87,7 @@ export const runsContract = {
       control: v.picklist(['pause', 'cancel']),
     }),
     value: typed<boolean>(),
+    tenant: { rate: 'runs' },
     audit: {
       entry: ({ kind, control }) => ({ kind: control === 'pause' ? 'runPause' : 'runCancel', name: kind }),
       end: (isDone) => (isDone ? {} : { outcome: failed('notNow') }),

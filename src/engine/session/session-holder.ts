@@ -115,7 +115,7 @@ export class SessionHolder {
   /** Adds a page, which gets the newest view at once. Returns a function that removes it. */
   join(page: Audience): () => void {
     this.#pages.add(page);
-    if (this.#view) page.board.show(this.#view);
+    if (this.#view) showTo([page], this.#view, this.fault);
     page.post({ type: 'status', status: this.status });
     return () => {
       this.#pages.delete(page);
@@ -240,14 +240,7 @@ export class SessionHolder {
 
   #show(view: EngineView): void {
     this.#view = view;
-    for (const { board } of this.#pages) {
-      // An error in one page's watches must not keep the view from the others.
-      try {
-        board.show(view);
-      } catch (error) {
-        this.fault(error);
-      }
-    }
+    showTo(this.#pages, view, this.fault);
   }
 
   #setProblem(problem: ConnectProblem | null): void {
@@ -260,5 +253,16 @@ export class SessionHolder {
 
   #postToAll(message: FromEngine): void {
     for (const { post } of this.#pages) post(message);
+  }
+}
+
+/** An error in one page's watches must not keep the view from the others. */
+export function showTo(pages: Iterable<Audience>, view: EngineView, fault: (error: unknown) => void): void {
+  for (const { board } of pages) {
+    try {
+      board.show(view);
+    } catch (error) {
+      fault(error);
+    }
   }
 }

@@ -20,7 +20,7 @@ let open: Set<{ credentials: Credentials }>;
 let frame: FrameCredentials;
 beforeEach(async () => {
   open = new Set();
-  frame = await FrameCredentials.create({
+  frame = new FrameCredentials({
     clock,
     connectTransport: ({ credentials }) => {
       const connection = { credentials };
@@ -36,13 +36,14 @@ beforeEach(async () => {
       return Promise.resolve(ok(transport as unknown as Transport));
     },
   });
+  await frame.publicKey();
 });
 
 const connect = (credentials: Credentials) => frame.connectTransport(request(credentials), clock, signal);
 const inUse = () => [...open].map(({ credentials }) => credentials);
 
 it('adds its seed only to a JWT for its key', async () => {
-  for (const key of [frame.publicKey, createUser().getPublicKey()])
+  for (const key of [await frame.publicKey(), createUser().getPublicKey()])
     await connect({ kind: 'jwt', jwt: await encodeUser('ada', key, createAccount()) });
   expect(inUse().map(({ kind }) => kind)).toEqual(['creds', 'jwt']);
 });

@@ -6,6 +6,7 @@ import { err, ok, type Result } from '../../lib/result';
 import type { ConnectOptions, Transport } from '../../transport/transport';
 import { createUserKey, type UserKey } from '../../transport/user-key';
 import type { EngineDeps } from '../deps';
+import { notAvailable } from '../serving/op-server';
 import type { EngineSession } from '../session/engine-session';
 
 /** The connections of one sign-in, and the newest credentials for them. */
@@ -19,24 +20,23 @@ type Deps = Pick<EngineDeps, 'connectTransport' | 'clock'>;
 /** A frame's NKey, and the renewal of what its host hands out. The seed never leaves this class and its connections. */
 export class FrameCredentials {
   readonly #deps: Deps;
-  readonly #key: UserKey;
+  /** `null` unless the page is a frame, and has asked for it. */
+  #key: UserKey | null = null;
   /** By the credentials of the connect request, which stand for their renewals. They are dropped with the session. */
   readonly #signIns = new WeakMap<Credentials, SignIn>();
 
-  private constructor(deps: Deps, key: UserKey) {
+  constructor(deps: Deps) {
     this.#deps = deps;
-    this.#key = key;
   }
 
-  static async create(deps: Deps): Promise<FrameCredentials> {
-    return new FrameCredentials(deps, await createUserKey());
-  }
-
-  get publicKey(): string {
-    return this.#key.publicKey;
+  async publicKey(): Promise<string> {
+    const created = this.#key ?? (await createUserKey());
+    // Of two calls at once, the first one's key counts.
+    return (this.#key ??= created).publicKey;
   }
 
   readonly connectTransport: Deps['connectTransport'] = async (options, clock, signal) => {
+    if (this.#key === null) return this.#deps.connectTransport(options, clock, signal);
     const signIn = this.#signInOf(options.credentials);
     const { current } = signIn;
     const opened = await this.#deps.connectTransport({ ...options, credentials: this.#signed(current) }, clock, signal);
@@ -54,6 +54,7 @@ export class FrameCredentials {
     credentials: Credentials,
     signal: AbortSignal,
   ): Promise<Result<null, OpError>> {
+    if (this.#key === null) return notAvailable;
     // A JWT names its account, but only the servers know that of a token.
     if (credentials.kind === 'token') {
       const account = await this.#accountOf({ ...request, credentials }, signal);
@@ -78,7 +79,7 @@ export class FrameCredentials {
 
   /** Adds the seed to a JWT that was issued for this key. */
   #signed(credentials: Credentials): Credentials {
-    if (credentials.kind !== 'jwt' || userKeyOf(credentials.jwt) !== this.publicKey) return credentials;
+    if (credentials.kind !== 'jwt' || userKeyOf(credentials.jwt) !== this.#key?.publicKey) return credentials;
     return { kind: 'creds', text: `${credentials.jwt}\n${this.#key.seed}` };
   }
 

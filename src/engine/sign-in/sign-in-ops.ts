@@ -1,12 +1,13 @@
 import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';
-import type { OpHandlers } from '../serving/op-server';
+import { notAvailable, type OpHandlers } from '../serving/op-server';
 import type { SessionHolder } from '../session/session-holder';
 import { withStorageTimeout } from '../storage/storage-timeout';
+import type { FrameCredentials } from './frame-credentials';
 import { seal, unseal } from './seal';
 
 /** The operations that start, change and end the session. Only for a page that has an engine to itself. */
-export function signInOps(holder: SessionHolder): Partial<OpHandlers> {
+export function signInOps(holder: SessionHolder, frame: FrameCredentials): Partial<OpHandlers> {
   const { clock, keys } = holder.engine;
   /** Name of the key that seals this page's credentials. An engine that replaces a lost one inherits it. */
   let keyName = `${String(clock.now())} ${randomId()}`;
@@ -28,6 +29,9 @@ export function signInOps(holder: SessionHolder): Partial<OpHandlers> {
       if (keys) await withStorageTimeout(clock, keys.clear(keyName)).catch(holder.fault);
       return ok(null);
     },
+    frameKey: async () => ok(await frame.publicKey()),
+    renew: (credentials, { signal }) =>
+      holder.session ? frame.renew(holder.session, credentials, signal) : notAvailable,
     settings: (settings) => {
       holder.changeSettings(settings);
       return ok(null);

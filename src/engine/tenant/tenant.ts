@@ -7,7 +7,7 @@ import type { PageSource } from '../serving/serve-page';
 import { SharedPolls } from '../serving/shared-polls';
 import type { WatchedTopic } from '../serving/watch-board';
 import type { EngineView } from '../session/engine-view';
-import type { Audience, SessionHolder } from '../session/session-holder';
+import { showTo, type Audience, type SessionHolder } from '../session/session-holder';
 import { tenantStatus } from './tenant-status';
 import { TenantView } from './tenant-view';
 
@@ -86,20 +86,8 @@ export class Tenant implements PageSource {
   #show(whole: EngineView): void {
     const { host, modules } = this.#holder.session ?? {};
     if (!host || !modules) return;
-    this.#guarded(() => {
-      const view = (this.#maker ??= new TenantView(this.account, modules)).next(whole, host);
-      this.#view = view;
-      for (const { board } of this.#pages) this.#guarded(() => board.show(view));
-    });
-  }
-
-  /** An error must not keep the view from other pages. */
-  #guarded(step: () => void): void {
-    try {
-      step();
-    } catch (error) {
-      this.fault(error);
-    }
+    this.#view = (this.#maker ??= new TenantView(this.account, modules)).next(whole, host);
+    showTo(this.#pages, this.#view, this.fault);
   }
 
   #restart(): void {

@@ -3,7 +3,8 @@ import type { EvacuationPace, EvacuationRequest } from '../../domain/actions/eva
 import { evacuation } from '../../domain/actions/evacuation/plan';
 import type { DomainName, ServerName } from '../../domain/base/ids';
 import { useAccountNames } from '../../state/account/use-account-names';
-import { useEvacuate, useEvacuationCluster, type EvacuationAnswer } from '../../state/actions/use-evacuation';
+import { useEvacuationCluster, type EvacuationAnswer } from '../../state/actions/use-evacuation';
+import { useEngine } from '../../state/engine/engine-context';
 import { useRow } from '../../state/engine/use-topic';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
@@ -37,10 +38,11 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
   const [refused, setRefused] = useState<EvacuationAnswer | null>(null);
   const isPending = cluster !== null && known !== null && run === null && known.verdict.kind !== 'safe';
   const obstacle = isPending ? alarmBeforeStart(cluster, domain, known.rows) : null;
-  const evacuate = useEvacuate();
+  const engine = useEngine();
   const ask = async (kind: EvacuationRequest['kind']) => {
     setRefused(null);
-    setRefused(await evacuate(kind === 'pause' ? { kind } : { kind, server, domain, pace }));
+    const answer = await engine.request('evacuate', kind === 'pause' ? { kind } : { kind, server, domain, pace });
+    setRefused(answer.ok ? answer.value : { kind: 'notAvailable' });
   };
   return (
     <Dialog

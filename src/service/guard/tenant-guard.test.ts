@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Operation } from '../../contract/contract';
 import { tenantLimits } from '../../contract/limits';
 import { accountId, type StreamKey } from '../../domain/base/ids';
 import { allOpenConnections, conclaveClientName } from '../../domain/cluster/model/client-list';
@@ -140,4 +141,10 @@ describe('a poll', () => {
     const query = { ...allOpenConnections, account: own };
     expect(await ops('clients', allOpenConnections, call)).toEqual(ok(ok({ query, clients: [mine], total, isCut })));
   });
+});
+
+it('a tenant that has used up its actions can still cancel runs, but not fill the audit log with that', () => {
+  const { tenants } = service();
+  const taken = (operation: Operation) => Array.from({ length: 300 }).filter(() => tenants.take(own, operation)).length;
+  expect([taken('runCommand'), taken('controlRun')]).toEqual([200, 200]);
 });

@@ -11,7 +11,7 @@ import { Allowance } from './allowance';
 
 /** Keeps the tenants of one cluster apart: in what they may take of the service, and in what its polls tell them. */
 export class TenantGuard {
-  readonly #left = new Map<AccountId, Readonly<Record<'requests' | 'lasting', Allowance>>>();
+  readonly #left = new Map<AccountId, Readonly<Record<'requests' | 'changes' | 'runs', Allowance>>>();
   readonly #polls: SharedPolls<Result<unknown, OpError>>;
 
   constructor(private readonly clock: Pick<Clock, 'now' | 'after'>) {
@@ -22,10 +22,12 @@ export class TenantGuard {
   take(account: AccountId, operation: Operation): boolean {
     const left = this.#left.get(account) ?? {
       requests: new Allowance(tenantLimits.requestRate, this.clock),
-      lasting: new Allowance(tenantLimits.lastingRate, this.clock),
+      runs: new Allowance(tenantLimits.lastingRate, this.clock),
+      changes: new Allowance(tenantLimits.lastingRate, this.clock),
     };
     this.#left.set(account, left);
-    return left.requests.take() && (!ruleOf(operation).tenant?.isLasting || left.lasting.take());
+    const rate = ruleOf(operation).tenant?.rate;
+    return left.requests.take() && (rate === undefined || left[rate].take());
   }
 
   /** Applies each operation's tenant rule. */

@@ -1,12 +1,7 @@
 import { useMemo } from 'react';
-import type {
-  EvacuationCluster,
-  EvacuationRefusal,
-  EvacuationRequest,
-} from '../../domain/actions/evacuation/evacuation';
+import type { EvacuationCluster, EvacuationRefusal } from '../../domain/actions/evacuation/evacuation';
 import { useCluster, useServers } from '../cluster/use-rows';
 import { useStreams } from '../cluster/use-streams';
-import { useEngine } from '../engine/engine-context';
 
 /** The cluster data that an evacuation is planned from, as this page sees it. `null` until the first model. */
 export function useEvacuationCluster(): EvacuationCluster | null {
@@ -24,12 +19,3 @@ export function useEvacuationCluster(): EvacuationCluster | null {
 }
 
 export type EvacuationAnswer = EvacuationRefusal | { readonly kind: 'notAvailable' };
-
-/** Controls the engine's evacuation. Resolves with the reason for a refusal, or `null` on success. */
-export function useEvacuate(): (request: EvacuationRequest) => Promise<EvacuationAnswer | null> {
-  const engine = useEngine();
-  return async (request) => {
-    const answer = await engine.request('evacuate', request);
-    return answer.ok ? answer.value : { kind: 'notAvailable' };
-  };
-}

@@ -1,33 +1,26 @@
 import type { OpError } from '../../domain/session/access/errors';
-import { err, ok, type Result } from '../../lib/result';
+import { err, type Result } from '../../lib/result';
 import { trust } from './trust';
 
 /** Calls that the engine has not responded to yet. */
 export class PendingCalls {
-  readonly #open = new Map<number, (result: Result<unknown, OpError>) => void>();
-  readonly #onSent = new Map<number, () => void>();
+  readonly #open = new Map<number, { settle(result: Result<unknown, OpError>): void; onSent(): void }>();
   #last = 0;
 
   open<Value>(onSent: () => void): { readonly id: number; readonly result: Promise<Result<Value, OpError>> } {
     const id = ++this.#last;
-    this.#onSent.set(id, onSent);
-    const result = new Promise<Result<Value, OpError>>((resolve) => {
-      this.#open.set(id, (answer) => {
-        resolve(answer.ok ? ok(trust<Value>(answer.value)) : answer);
-      });
-    });
-    return { id, result };
+    const result = new Promise<Result<unknown, OpError>>((settle) => void this.#open.set(id, { settle, onSent }));
+    return { id, result: trust<Promise<Result<Value, OpError>>>(result) };
   }
 
   /** The call's action has been sent to the servers. */
   sent(id: number): void {
-    this.#onSent.get(id)?.();
+    this.#open.get(id)?.onSent();
   }
 
   settle(id: number, result: Result<unknown, OpError>): void {
-    this.#open.get(id)?.(result);
+    this.#open.get(id)?.settle(result);
     this.#open.delete(id);
-    this.#onSent.delete(id);
   }
 
   /** Fails all pending calls because the engine is gone. */

@@ -1,7 +1,6 @@
 import { embedMessages } from './embed-messages';
 import { firstMessages } from './first-messages';
 import { pageMessages } from './page-messages';
-import { serviceMessages } from './service-messages';
 import { streamingMessages } from './streaming-messages';
 import { wizardMessages } from './wizard-messages';
 
@@ -9,7 +8,6 @@ import { wizardMessages } from './wizard-messages';
 export const english = {
   ...firstMessages,
   ...pageMessages,
-  ...serviceMessages,
   ...wizardMessages,
   ...embedMessages,
   ...streamingMessages,

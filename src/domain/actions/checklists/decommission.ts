@@ -166,7 +166,7 @@ function healthyStep(cluster: EvacuationCluster, name: ServerName, meta: MetaGro
   return { id: 'whole', state: blockers.length === 0 ? 'done' : 'busy', blockers };
 }
 
-function isMoving({ phase }: EvacuationRow): boolean {
+export function isMoving({ phase }: EvacuationRow): boolean {
   return phase.kind === 'moves' || phase.kind === 'fills';
 }
 

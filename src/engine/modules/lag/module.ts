@@ -1,8 +1,17 @@
+import { keepIdentity } from '../../../domain/base/equality';
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import { lagBoard, messageLagOf } from '../../../domain/cluster/lag/board';
 import { LagHistory } from '../../../domain/cluster/lag/history';
-import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { EngineModule, TopicSource } from '../../session/module';
-import { LagView } from './lag-view';
+import type { LagBoard, LagRow, LagSeries } from '../../../domain/cluster/lag/lag-model';
+import { readSeries, seriesVersion } from '../../../domain/cluster/lag/read';
+import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+import { atMostOne } from '../../session/engine-view';
+import type { EngineModule, TopicReaders, TopicSource } from '../../session/module';
 
+/** Number of replicas whose history is charted at once. */
+const maxChartedReplicas = 5;
+
+/** The cluster's replica lag: its history, and the parts that are on screen. */
 export class LagModule implements EngineModule {
   readonly history = new LagHistory();
   readonly topics = new LagView(this.history).topics;
@@ -14,4 +23,70 @@ export class LagModule implements EngineModule {
   forTenant(): TopicSource {
     return new LagView(this.history, ({ streams }) => this.history.store.useOf(streams.keys()));
   }
+}
+
+export class LagView {
+  readonly #read = new Map<string, { readonly version: string; readonly series: LagSeries }>();
+  #board: { readonly model: ClusterModel; readonly board: LagBoard } | null = null;
+
+  /** `useOf`: the memory to report, if not that of the whole history. */
+  constructor(
+    readonly history = new LagHistory(),
+    private readonly useOf?: (model: ClusterModel) => LagBoard['use'],
+  ) {}
+
+  readonly topics: TopicReaders = {
+    lag: (model) => atMostOne(this.board(model)),
+    lagHistory: (model, { stream }) => this.series(model, stream),
+  };
+
+  /** Computed on demand, once per model. */
+  board(model: ClusterModel): LagBoard {
+    if (this.#board?.model === model) return this.#board.board;
+    const fresh = lagBoard(model, this.history, this.useOf?.(model));
+    const known = this.#board?.board;
+    const rows = known ? fresh.rows.map((row, index) => keepIdentity(known.rows[index], row)) : fresh.rows;
+    const board = keepIdentity(known, { ...fresh, rows });
+    this.#board = { model, board };
+    return board;
+  }
+
+  /** The lag history of one stream's replicas, or of the worst replicas on the board. */
+  series(model: ClusterModel, stream: StreamKey | undefined): ReadonlyMap<string, LagSeries> {
+    const wanted = stream === undefined ? this.#worst(model) : replicasOf(model.streams.get(stream));
+    const rows = new Map<string, LagSeries>();
+    for (const [row, server] of wanted) rows.set(`${row.key}\n${server}`, this.#seriesOf(row, server));
+    return rows;
+  }
+
+  #worst(model: ClusterModel): readonly (readonly [StreamModel, ServerName])[] {
+    const rows = this.board(model).rows.filter(({ kept }) => kept);
+    const worst = rows.toSorted((a, b) => weightOf(b) - weightOf(a));
+    return worst.slice(0, maxChartedReplicas).flatMap(({ stream, server }) => {
+      const row = model.streams.get(stream);
+      return row ? [[row, server] as const] : [];
+    });
+  }
+
+  /** Returns the same object while nothing has changed. */
+  #seriesOf(stream: StreamModel, server: ServerName): LagSeries {
+    const key = `${stream.key}\n${server}`;
+    const version = seriesVersion(this.history, stream, server);
+    const known = this.#read.get(key);
+    if (known?.version === version) return known.series;
+    const series = readSeries(this.history, stream, server);
+    if (this.#read.size > 64) this.#read.clear();
+    this.#read.set(key, { version, series });
+    return series;
+  }
+}
+
+/** The larger of a replica's current and peak lag. */
+function weightOf(row: LagRow): number {
+  return Math.max(messageLagOf(row) ?? 0, row.peak?.messages ?? 0);
+}
+
+function replicasOf(stream: StreamModel | undefined): readonly (readonly [StreamModel, ServerName])[] {
+  if (!stream || stream.replicas.length < 2) return [];
+  return stream.replicas.flatMap(({ server }) => (server === null ? [] : [[stream, server] as const]));
 }

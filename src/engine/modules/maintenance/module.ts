@@ -1,5 +1,5 @@
 import { serverName } from '../../../domain/base/ids';
-import type { RunTask } from '../../../domain/runs/run';
+import { phaseOfRun, type RunTask } from '../../../domain/runs/run';
 import { ok } from '../../../lib/result';
 import type { OpHandlers } from '../../serving/op-server';
 import type { EngineModule, ModuleContext } from '../../session/module';
@@ -17,8 +17,9 @@ export class MaintenanceModule implements EngineModule {
       const task = { kind: 'maintenance', server, search } as const;
       const known = runs.find(task);
       const state = progress.done < progress.of ? 'waiting' : 'done';
+      const last = runs.rows.get(id ?? '');
       // The address of a maintenance that is over starts none.
-      if (runs.rows.get(id ?? '')?.state === 'cancelled' || (!known && state === 'done')) return ok(id);
+      if ((last && phaseOfRun(last) === 'over') || (!known && state === 'done')) return ok(id);
       const { person = page.service?.person ?? null, startedAt = clock.now() } = known ?? {};
       const head = { task, account: null, person, byTenant: false, startedAt };
       const noted = runs.add(head, { status: () => ({ state, progress }), cancel: () => this.cancel(task) }, known?.id);

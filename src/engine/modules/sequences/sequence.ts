@@ -48,7 +48,7 @@ export class Sequence implements RunDriver {
   };
 
   async run(steps: readonly AnyStep[]): Promise<void> {
-    const { modules, clock, onChange } = this.context;
+    const { modules, clock } = this.context;
     const actions = modules.get(ActionsModule);
     const absent = this.#unresponsive();
     const port: SequencePort = {
@@ -61,8 +61,6 @@ export class Sequence implements RunDriver {
       await runSteps(steps, port, (index, state) => {
         this.#index = index;
         this.#change({ state });
-        // The service saves its runs with each model, and so knows after a crash which step was under way.
-        if (state.kind === 'running') onChange();
       });
     } finally {
       this.#state = this.#ending();
@@ -72,6 +70,8 @@ export class Sequence implements RunDriver {
   async #send(actions: ActionsModule, plan: Plan): Promise<Result<Outcome, OpError>> {
     if (this.asker.tenant?.admit?.() === false) return err({ code: 'tooMany' });
     this.#change({ outcome: 'pending' });
+    // The service saves its runs with each model, and so knows after a crash which step was under way.
+    this.context.onChange();
     const ran = await actions.run(plan, { signal: new AbortController().signal, sent: () => undefined }, this.asker);
     this.#change({ outcome: ran.ok ? ran.value.kind : 'aborted' });
     return ran;

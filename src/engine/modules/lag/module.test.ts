@@ -3,7 +3,7 @@ import type { StreamKey } from '../../../domain/base/ids';
 import { aCluster, peerRow, type TestCluster } from '../../../testing/builders';
 import { pairsOf } from '../../../testing/lag';
 import { Replay } from '../../../testing/replay';
-import { LagView } from './lag-view';
+import { LagView } from './module';
 
 const three = aCluster().withServers('n1', 'n2', 'n3');
 
