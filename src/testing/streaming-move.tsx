@@ -82,11 +82,14 @@ export interface FakeMove {
   readonly requests: MoveRequest[];
 }
 
+const unknown = { kind: 'unknown' };
+const peer = { presence: unknown, contact: unknown, log: unknown, store: unknown };
+
 function engineOf(fake: FakeMove): EngineClient {
   const cluster = {
     key: 'c',
     store: 'c1',
-    metas: [{ domain: '', leadership: { kind: 'unknown' }, quorum: { kind: 'unknown' }, peers: [{}, {}, {}] }],
+    metas: [{ domain: '', leadership: unknown, quorum: unknown, peers: [peer, peer, peer] }],
     accounts: [{ id: 'APP', name: 'APP' }],
   };
   const server = { name: 'n2', domain: '', version: fake.version, presence: { kind: 'answering' } };

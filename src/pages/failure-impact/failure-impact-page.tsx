@@ -76,6 +76,8 @@ export function FailureImpactPage() {
               <EmptyState title={t('what-if:noneBody')} />
             ) : isStale ? (
               <EmptyState title={t('what-if:stale')} />
+            ) : servers.length === 0 ? (
+              <Skeleton label={t('model:loading')} lines={5} />
             ) : (
               <Outcome consequence={consequence} streamsKnown={streamsKnown} />
             )}
