@@ -172,9 +172,16 @@ export class Collector {
   async start(): Promise<Result<Identity, DiscoveryProblem>> {
     const { transport, clock, tenancy } = this.#deps;
     const greeted = await (tenancy?.greet ?? greetCluster)({
-      ...{ transport, clock, take: this.#take, signal: this.#abort.signal, round: (spec) => this.#rounds.run(spec) },
-      ...{ index: this.#index, access: this.#access, streams: this.#streams },
-      ...{ missing: this.#missing, onDenied: (what) => this.#miss(what) },
+      transport,
+      clock,
+      take: this.#take,
+      signal: this.#abort.signal,
+      round: (spec) => this.#rounds.run(spec),
+      index: this.#index,
+      access: this.#access,
+      streams: this.#streams,
+      missing: this.#missing,
+      onDenied: (what) => this.#miss(what),
     });
     this.#started = greeted.ok;
     this.#kickAll();

@@ -1,16 +1,13 @@
 // @vitest-environment jsdom
 import { act, cleanup, render } from '@testing-library/react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { createStore } from 'zustand';
 import { workInProgress } from '../../state/actions/work-in-progress';
 import type { EngineClient } from '../../state/engine/engine-client';
 import { EngineProvider } from '../../state/engine/engine-context';
 import { LeaveGuard } from './leave-guard';
 
-afterEach(async () => {
-  cleanup();
-  await vi.dynamicImportSettled();
-});
+afterEach(cleanup);
 
 it.each([
   [

@@ -1,17 +1,10 @@
-import { lazy, Suspense, useEffect } from 'react';
+import { useEffect } from 'react';
 import { isBulk, nameOfTask, phaseOfRun } from '../../domain/runs/run';
 import { useRuns } from '../../state/actions/use-runs';
 import { beginWork, useWorkInProgress, workInProgress } from '../../state/actions/work-in-progress';
 import { useEngine } from '../../state/engine/engine-context';
 import { useEngineState } from '../../state/engine/use-engine-state';
-import { loadPageMessages } from '../i18n/start';
-import { ErrorBoundary } from './error-boundary';
-
-const loadDialog = async () => {
-  const [{ LeavingDialog: component }] = await Promise.all([import('./leave-confirmation-dialog'), loadPageMessages()]);
-  return { default: component };
-};
-const LeavingDialog = lazy(loadDialog);
+import { LeavingDialog } from './leave-confirmation-dialog';
 
 function ask(event: BeforeUnloadEvent): void {
   if (workInProgress.getState().works.length > 0) event.preventDefault();
@@ -23,20 +16,10 @@ export function LeaveGuard() {
   const isBusy = works.length > 0;
   useEffect(() => {
     if (isBusy) addEventListener('beforeunload', ask);
-    // Preload while this build's files still exist: another build may be deployed before the dialog is needed.
-    if (isBusy) loadDialog().catch(() => undefined);
     return () => removeEventListener('beforeunload', ask);
   }, [isBusy]);
   useRunsAsWork();
-  return (
-    question !== null && (
-      <ErrorBoundary place="leaving">
-        <Suspense>
-          <LeavingDialog {...question} />
-        </Suspense>
-      </ErrorBoundary>
-    )
-  );
+  return question !== null && <LeavingDialog {...question} />;
 }
 
 /** A worker's runs end with their page. Jobs do so in the service too, and register themselves. */

@@ -126,8 +126,15 @@ class PublishSeries {
   ) {
     const count = Math.min(args.count, maxPublishCount);
     this.#counts = {
-      ...{ count, next: args.from, sent: 0, stored: 0, duplicates: 0, notStored: 0, unknown: 0 },
-      ...{ last: null, refusal: null },
+      count,
+      next: args.from,
+      sent: 0,
+      stored: 0,
+      duplicates: 0,
+      notStored: 0,
+      unknown: 0,
+      last: null,
+      refusal: null,
     };
   }
 
@@ -172,7 +179,9 @@ class PublishSeries {
       body: new TextEncoder().encode(fill(body)),
       headers: headers.map(([name, value]) => [name, fill(value)]),
       id: id === null ? null : fill(id),
-      ...{ lastSequence: null, lastSubjectSequence: null, ttl: null },
+      lastSequence: null,
+      lastSubjectSequence: null,
+      ttl: null,
     };
   }
 

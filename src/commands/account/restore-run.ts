@@ -49,9 +49,16 @@ export class RestoreRun {
     private readonly signal: AbortSignal,
   ) {
     this.#report = {
-      ...{ kind: 'restore', stream: restoredStream(order.command) },
-      ...{ stage: 'checking', bytes: 0, size: 0, expected: null, found: null, fault: null },
-      ...{ outcome: null, left: null },
+      kind: 'restore',
+      stream: restoredStream(order.command),
+      stage: 'checking',
+      bytes: 0,
+      size: 0,
+      expected: null,
+      found: null,
+      fault: null,
+      outcome: null,
+      left: null,
     };
   }
 

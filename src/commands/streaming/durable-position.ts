@@ -32,8 +32,10 @@ export async function readPosition(ends: CopyEnds, plan: ConsumerPlan): Attempt<
 async function takeUp(ends: CopyEnds, plan: ConsumerPlan): Attempt<DurablePosition | 'online'> {
   const { durable, queue, clientId, ackWait } = plan;
   const options = {
-    ...{ channel: ends.source.name, from: { durable, queue } },
-    ...{ maxInFlight: 1, ackWaitSeconds: Math.max(1, Math.round(ackWait / 1000)) },
+    channel: ends.source.name,
+    from: { durable, queue },
+    maxInFlight: 1,
+    ackWaitSeconds: Math.max(1, Math.round(ackWait / 1000)),
   };
   // A queue group belongs to no client. The id stays the same, so that the next attempt replaces an interrupted one.
   const id = clientId ?? `${ownClientPrefix}queue-${ends.stream.name}`;

@@ -79,14 +79,21 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   const webhook =
     deps.webhook &&
     new Webhook(await readWebhookState(state.path, terminal.warn), {
-      ...{ setup: deps.webhook, stateFolder: state.path, clock, terminal },
+      setup: deps.webhook,
+      stateFolder: state.path,
+      clock,
+      terminal,
       origin: { url: deps.url, tag: { id, label }, targetName: target.name },
       situation: () => session.situation,
       onError: holder.fault,
     });
   return {
     served: {
-      ...{ id, label, holder, webhook, frameOrigins },
+      id,
+      label,
+      holder,
+      webhook,
+      frameOrigins,
       hasSharedPrefix: !settings.accountPrefix.includes('{account}'),
       files: { awaited: new AwaitedRanges(clock), downloads },
       tenantGuard: new TenantGuard(clock),

@@ -48,7 +48,8 @@ export function readTokenRequest(body: string): Result<AskedToken, string> {
   }
   const { name, role, account, scopes: asked, expiresIn } = read.output;
   const person: Person = {
-    ...{ name, role },
+    name,
+    role,
     ...(account === null ? {} : { account: accountId(account) }),
     ...(asked === undefined ? {} : { scopes: scopes.filter((scope) => asked.includes(scope)) }),
   };

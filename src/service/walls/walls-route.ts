@@ -92,7 +92,12 @@ function listed({ gate, sockets, clusters }: RouteDeps, wall: StoredWall): Liste
   const { id, name, query, cluster, createdBy, createdAt, lastContact } = wall;
   const served = clusters.find((one) => one.id === cluster);
   return {
-    ...{ id, name, query, createdBy, createdAt, lastContact },
+    id,
+    name,
+    query,
+    createdBy,
+    createdAt,
+    lastContact,
     cluster: served === undefined ? cluster : served.label,
     document: served === undefined ? null : `${gate.site.url}/clusters/${cluster}/wall.html`,
     connections: sockets.countOf(sessionOfWall(id)),

@@ -41,12 +41,22 @@ export class Reports {
     const evidence = person === null ? found : `${found} ${this.#t('webhook:acknowledged', { person })}`;
     const open = findings.filter((finding) => finding.phase === 'open');
     return {
-      ...{ name: cause.code, severity, title, evidence, risk, steps: [...steps], avoid, start: isoTime(since) },
+      name: cause.code,
+      severity,
+      title,
+      evidence,
+      risk,
+      steps: [...steps],
+      avoid,
+      start: isoTime(since),
       ...this.#names(cluster),
       findings: open.slice(0, maxFindings).map((finding) => {
         const text = describeFinding(this.#t, finding);
         return {
-          ...{ name: finding.code, severity: finding.severity, title: text.title, evidence: text.evidence },
+          name: finding.code,
+          severity: finding.severity,
+          title: text.title,
+          evidence: text.evidence,
           subjects: finding.subjects.map(({ name }) => name),
           subjectCount: finding.count,
         };
@@ -108,7 +118,11 @@ export class Reports {
 
   #withoutFindings(since: LocalMs, cluster: ClusterNames | null) {
     return {
-      ...{ avoid: '', start: isoTime(since), ...this.#names(cluster), findings: [], findingCount: 0 },
+      avoid: '',
+      start: isoTime(since),
+      ...this.#names(cluster),
+      findings: [],
+      findingCount: 0,
       url: this.#link(cluster === null ? '' : paths.overview(cluster.key)),
     };
   }

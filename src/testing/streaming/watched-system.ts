@@ -3,7 +3,8 @@ import { onTestFinished } from 'vitest';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
 import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
-import { StreamingView } from '../../engine/modules/streaming/streaming-view';
+import { StreamingModule } from '../../engine/modules/streaming/module';
+import type { ModuleContext } from '../../engine/session/module';
 import { systemClock } from '../../engine/system-clock';
 import { connectTransport } from '../../transport/connect';
 
@@ -32,7 +33,10 @@ export async function forThisTest<Servers extends { dispose(): Promise<void> }>(
 export function watchSystem(label: string, signIn: StreamingSignIn) {
   const errors: unknown[] = [];
   const engine = { clock: systemClock(), connectTransport, streaming: [signIn] };
-  const view = new StreamingView({ engine, onError: (error) => errors.push(error) });
+  const view = new StreamingModule({
+    engine,
+    onError: (error: unknown) => void errors.push(error),
+  } as unknown as ModuleContext);
   /** Every summary that differed from the one before. */
   const shown: string[] = [];
   onTestFinished(() => {

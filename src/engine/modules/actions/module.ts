@@ -89,7 +89,7 @@ export class ActionsModule implements EngineModule {
       clock,
       tenant: tenancy?.account.id,
       exclusively: this.#exclusively,
-      streaming: (name) => modules.get(StreamingModule).systems.source(name),
+      streaming: (name) => modules.get(StreamingModule).source(name),
       permissions: () => identity().permissions,
       account: () => identity().account,
       dial: ({ urls, credentials, inboxPrefix }, signal) =>
