@@ -41,7 +41,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await page.getByTestId('incident-banner').getByRole('link', { name: 'Open guide' }).click();
   await expect(guide).toContainText('docker restart n3');
   await guide.getByRole('link', { name: 'unavailable, no replica left' }).click();
-  await expect(guide.getByRole('heading', { level: 2 })).toHaveText(/ unavailable$/);
+  await expect(guide.getByRole('heading', { level: 2 })).toHaveText(/(is|are) unavailable/);
   await expect(page).toHaveURL(/streams\/ORDERS\/RETURNS\?incident=.*&finding=/);
   await goTo(page, 'overview');
   await problems(page).getByRole('link').click();

@@ -57,12 +57,16 @@ export function isOwnStream({ account: own }: Rights, key: StreamKey): boolean {
 
 const keyText = v.pipe(v.string(), v.maxLength(maxKeyLength));
 
-export const anyStream = v.custom<StreamKey>((key) => v.is(keyText, key));
+/** A watch's filter is not stored, and one that cannot be read would close the page's socket. */
+export const anyStream = v.custom<StreamKey>((key) => v.is(text, key));
 
 // No other reader gives these types, so every field that names an account, now or later, is held to the asker's.
 export const account = limited(named(accountId), ({ account: own }, id) => own === undefined || id === own);
 export const domain = limited(named(domainName), (_, name) => isDomain(name), 'malformed');
-export const stream = limited(anyStream, isOwnStream);
+export const stream = limited(
+  v.custom<StreamKey>((key) => v.is(keyText, key)),
+  isOwnStream,
+);
 export const consumer = limited(
   v.custom<ConsumerKey>((key) => v.is(keyText, key)),
   (rights, key) => isOwnStream(rights, consumerPlace(key).stream),
