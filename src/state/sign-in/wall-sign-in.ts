@@ -4,14 +4,13 @@ import { createStore } from 'zustand/vanilla';
 import type { ConnectRequest, SealedCredentials } from '../../contract/features/sign-in';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
-import type { Identity } from '../../domain/session/access/identity';
 import { preferences } from '../../lib/storage';
 import type { EngineClient } from '../engine/engine-client';
 import { installationSettings } from '../installation';
 
 export type WallSignInState =
   /** `refused`: the role of a user that was signed out again. */
-  | { readonly phase: 'asking'; readonly refused: Exclude<Identity['role'], 'observer' | 'tenant'> | null }
+  | { readonly phase: 'asking'; readonly refused: 'system' | 'unknown' | null }
   /** `isStored`: the sign-in outlasts this page; `null` while it is being stored. `problem`: why the latest attempt failed. */
   | { readonly phase: 'kept'; readonly isStored: boolean | null; readonly problem: ConnectProblem | null };
 
@@ -56,7 +55,7 @@ export class WallSignIn {
   }
 
   /** Signs out and deletes what is stored. */
-  async forget(refused: Exclude<Identity['role'], 'observer' | 'tenant'> | null = null): Promise<void> {
+  async forget(refused: 'system' | 'unknown' | null = null): Promise<void> {
     this.#sealed = null;
     this.#typed = null;
     preferences.remove(this.#storageKey);

@@ -2,6 +2,7 @@ import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { UserPermissions } from '../../replies/servers';
 import type { Credentials } from './credentials';
+import type { UserRights } from './rights';
 
 /** Our identity, as far as the cluster reports it. */
 export interface Identity {
@@ -10,8 +11,7 @@ export interface Identity {
   /** Friendly names, if the user and account are identified by keys and the servers report names. */
   readonly userName?: string;
   readonly accountName?: string;
-  /** `system`: a user of the system account. `observer`: its requests go through imports. `tenant`: it sees only its own account. */
-  readonly role: 'system' | 'observer' | 'tenant' | 'unknown';
+  readonly role: UserRights['role'];
   /** The servers did not name the system account, so this observer may be a restricted user of it. */
   readonly isRoleAssumed?: boolean;
   /** Short names (for example `JSZ`) of the requests that were denied or got no response on connect. */

@@ -4,9 +4,9 @@ import type { UserPermissions } from '../../replies/servers';
 export interface UserRights {
   /**
    * `system`: a user of the system account. `observer`: a user of another account, which gets its data through imports.
-   * `tenant`: a user who sees only its own account.
+   * `tenant`: a user who sees only its own account. `monitor`: no user; the servers' monitoring ports are read.
    */
-  readonly role: 'system' | 'observer' | 'tenant' | 'unknown';
+  readonly role: 'system' | 'observer' | 'tenant' | 'monitor' | 'unknown';
   /** From `$SYS.REQ.USER.INFO` (2.10+). `null`: no restrictions were reported. */
   readonly permissions: UserPermissions | null;
 }

@@ -10,7 +10,8 @@ export default {
   roles: {
     system: 'administrator: a system account user',
     observer: 'observer: read-only, through imports from the system account',
-    tenant: 'tenant: sees only its own account',
+    tenant: 'ordinary user: sees only its own account',
+    monitor: 'none: the monitoring ports are read',
     unknown: 'not reported (requires nats-server 2.10)',
   },
   onlyReads: 'read-only: can publish only read requests',

@@ -9,7 +9,8 @@ export default {
   roles: {
     system: '管理员：系统账户的用户',
     observer: '观察者：只读，数据从系统账户导入',
-    tenant: '租户：只能看到自己的账户',
+    tenant: '普通用户：只能看到自己的账户',
+    monitor: '无：读取监控端口',
     unknown: '未报告（需要 nats-server 2.10）',
   },
   onlyReads: '只读：只能发布读取请求',
