@@ -74,7 +74,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/clients', () => <pages.ClientsPage />),
     at('/c/$cluster/accounts', Accounts),
     at('/c/$cluster/accounts/$account', ({ account }) => <pages.AccountPage account={account} />),
-    at('/c/$cluster/access', aboutCluster(pages.AccessPage)),
+    at('/c/$cluster/access', aboutCluster(pages.AccessPage, { isForAccount: true })),
     at('/c/$cluster/activity', () => <pages.ActivityPage />),
     at('/c/$cluster/walls', aboutCluster(Walls)),
     at('/c/$cluster/streaming', aboutCluster(Streaming)),
@@ -82,7 +82,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/what-if', () => <pages.FailureImpactPage />),
     at('/c/$cluster/lag', () => <pages.LagPage />),
     at('/c/$cluster/consumers', () => <pages.ConsumersPage />),
-    at('/c/$cluster/expected', aboutCluster(pages.ExpectedPage)),
+    at('/c/$cluster/expected', aboutCluster(pages.ExpectedPage, { isForAccount: true })),
     at('/c/$cluster/streams', () => <pages.StreamsPage />),
     at(ofStream, StreamOverview),
     ...streamTabs

@@ -42,6 +42,7 @@ async function running(
   const seen: { readonly observation: Observation; readonly urgent: boolean }[] = [];
   const missing: string[] = [];
   const collector = new Collector({
+    facts: emptyFacts,
     transport,
     clock,
     recording,
@@ -130,7 +131,7 @@ describe('polling a small cluster', () => {
 
   it('never requests leaders only or a subset of the accounts', async () => {
     const { clock, transport, collector } = await running();
-    collector.setDetails(new Set([accountId('APP')]));
+    collector.setDetails({ accounts: new Set([accountId('APP')]), streams: [] });
     await clock.advance(120_000);
     const bodies = transport.requests.map(({ body }) => body).join();
     expect(bodies).not.toMatch(/leader_only|"offset"/);
@@ -139,7 +140,7 @@ describe('polling a small cluster', () => {
   it('keeps at most one heavy request in flight', async () => {
     const { clock, transport, collector } = await running();
     transport.heavyMs = 900;
-    collector.setDetails(new Set([accountId('APP'), accountId('ORDERS')]));
+    collector.setDetails({ accounts: new Set([accountId('APP'), accountId('ORDERS')]), streams: [] });
     await clock.advance(120_000);
     expect(transport.peakHeavy()).toBe(1);
   });
@@ -178,12 +179,12 @@ describe('polling a small cluster', () => {
 
   it('polls the details of a watched account every 2 s until the watch ends', async () => {
     const { clock, transport, collector, since } = await running();
-    collector.setDetails(new Set([accountId('APP')]));
+    collector.setDetails({ accounts: new Set([accountId('APP')]), streams: [] });
     await clock.advance(10_000);
     const details = accounts(transport.requests);
     expect(details.length).toBeGreaterThanOrEqual(5);
     expect(details.every(({ subject, body }) => subject.includes('.APP.') && body.includes('consumer'))).toBe(true);
-    collector.setDetails(new Set());
+    collector.setDetails({ accounts: new Set(), streams: [] });
     await clock.advance(3000);
     const from = transport.requests.length;
     await clock.advance(10_000);

@@ -1,5 +1,6 @@
 import type { Clock } from '../domain/base/clock';
-import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
+import type { AccountId, DomainName, ServerName, StreamName } from '../domain/base/ids';
+import type { ClusterFacts } from '../domain/cluster/facts/facts';
 import type { ConnectionState, Observation } from '../domain/replies/observation';
 import type { NamedAccount } from '../domain/session/access/account-prefix';
 import type { Identity } from '../domain/session/access/identity';
@@ -10,6 +11,8 @@ import { AccountIndex } from './access/account-index';
 import { greetCluster } from './access/greeting';
 import type { DiscoveryProblem } from './access/identity';
 import type { Tenancy } from './access/tenancy';
+import { protocolPings } from './api/account-pings';
+import { ApiPolls } from './api/api-polls';
 import { ConnectionMonitor } from './connection-monitor';
 import { createIngest, UndecodableTally, type Ingest, type ObservationSink } from './intake/ingest';
 import type { IntakeRecording } from './intake/recording';
@@ -17,6 +20,7 @@ import { HealthPoll } from './polls/health-poll';
 import { LivenessPoll } from './polls/liveness-poll';
 import { RaftPoll, type WatchedGroup } from './polls/raft-poll';
 import { StreamRounds } from './polls/stream-rounds';
+import type { ShownStreams, StreamSource } from './polls/stream-source';
 import { TargetedRefresh } from './polls/targeted-refresh';
 import { createTiers, type Tiers } from './polls/tiers';
 import { TopologyPoll } from './polls/topology-poll';
@@ -37,6 +41,8 @@ export interface CollectorDeps {
   readonly accountPrefix: string;
   /** Set if the user sees only its own account. */
   readonly tenancy?: Tenancy | undefined;
+  /** What has been made of the observations so far. */
+  readonly facts: () => ClusterFacts;
   /** Called once per denied subscription or request, with its short name. */
   readonly onMissing: (what: string) => void;
   /** Reports a bug in the collector. Polling continues. */
@@ -60,7 +66,7 @@ export class Collector {
   readonly #missing = new Set<string>();
   readonly #rounds: Rounds;
   readonly #liveness: LivenessPoll;
-  readonly #streams: StreamRounds;
+  readonly #streams: StreamSource;
   readonly #topology: TopologyPoll;
   readonly #raft: RaftPoll;
   readonly #health: HealthPoll;
@@ -70,7 +76,7 @@ export class Collector {
   readonly #tiers: Tiers;
   #started = false;
   #visible = true;
-  #details: ReadonlySet<AccountId> = new Set();
+  #details: ShownStreams = { accounts: new Set(), streams: [] };
   #hasConsumerList = false;
   #placed = false;
   #streamTotal = 0;
@@ -88,12 +94,15 @@ export class Collector {
     });
     this.#targeted = new TargetedRefresh(clock, {
       meta: () => this.freshSummary(),
-      accounts: (accounts) => this.#refreshAccounts(accounts),
-      everything: () => this.#refreshEverything(),
-      isWatched: (account) => this.#details.has(account),
+      accounts: (accounts) => this.#refreshStreams(accounts),
+      everything: () => this.#refreshStreams(null),
+      isWatched: (account) => this.#details.accounts.has(account),
       onError: deps.onError,
     });
-    this.#rounds = new Rounds(roundDeps, this.#roster, deps.tenancy?.narrow);
+    const api = deps.tenancy?.api;
+    const isBlind = api?.account.hasPings === false;
+    const polled = isBlind ? protocolPings(transport, clock) : transport;
+    this.#rounds = new Rounds({ ...roundDeps, transport: polled }, this.#roster, deps.tenancy?.narrow);
     this.#liveness = new LivenessPoll({
       clock,
       roster: this.#roster,
@@ -110,25 +119,22 @@ export class Collector {
       onRound: (result) => this.#link.round(result),
     });
     const ask = (spec: Omit<RoundSpec, 'expected'>) => this.#rounds.ask(spec);
-    this.#streams = new StreamRounds({
-      lane: this.#lane,
-      index: this.#index,
-      round: ask,
-      ended: () => this.#abort.signal.aborted,
-    });
+    const common = { clock, isVisible: () => this.#visible, round: ask, onError: deps.onError };
+    this.#streams = api
+      ? new ApiPolls({ ...roundDeps, ...common, api, facts: () => deps.facts().api })
+      : new StreamRounds({ lane: this.#lane, index: this.#index, round: ask, ended: () => this.#abort.signal.aborted });
     this.#unreadConfigurations = new UnreadConfigurations(
       clock,
-      (account) => this.#streams.account(1, account, true, true),
+      (account) => this.#streams.fresh(1, account),
       deps.onError,
     );
-    const common = { clock, isVisible: () => this.#visible, round: ask, onError: deps.onError };
     this.#topology = new TopologyPoll({ ...common, lane: this.#lane, servers: () => this.#roster.known().size });
     this.#tiers = createTiers(
       {
         ...common,
-        needsPlacement: () => this.#link.isNew || this.#liveness.hasJustReturned,
-        replicaCount: () => this.#index.replicaCount(),
-        hasDetails: () => this.#details.size > 0,
+        needsPlacement: () => isBlind || this.#link.isNew || this.#liveness.hasJustReturned,
+        replicaCount: () => this.#streams.weight,
+        hasDetails: () => this.#details.accounts.size > 0,
         hasConsumerList: () => this.#hasConsumerList,
         hasUnresponsivePeer: () => this.#roster.hasUnresponsivePeer(),
         isAccessOpen: () => this.#access.isOpen,
@@ -204,9 +210,9 @@ export class Collector {
   }
 
   /** Sets the accounts whose streams are on screen with their consumers. */
-  setDetails(accounts: ReadonlySet<AccountId>): void {
-    const added = [...accounts].some((account) => !this.#details.has(account));
-    this.#details = accounts;
+  setDetails(shown: ShownStreams): void {
+    const added = [...shown.accounts].some((account) => !this.#details.accounts.has(account));
+    this.#details = shown;
     if (added && this.#started) this.#tiers.details.kick();
   }
 
@@ -258,8 +264,8 @@ export class Collector {
   }
 
   /** Polls an account's streams now, with consumers and configuration. Resolves with the servers that responded. */
-  async freshAccount(account: AccountId): Promise<ReadonlySet<ServerName>> {
-    return (await this.#streams.account(0, account, true, true)).answered;
+  freshAccount(account: AccountId, stream?: StreamName): Promise<ReadonlySet<ServerName>> {
+    return this.#streams.fresh(0, account, stream);
   }
 
   /** The connection and prefix of an account's API in a domain, or `null` if the API is unreachable. */
@@ -308,19 +314,15 @@ export class Collector {
   }
 
   async #names(): Promise<AfterPoll> {
+    if (this.#deps.tenancy?.api) return 'wait';
     const begun = this.#deps.clock.now();
     await this.#access.probe(this.#index.accounts(), true);
     await this.#access.names();
     return this.#deps.clock.now() - begun;
   }
 
-  async #refreshAccounts(accounts: ReadonlySet<AccountId>): Promise<void> {
-    if (accounts.size > 3 && this.#streams.fitsOneRequest) return this.#refreshEverything();
-    for (const account of accounts) await this.#streams.account(0, account, this.#details.has(account), true);
-  }
-
-  async #refreshEverything(): Promise<void> {
-    if (!(await this.#streams.everything())) this.#tiers.placement.kick();
+  async #refreshStreams(accounts: ReadonlySet<AccountId> | null): Promise<void> {
+    if (!(await this.#streams.changed(accounts, this.#details))) this.#tiers.placement.kick();
   }
 
   #observed(observations: readonly Observation[], urgent: boolean): void {
@@ -328,6 +330,7 @@ export class Collector {
       this.#roster.observe(observation);
       this.#index.note(observation);
       this.#health.observe(observation);
+      this.#streams.observe?.(observation);
       if (this.#started) this.#targeted.observe(observation);
       // The meta leader serves name lists and account info, so the last attempt returned nothing if there was none.
       const elected = observation.kind === 'advisory' && observation.advisory.kind === 'metaLeaderElected';

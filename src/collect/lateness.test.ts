@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { serverName } from '../domain/base/ids';
+import { emptyFacts } from '../domain/cluster/facts/facts';
 import { isLate } from '../domain/cluster/model/presence';
 import type { Observation } from '../domain/replies/observation';
 import { at } from '../testing/builders';
@@ -18,6 +19,7 @@ async function watching(roundTrips: Record<string, number> = {}) {
   const replay = new Replay();
   const arrived: Observation[] = [];
   const collector = new Collector({
+    facts: emptyFacts,
     transport,
     clock,
     recording: new IntakeRecording(),

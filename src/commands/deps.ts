@@ -1,12 +1,13 @@
 import type { StreamingSource } from '../collect/streaming/streaming-source';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
-import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
+import type { AccountId, DomainName, ServerName, StreamName } from '../domain/base/ids';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { RunDriver, RunHead } from '../domain/runs/run';
 import type { AccountSignIn } from '../domain/session/access/identity';
+import type { AccessLevel } from '../domain/session/access/levels';
 import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
 import type { AccountConnections } from './account-connections';
@@ -14,7 +15,9 @@ import type { AccountConnections } from './account-connections';
 export type { Commands } from './create-commands';
 
 /** Which data to re-read for a command. */
-export type RereadScope = { readonly kind: 'meta' } | { readonly kind: 'account'; readonly account: AccountId };
+export type RereadScope =
+  | { readonly kind: 'meta' }
+  | { readonly kind: 'account'; readonly account: AccountId; readonly stream?: StreamName };
 
 /** What commands need from the running session. */
 export interface CommandDeps {
@@ -34,6 +37,8 @@ export interface CommandDeps {
   readonly account: () => string | null;
   /** Set if the user sees only this account, whose own connection is then the main one. */
   readonly tenant?: AccountId | undefined;
+  /** Default: `system`. */
+  readonly level?: AccessLevel;
   /** Opens a connection in addition to the main one. */
   readonly dial: (login: AccountSignIn, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
   /** The NATS Streaming system of this name, after an attempt to connect it. `null`: there is none. */

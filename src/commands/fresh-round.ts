@@ -21,8 +21,11 @@ export async function freshRound(
 ): Promise<ReadonlySet<ServerName> | null> {
   const begun = clock.now();
   const answered = await read(scope);
-  const isInDoubt = ({ name, presence, lastSeen }: ServerModel) =>
-    isResponding(presence) && !answered.has(name) && (lastSeen === null || lastSeen <= begun || isLate(presence));
+  const isInDoubt = ({ name, presence, lastSeen, isByLeaders }: ServerModel) =>
+    !isByLeaders &&
+    isResponding(presence) &&
+    !answered.has(name) &&
+    (lastSeen === null || lastSeen <= begun || isLate(presence));
   for (let waited = 0; [...(model()?.servers.values() ?? [])].some(isInDoubt); waited += lookEvery) {
     if (waited >= maxWait) return null;
     await sleep(clock, lookEvery);

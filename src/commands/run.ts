@@ -1,9 +1,9 @@
-import { mayRun } from '../contract/command-rights';
 import { accountOf } from '../domain/actions/commands/account-of';
 import { defaultMaxAge, type Verification } from '../domain/actions/commands/action';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { noPreflightResult, type PreflightResult } from '../domain/actions/commands/preflight';
 import { isTransientRefusal, type RefusalReason } from '../domain/actions/commands/refusal';
+import { subjectOf } from '../domain/actions/commands/subject';
 import { withoutPaths } from '../domain/actions/commands/without-paths';
 import {
   changesPeers,
@@ -14,6 +14,7 @@ import {
   verdictOf,
   verifyDeadlineOf,
 } from '../domain/actions/rules/actions';
+import { streamName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { sleep } from '../lib/waiting';
@@ -40,12 +41,12 @@ const longestPause: DurationMs = 500;
 
 /** Plans a command from the current state. */
 export async function planNow(deps: PipelineDeps, command: Command, maxAge = defaultMaxAge): Promise<Plan> {
-  const { isReadOnly, apiPrefix } = deps;
+  const { isReadOnly, level, apiPrefix } = deps;
   const preflight = await runCommandPreflight(deps, command);
   const now = deps.clock.now();
   const model = deps.model();
   if (!model) return unknown(command, now);
-  const plan = planCommand(model, command, { readOnly: isReadOnly(), now, maxAge, apiPrefix, preflight });
+  const plan = planCommand(model, command, { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight });
   return withConnection(deps, plan);
 }
 
@@ -58,9 +59,7 @@ export async function planUnattended(deps: PipelineDeps, command: Command): Prom
 }
 
 /** Adds the connection that the request goes over, and refuses the plan if that connection cannot send it. */
-function withConnection({ senders, tenant }: PipelineDeps, plan: Plan): Plan {
-  if (tenant !== undefined && !mayRun({ role: 'administrator', account: tenant }, plan.command.kind))
-    return { ...plan, permit: { kind: 'refused', reason: 'notPermitted' } };
+function withConnection({ senders }: PipelineDeps, plan: Plan): Plan {
   const { request } = plan;
   const over = request && senders.over(accountOf(plan.command), request);
   const sent = over === null ? plan : { ...plan, request: request && { ...request, over } };
@@ -221,10 +220,10 @@ function stillOpen(verdict: Extract<Verification, { kind: 'open' }> | null): Out
   return { kind: 'notVerified', reason, ...(fields === undefined ? {} : { fields }) };
 }
 
-/** The account that a command changes, or the meta group if it changes none. */
+/** The stream that a command changes, or the meta group if it changes none. */
 function rereadScopeOf(command: Command): RereadScope {
-  const account = accountOf(command);
-  return account === null ? { kind: 'meta' } : { kind: 'account', account };
+  const { account, names } = subjectOf(command);
+  return account === null ? { kind: 'meta' } : { kind: 'account', account, stream: streamName(names[0] ?? '') };
 }
 
 function unknown(command: Command, madeAt: Plan['madeAt']): Plan {

@@ -53,6 +53,7 @@ export async function commandSession(
   let facts = emptyFacts();
   let picture: ModelState = initialModelState(emptyInventory());
   const collector = new Collector({
+    facts: emptyFacts,
     transport,
     clock,
     recording: new IntakeRecording(),

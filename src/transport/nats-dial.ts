@@ -176,6 +176,8 @@ class NatsLink implements ServerLink {
       id: info?.server_id ?? '',
       version: info?.version ?? '',
       ...(info === undefined ? {} : { clientId: info.client_id }),
+      ...(info?.cluster ? { cluster: info.cluster } : {}),
+      ...(info?.jetstream === true && { domain: 'domain' in info ? String(info.domain) : '' }),
     };
     this.maxPayload = info?.max_payload ?? defaultPayload;
     void this.#watchStatus();

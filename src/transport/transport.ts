@@ -61,6 +61,9 @@ export interface ConnectedServer {
   readonly version: string;
   /** This connection's `cid` on the server. Omitted if the server does not report it. */
   readonly clientId?: number;
+  readonly cluster?: string;
+  /** Its JetStream domain, which may be empty. Omitted if it has no JetStream. */
+  readonly domain?: string;
 }
 
 export interface RequestOptions {

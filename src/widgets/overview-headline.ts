@@ -79,7 +79,8 @@ function verdictOf({ summary, problems }: OverviewHeadlineInput, isWrong: boolea
   return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
 }
 
-function allUp(t: Translate, { servers, streams }: Summary): string {
+function allUp(t: Translate, { servers, streams, listing }: Summary): string {
+  if (listing && streams > 0) return t('overview:sentence.streamsUp', { streams });
   return t(streams === 0 ? 'overview:sentence.serversUp' : 'overview:sentence.allUp', { servers, streams });
 }
 
@@ -91,6 +92,7 @@ function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly strin
     ...metaGroups(t, input, ['noQuorum']),
     ...stopped(t, summary),
     ...notRespondingSentences(t, input),
+    ...(summary.listing?.failure ? [t('overview:sentence.apiFailing')] : []),
     ...(hasNoMeta ? [t('overview:sentence.metaNone')] : []),
     ...metaGroups(t, input, ['electing', 'unknown']),
     ...waiting(t, summary),
@@ -209,8 +211,9 @@ function metaNextLoss(t: Translate, { summary, metas }: OverviewHeadlineInput): 
   return [t(key, { servers: listed(summary.metaNextLoss, 'or') })];
 }
 
-function notKnown(t: Translate, { unknownServers: unseen, unknown }: Summary): readonly string[] {
+function notKnown(t: Translate, { unknownServers: unseen, unknown, listing }: Summary): readonly string[] {
   return [
+    ...(listing?.silentConsumers ? [t('overview:sentence.silentConsumers', { count: listing.silentConsumers })] : []),
     ...(unseen.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unseen) })]),
     ...(unknown === 0 ? [] : [t('overview:sentence.unknown', { count: unknown })]),
   ];

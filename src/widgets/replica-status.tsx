@@ -83,7 +83,7 @@ export function RaftLogIndicator({ status }: { readonly status: LogStatus }) {
 export function StreamDataIndicator({
   replica,
 }: {
-  readonly replica: Pick<ReplicaModel, 'store' | 'state' | 'presence'>;
+  readonly replica: Pick<ReplicaModel, 'store' | 'state' | 'presence' | 'byLeader'>;
 }) {
   const { t } = useTranslation();
   const { store: status, state, presence } = replica;
@@ -93,9 +93,9 @@ export function StreamDataIndicator({
         <Status mark="ok" word={state === null ? unknownText : t('model:store.leader', { count: state.messages })} />
       );
     case 'complete':
-      return <Status mark="ok" word={t('model:store.complete')} />;
+      return <Status mark="ok" word={t(replica.byLeader ? 'model:coverage.complete' : 'model:store.complete')} />;
     case 'behind': {
-      const behind = t('model:store.behind', { count: status.messages });
+      const behind = t(status.isByLeader ? 'model:coverage.behind' : 'model:store.behind', { count: status.messages });
       const progress = status.catchUp === null ? '' : progressText(t, status.catchUp);
       return <Status mark="busy" word={joinFacts([behind, progress])} />;
     }

@@ -61,7 +61,6 @@ export const jszOneAccountReply = tenantFamily('JSZ', accountJetStream);
 
 function accountJetStream(value: unknown): AccountJetStream {
   const account = fields(value);
-  const api = optional(account, 'api', fields, {});
   // For an account, JSZ puts the limits into these two fields, and leaves both at 0 if the limits are tiered.
   const maxStorage = optional(account, 'reserved_storage', limit, 0);
   const maxMemory = optional(account, 'reserved_memory', limit, 0);
@@ -69,12 +68,9 @@ function accountJetStream(value: unknown): AccountJetStream {
   return {
     id: optional(account, 'id', nameOrNull(accountId), null) ?? field(account, 'name', named(accountId)),
     name: field(account, 'name', text),
-    storage: optional(account, 'storage', counter, 0),
-    memory: optional(account, 'memory', counter, 0),
+    ...usageOf(account),
     maxStorage: isTiered ? null : maxStorage,
     maxMemory: isTiered ? null : maxMemory,
-    apiRequests: optional(api, 'total', counter, 0),
-    apiErrors: optional(api, 'errors', counter, 0),
   };
 }
 
@@ -86,6 +82,23 @@ export const accountInfoReply = apiFamily<AccountInfoReply>('INFO', (reply) => {
     tiers: tiers.length > 0 ? tiers : [tierInfo(null, reply)],
   };
 });
+
+/** `$JS.API.INFO` in place of the account's JSZ. The limits are left to its tiers. */
+export const accountTotalsReply = apiFamily<Omit<AccountJetStream, 'id' | 'name'>>('INFO', (reply) => ({
+  ...usageOf(reply),
+  maxStorage: null,
+  maxMemory: null,
+}));
+
+function usageOf(account: ReplyFields): Pick<AccountJetStream, 'storage' | 'memory' | 'apiRequests' | 'apiErrors'> {
+  const api = optional(account, 'api', fields, {});
+  return {
+    storage: optional(account, 'storage', counter, 0),
+    memory: optional(account, 'memory', counter, 0),
+    apiRequests: optional(api, 'total', counter, 0),
+    apiErrors: optional(api, 'errors', counter, 0),
+  };
+}
 
 function tierInfo(tier: string | null, value: unknown): TierInfo {
   const usage = fields(value);

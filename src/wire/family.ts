@@ -35,7 +35,7 @@ export function systemFamily<T>(name: string, decoder: (data: ReplyFields, serve
  * Replies about one account, as a list of accounts. A server responds with an error if it has no JetStream or has not
  * loaded the account, and then has nothing of it.
  */
-export function tenantFamily<Entry>(name: string, decoder: Decoder<Entry>): Family<PerAccountReply<Entry>> {
+export function tenantFamily<Entry>(name: string, decoder: Decoder<Entry>): Family<PerAccountReply<Entry, ServerInfo>> {
   return family(name, (value) => {
     const reply = fields(value);
     const hasError = optional(reply, 'error', fields, null) !== null;

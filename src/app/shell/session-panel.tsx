@@ -5,7 +5,7 @@ import { useEngine } from '../../state/engine/engine-context';
 import { useStatus } from '../../state/engine/use-engine-state';
 import { useConnect } from '../../state/sign-in/use-connect';
 import { useMissingRole, usePerson } from '../../state/sign-in/use-person';
-import { useTenant } from '../../state/sign-in/use-tenant';
+import { useHasProvider, useTenant } from '../../state/sign-in/use-tenant';
 import { literal } from '../../text/literal';
 import { joinFacts } from '../../text/locale';
 import { IconButton } from '../../ui/button';
@@ -55,9 +55,11 @@ function SignedInUser() {
   const status = useStatus();
   const identity = status?.identity ?? null;
   const tenant = useTenant();
+  const hasProvider = useHasProvider();
   const nameOf = useAccountNames();
   // The service's NATS user is not the tenant's.
-  if (tenant !== null) return <Name text={nameOf(tenant)} among="account" className="type-small text-text-2" />;
+  if (tenant !== null && (hasProvider || !identity?.user))
+    return <Name text={nameOf(tenant)} among="account" className="type-small text-text-2" />;
   const describeUser = (who: string | undefined, account: string | null | undefined) =>
     who === undefined
       ? t('shell:unknownUser')

@@ -1,13 +1,15 @@
 import { useMemo } from 'react';
 import { useFrame } from '../../state/frame';
-import { useTenant } from '../../state/sign-in/use-tenant';
+import { useHasProvider, useTenant } from '../../state/sign-in/use-tenant';
 import { useHasStreaming, useOffersStreaming } from '../../state/stored/streaming-systems';
 import { useTranslation } from '../../ui/translate';
 import { destinations, navGroups, phoneTabsOf, type Destination, type NavItem, type PhoneTab } from './nav';
 import type { ScreenName } from './route-info';
 
 /** Nothing on these is about one account. */
-const aboutCluster: readonly ScreenName[] = ['meta', 'topology', 'walls', 'access', 'expected'];
+const aboutCluster: readonly ScreenName[] = ['meta', 'topology', 'walls'];
+/** These are for whoever runs Conclave. */
+const ofProvider: readonly ScreenName[] = ['access', 'expected'];
 /** A tenant reaches these from the pages that mention a server. */
 const byTheWay: readonly ScreenName[] = ['servers', 'what-if'];
 
@@ -22,12 +24,17 @@ export interface OfferedScreens {
 export function useScreens(): OfferedScreens {
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
+  const hasProvider = useHasProvider();
   const hasHost = useFrame() !== null;
   const offersStreaming = useOffersStreaming();
   const hasStreaming = useHasStreaming();
   return useMemo(() => {
     // A wall's preview is a frame, which cannot be nested.
-    const omitted = isTenant ? [...aboutCluster, ...byTheWay] : hasHost ? ['walls'] : [];
+    const omitted = isTenant
+      ? [...aboutCluster, ...byTheWay, ...(hasProvider ? ofProvider : [])]
+      : hasHost
+        ? ['walls']
+        : [];
     const isOffered = ({ screen }: Destination) =>
       screen === 'streaming' ? offersStreaming : !omitted.includes(screen);
     // Few have NATS Streaming. The palette finds its page all the same, so that an address can be typed.
@@ -39,5 +46,5 @@ export function useScreens(): OfferedScreens {
       destinations: destinations.filter(isOffered),
       nameOf: (screen) => t(`shell:nav.${isTenant && screen === 'accounts' ? 'account' : screen}`),
     };
-  }, [t, isTenant, hasHost, offersStreaming, hasStreaming]);
+  }, [t, isTenant, hasProvider, hasHost, offersStreaming, hasStreaming]);
 }

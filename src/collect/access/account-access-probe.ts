@@ -1,5 +1,6 @@
 import type { Clock } from '../../domain/base/clock';
 import type { AccountId, DomainName, StreamName } from '../../domain/base/ids';
+import type { ListedAccount } from '../../domain/replies/listed';
 import type { AccountAccess } from '../../domain/replies/observation';
 import { prefixAmong, type NamedAccount } from '../../domain/session/access/account-prefix';
 import { accountConnectionPrefix, type AccessProbe } from '../../domain/session/access/account-route';
@@ -62,7 +63,8 @@ export class AccountAccessProbe {
     const reach = this.#reaches.get(account);
     const home = this.#domains.get(account);
     if (!reach || home === undefined) return null;
-    if (reach.over === 'prefix') return home === domain ? reach : null;
+    if (home === domain) return reach;
+    if (reach.over === 'prefix') return null;
     const prefix = accountConnectionPrefix(home, domain);
     return prefix && { ...reach, prefix };
   }
@@ -83,6 +85,14 @@ export class AccountAccessProbe {
     if (transport === null) this.#own.delete(account.id);
     else this.#own.set(account.id, transport);
     await this.#find(account);
+  }
+
+  /** Sets a route that is known to work. */
+  grant({ id, domain }: ListedAccount, route: ApiRoute): void {
+    this.#reaches.set(id, route);
+    this.#domains.set(id, domain);
+    this.#probes.set(id, [{ over: route.over, subject: `${route.prefix.join('.')}.STREAM.LIST`, answer: 'answered' }]);
+    this.#deps.take({ kind: 'access', at: this.#deps.clock.now(), account: id, access: route.over }, false);
   }
 
   /** Requests `<prefix>.INFO` for accounts with unknown access. With `again`, also for those that had no access. */

@@ -17,7 +17,7 @@ export interface GreetingDeps extends Omit<DiscoverDeps, 'onStatsz'> {
   /** Ends the subscriptions too. */
   readonly signal: AbortSignal;
   readonly index: AccountIndex;
-  readonly access: Pick<AccountAccessProbe, 'attach' | 'names'>;
+  readonly access: Pick<AccountAccessProbe, 'attach' | 'grant' | 'names'>;
   readonly streams: Pick<StreamRounds, 'placement'>;
   /** Short names of what was denied. */
   readonly missing: Set<string>;

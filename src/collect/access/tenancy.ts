@@ -1,23 +1,25 @@
 import type { ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import type { ListedAccount } from '../../domain/replies/listed';
+import type { RequestKind } from '../../domain/replies/observation';
 import type { NamedAccount } from '../../domain/session/access/account-prefix';
 import type { AccountConnectionInfo } from '../../domain/session/access/account-route';
-import type { ConnectProblem } from '../../domain/session/access/errors';
-import { mayPublish } from '../../domain/session/access/rights';
-import { err, ok, type Result } from '../../lib/result';
-import { retryOnTimeout } from '../../transport/retry-on-timeout';
-import { anyTail, isToken, subject, tokens } from '../../transport/subject';
+import { err, ok } from '../../lib/result';
+import { anyTail, subject, tokens } from '../../transport/subject';
 import type { Transport } from '../../transport/transport';
-import { accountStreams } from '../rounds/requests';
+import { accountPing } from '../api/account-pings';
+import { accountStreams, liveness } from '../rounds/requests';
 import type { RoundSpec } from '../rounds/round';
 import { discover } from './discover';
 import type { Greeter, GreetingDeps } from './greeting';
-import { isInboxRefused, toIdentity } from './identity';
-import { requestOwnUser, type OwnUser } from './own-user';
+import { toIdentity } from './identity';
+import type { OwnUser } from './own-user';
 
-/** How a user of an ordinary account sees that account: through its import of `$SYS.REQ.ACCOUNT.<account>.JSZ`. */
+/** How a user of an ordinary account sees that account. */
 export interface Tenancy {
   readonly account: NamedAccount;
+  /** Set if the account does not import its JSZ, so that its API is the only source. */
+  readonly api?: AccountApiSource;
   readonly greet: Greeter;
   /** The round that tells the same about this account alone. `null`: there is none. */
   readonly narrow: (spec: RoundSpec) => RoundSpec | null;
@@ -25,7 +27,12 @@ export interface Tenancy {
   readonly connection: () => AccountConnectionInfo;
 }
 
-const clusterRequest = ['$SYS', 'REQ', 'SERVER', 'PING', 'JSZ'];
+export interface AccountApiSource {
+  readonly account: ListedAccount;
+  readonly prefix: readonly string[];
+  /** The prefix of its advisories. `null`: they do not arrive. */
+  readonly events: string | null;
+}
 
 /** The advisories that trigger a read, below `$JS.EVENT.ADVISORY`. */
 const advisories = [
@@ -36,29 +43,8 @@ const advisories = [
 /** How long servers that are not known yet have to respond (ms). */
 const searchDeadline: DurationMs = 1000;
 
-/** `null`: the user sees the whole cluster, or the servers do not say who it is. */
-export async function findTenancy(
-  transport: Transport,
-  signal: AbortSignal,
-): Promise<Result<Tenancy | null, ConnectProblem>> {
-  const problem = (code: ConnectProblem['code'], detail: string | null) =>
-    err({ code, url: transport.server?.url ?? null, detail });
-  const own = await requestOwnUser(transport, signal);
-  if (!own.ok) return isInboxRefused(own.error) ? problem('inboxRefused', null) : ok(null);
-  const { account, permissions } = own.value.user;
-  if (mayPublish(permissions, clusterRequest)) {
-    // A timeout proves nothing: any subscriber to `>` in the account prevents "no responders".
-    const answer = await retryOnTimeout((deadlineMs) =>
-      transport.request(subject(...clusterRequest), '', { deadlineMs, signal }),
-    );
-    if (answer.ok) return ok(null);
-  }
-  return isToken(account)
-    ? ok(tenancyOf(transport, own.value))
-    : problem('permissionsMissing', `$SYS.REQ.ACCOUNT.${account}.JSZ`);
-}
-
-function tenancyOf(transport: Transport, own: OwnUser): Tenancy {
+/** Through the account's import of `$SYS.REQ.ACCOUNT.<account>.JSZ`, which every replica answers. */
+export function importTenancy(transport: Transport, own: OwnUser): Tenancy {
   const { user } = own;
   const { account: id } = user;
   const account = { id, name: user.accountName ?? id };
@@ -94,29 +80,74 @@ function tenancyOf(transport: Transport, own: OwnUser): Tenancy {
           return null;
       }
     },
-    connection: () => ({
-      account: id,
-      name: account.name,
-      state: transport.state,
-      user: user.userName ?? user.user,
-      anonymous: false,
-      server: transport.server?.name ?? null,
-      permissions: user.permissions,
-    }),
+    connection: () => connectionOf(transport, account, own),
   };
 }
 
-async function greetTenant(deps: GreetingDeps, account: NamedAccount, own: OwnUser): ReturnType<Greeter> {
-  const { transport, take, signal, access, missing } = deps;
+/** Through the account's JetStream API, which the leaders answer. `own`: `null` if the servers do not say who it is. */
+export function apiTenancy(transport: Transport, own: OwnUser | null, api: AccountApiSource): Tenancy {
+  const { account, prefix, events } = api;
+  const pinged: readonly RequestKind[] = ['liveness', 'placement', 'configuration', 'account'];
+  return {
+    account,
+    api,
+    narrow: (spec) => (pinged.includes(spec.request) ? { ...spec, ...accountPing } : null),
+    connection: () => connectionOf(transport, account, own),
+    async greet(deps) {
+      const { clock, take, round, access, missing } = deps;
+      const at = clock.now();
+      take({ kind: 'api', what: 'account', askedAt: at, at, account }, false);
+      access.grant(account, { transport, prefix, over: 'connection' });
+      if (events !== null) listen(deps, account, events);
+      const found = await round({
+        ...liveness(false),
+        expected: new Set(),
+        quietMs: 150,
+        deadlineMs: 3 * searchDeadline,
+      });
+      if (found.answered.size === 0) return err('noReply');
+      const identity = toIdentity({
+        user: null,
+        at,
+        ...own,
+        systemAccount: own?.user.account ?? null,
+        missing: [...missing],
+      });
+      return ok({ ...identity, role: 'tenant' });
+    },
+  };
+}
+
+function connectionOf(transport: Transport, { id, name }: NamedAccount, own: OwnUser | null): AccountConnectionInfo {
+  return {
+    account: id,
+    name,
+    state: transport.state,
+    user: own?.user.userName ?? own?.user.user ?? '',
+    anonymous: false,
+    server: transport.server?.name ?? null,
+    permissions: own?.user.permissions ?? null,
+  };
+}
+
+function listen(
+  { transport, take, signal, onDenied }: GreetingDeps,
+  { id: account }: NamedAccount,
+  prefix: string,
+): void {
   const ends = advisories.map((what) =>
-    transport.subscribe(subject('$JS', 'EVENT', 'ADVISORY', ...tokens(what), anyTail), {
-      // They do not name their account. The prefix does, as when the system account imports them.
+    transport.subscribe(subject(...tokens(`${prefix}.ADVISORY.${what}`), anyTail), {
       message: ({ subject: on, payload, receivedAt }) =>
-        void take({ kind: 'event', at: receivedAt, subject: `${account.id}.${on}`, payload }, true),
-      refused: () => deps.onDenied('$JS.EVENT.ADVISORY.>'),
+        void take({ kind: 'event', at: receivedAt, subject: on, payload, account }, true),
+      refused: () => onDenied(`${prefix}.ADVISORY.>`),
     }),
   );
   signal.addEventListener('abort', () => ends.forEach((end) => end()));
+}
+
+async function greetTenant(deps: GreetingDeps, account: NamedAccount, own: OwnUser): ReturnType<Greeter> {
+  const { transport, access, missing } = deps;
+  listen(deps, account, '$JS.EVENT');
   const found = await discover({ ...deps, onStatsz: () => undefined });
   if (!found.ok) {
     missing.add(accountStreams(account.id, false).subject);

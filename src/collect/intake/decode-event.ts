@@ -1,4 +1,4 @@
-import { accountId } from '../../domain/base/ids';
+import { accountId, type AccountId } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import type { Advisory, Observation } from '../../domain/replies/observation';
 import { err, ok } from '../../lib/result';
@@ -8,13 +8,18 @@ import { departureEvent } from '../../wire/events';
 import { statszReply } from '../../wire/statsz';
 
 /** Decodes an event by its subject. Never throws. An unrelated subject yields no observations. */
-export function decodeEvent(subject: string, payload: Uint8Array, at: LocalMs): Decoded<readonly Observation[]> {
+export function decodeEvent(
+  subject: string,
+  payload: Uint8Array,
+  at: LocalMs,
+  account?: AccountId,
+): Decoded<readonly Observation[]> {
   if (subject.startsWith('$SYS.SERVER.')) return serverEvent(subject.slice(subject.lastIndexOf('.') + 1), payload, at);
   const match = /^(?:([^.]+)\.)?\$JS\.EVENT\.ADVISORY\./.exec(subject);
-  if (!match) return ok([]);
+  if (!match && account === undefined) return ok([]);
   const decoded = advisoryEvent.read(payload);
   const observed = (advisory: Advisory): Observation => ({ kind: 'advisory', at, advisory });
-  const [, prefix] = match;
+  const prefix = account ?? match?.[1];
   if (prefix !== undefined) return ok(imported(decoded, prefix).map(observed));
   return decoded.ok ? ok([observed(decoded.value)]) : err(decoded.error);
 }

@@ -9,6 +9,7 @@ import { healthzReply } from '../../wire/healthz';
 import { idzReply } from '../../wire/idz';
 import { accountJszReply, jszReply, tenantJszReply } from '../../wire/jsz';
 import { leafzReply } from '../../wire/leafz';
+import { responder } from '../../wire/listed';
 import { raftzReply } from '../../wire/raftz';
 import { routezReply } from '../../wire/routez';
 import { statszReply } from '../../wire/statsz';
@@ -25,6 +26,8 @@ export function decodeReply(family: ReplyFamily, payload: Uint8Array, at: LocalM
   switch (family) {
     case 'idz':
       return map(idzReply.read(payload), ({ name }) => ({ server: name, observations: [] }));
+    case 'responder':
+      return map(responder.read(payload), (server) => of(server.name, { kind: 'server', at, server }));
     case 'statsz':
       return map(statszReply.read(payload), (reply) => of(reply.server.name, { kind: 'statsz', at, reply }));
     case 'summary':

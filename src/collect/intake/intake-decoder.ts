@@ -4,6 +4,7 @@ import type { Observation, RequestKind, Undecodable } from '../../domain/replies
 import { assertNever } from '../../lib/invariant';
 import type { Decoded, ReplyProblem } from '../../wire/decoded';
 import { offlineReason } from '../../wire/stream-names';
+import { decodeApi } from './decode-api';
 import { decodeEvent } from './decode-event';
 import { decodeNames } from './decode-names';
 import { decodeReply, type ServerReply } from './decode-reply';
@@ -58,7 +59,11 @@ export class IntakeDecoder {
       case 'roundEnd':
         return this.#end(entry);
       case 'event':
-        return fromDecoded(decodeEvent(entry.subject, entry.payload, entry.at));
+        return fromDecoded(decodeEvent(entry.subject, entry.payload, entry.at, entry.account));
+      case 'api': {
+        const report = decodeApi(entry);
+        return report.ok ? observed({ kind: 'api', ...report.value }) : fromDecoded(report);
+      }
       case 'names':
         return fromDecoded(decodeNames(entry));
       case 'untold':

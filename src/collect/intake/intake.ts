@@ -1,6 +1,7 @@
 import type { AccountId, DomainName, StreamName } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import type { AccountAccess, ConnectionState, RequestKind } from '../../domain/replies/observation';
+import type { ApiEntry } from './decode-api';
 
 /**
  * One raw input. Everything the model learns passes through as an intake entry, so replaying a recorded log gives the
@@ -31,7 +32,15 @@ export type IntakeEntry =
       /** Replies that arrived but could not be decompressed. */
       readonly damaged: number;
     }
-  | { readonly kind: 'event'; readonly at: LocalMs; readonly subject: string; readonly payload: Uint8Array }
+  /** `account`: it came over that account's own connection. */
+  | {
+      readonly kind: 'event';
+      readonly at: LocalMs;
+      readonly subject: string;
+      readonly payload: Uint8Array;
+      readonly account?: AccountId;
+    }
+  | ({ readonly kind: 'api' } & ApiEntry)
   | { readonly kind: 'access'; readonly at: LocalMs; readonly account: AccountId; readonly access: AccountAccess }
   /** All pages of `STREAM.NAMES` of one account. */
   | {
@@ -55,6 +64,7 @@ export type IntakeEntry =
  */
 export type ReplyFamily =
   | 'idz'
+  | 'responder'
   | 'statsz'
   | 'summary'
   | 'placement'

@@ -49,6 +49,9 @@ function sizeOf(entry: IntakeEntry): number {
       return entry.pages.reduce((sum, page) => sum + page.length, overhead);
     case 'untold':
       return entry.infos.reduce((sum, { payload }) => sum + payload.length, overhead);
+    case 'api':
+      if ('replies' in entry) return entry.replies.reduce((sum, { payload }) => sum + payload.length, overhead);
+      return ('payload' in entry ? entry.payload.length : 0) + overhead;
     case 'link':
     case 'roundBegin':
     case 'roundEnd':

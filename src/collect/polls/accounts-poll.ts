@@ -1,10 +1,10 @@
-import type { AccountId, DomainName, ServerName } from '../../domain/base/ids';
+import { serverName, type AccountId, type DomainName, type ServerName } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import { assembleAccountUsage } from '../../domain/cluster/assembly/account-usage';
 import { fullestShare, fullnessOf, type AccountList } from '../../domain/cluster/model/account-usage';
 import { isResponding } from '../../domain/cluster/model/presence';
 import type { PollFailure } from '../../domain/cluster/model/server-poll';
-import type { AccountClaims, PerAccountReply, TierInfo } from '../../domain/replies/accounts';
+import type { AccountClaims, AccountJetStream, PerAccountReply, TierInfo } from '../../domain/replies/accounts';
 import { isPublicKey } from '../../domain/session/access/account-route';
 import { mayPublish } from '../../domain/session/access/rights';
 import { err, ok, type Result } from '../../lib/result';
@@ -12,6 +12,7 @@ import { subject } from '../../transport/subject';
 import {
   accountClaimsReply,
   accountInfoReply,
+  accountTotalsReply,
   jszAccountsReply,
   jszOneAccountReply,
   statzReply,
@@ -19,11 +20,14 @@ import {
 import type { Family } from '../../wire/decoded';
 import { body, jszBody } from '../../wire/requests';
 import type { ApiRoute } from '../access/account-access-probe';
+import type { AccountApiSource } from '../access/tenancy';
 import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll';
 
 export interface AccountsPollDeps extends ScreenPollDeps {
   /** `null`: the account's API is unreachable in that domain. */
   readonly apiRoute: (account: AccountId, domain: DomainName) => ApiRoute | null;
+  /** Set if this account's API is the only source. */
+  readonly api?: AccountApiSource | undefined;
 }
 
 /** Limits rarely change, and each INFO request counts among the account's own API requests. */
@@ -93,18 +97,18 @@ export class AccountsPoll {
 
   /** `relaxed`: the accounts whose limits may be older than usual. */
   async poll(relaxed: ReadonlySet<AccountId> = new Set()): Promise<Result<AccountList, PollFailure>> {
-    const { tenant } = this.deps;
+    const { tenant, api } = this.deps;
     const [jetStream, statz] = await Promise.all([
-      tenant === undefined
-        ? this.#askAll(['SERVER', 'PING', 'JSZ'], jszAccountsReply, jszBody({ accounts: true }))
-        : this.#askAll(['ACCOUNT', tenant, 'JSZ'], jszOneAccountReply, ''),
+      api ? this.#askApi(api) : this.#askJsz(),
       // In any account but the system account, servers also respond to this with that one account alone.
-      this.#askAll(
-        ['ACCOUNT', 'PING', 'STATZ'],
-        statzReply,
-        body({ include_unused: true }),
-        tenant === undefined ? 2 : 0,
-      ),
+      api?.account.hasPings === false
+        ? err('notPermitted' as const)
+        : this.#askAll(
+            ['ACCOUNT', 'PING', 'STATZ'],
+            statzReply,
+            body({ include_unused: true }),
+            tenant === undefined ? 2 : 0,
+          ),
     ]);
     if (!jetStream.ok) return jetStream;
     const at = this.deps.clock.now();
@@ -114,9 +118,7 @@ export class AccountsPoll {
       this.#claims.renew(this.#claimReads([...traffic, ...jetStream.value]), at, relaxed),
     ]);
     const model = this.deps.model();
-    const polls: readonly (readonly PerAccountReply<unknown>[])[] = statz.ok
-      ? [jetStream.value, traffic]
-      : [jetStream.value];
+    const polls = [...(api ? [] : [jetStream.value]), ...(statz.ok ? [traffic] : [])];
     const hasResponded = (name: ServerName) =>
       polls.every((replies) => replies.some(({ server }) => server.name === name));
     this.#latest = {
@@ -134,6 +136,31 @@ export class AccountsPoll {
     return ok(this.#latest);
   }
 
+  #askJsz() {
+    const { tenant } = this.deps;
+    return tenant === undefined
+      ? this.#askAll(['SERVER', 'PING', 'JSZ'], jszAccountsReply, jszBody({ accounts: true }))
+      : this.#askAll(['ACCOUNT', tenant, 'JSZ'], jszOneAccountReply, '');
+  }
+
+  async #askApi({
+    account,
+    prefix,
+  }: AccountApiSource): Promise<Result<readonly PerAccountReply<AccountJetStream>[], PollFailure>> {
+    const { transport, rights } = this.deps;
+    if (!mayPublish(rights().permissions, [...prefix, 'INFO'])) return err('notPermitted');
+    const answer = await transport.request(subject(...prefix, 'INFO'), '', { deadlineMs: deadlineOf(this.deps) });
+    if (!answer.ok) return err(failureOf(this.deps, answer.error));
+    const totals = accountTotalsReply.read(answer.value.payload);
+    if (!totals.ok || transport.server === null) return err('noResponse');
+    const server = {
+      name: serverName(transport.server.name),
+      version: transport.server.version,
+      domain: account.domain,
+    };
+    return ok([{ server, accounts: [{ ...totals.value, id: account.id, name: account.name }] }]);
+  }
+
   /** One reply from each server that responds with at least `minAccounts` accounts. */
   async #askAll<Entry>(
     what: readonly string[],
@@ -144,7 +171,9 @@ export class AccountsPoll {
     const { transport, model, rights } = this.deps;
     const tokens = ['$SYS', 'REQ', ...what];
     if (!mayPublish(rights().permissions, tokens)) return err('notPermitted');
-    const awaited = [...model().servers.values()].filter(({ presence }) => isResponding(presence));
+    const awaited = [...model().servers.values()].filter(
+      ({ presence, isByLeaders }) => isResponding(presence) && !isByLeaders,
+    );
     const replies = new Map<ServerName, PerAccountReply<Entry>>();
     const narrowed = new Set<ServerName>();
     const gathered = await transport.gather(subject(...tokens), request, {

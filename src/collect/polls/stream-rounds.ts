@@ -1,10 +1,11 @@
-import type { AccountId } from '../../domain/base/ids';
+import type { AccountId, ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { AccountIndex } from '../access/account-index';
 import type { HeavyRequestQueue, Priority } from '../rounds/heavy-request-queue';
 import { maxReplicasPerRequest } from '../rounds/periods';
 import { accountStreams, configuration, placement, summary } from '../rounds/requests';
 import type { RoundResult, RoundSpec } from '../rounds/round';
+import type { ShownStreams, StreamSource } from './stream-source';
 
 export interface StreamRoundsDeps {
   readonly lane: HeavyRequestQueue;
@@ -23,7 +24,7 @@ const lightReplicaLimit = 150;
 const maxInterrupted = 2;
 
 /** Polls streams: all at once while there are few, otherwise account by account, one heavy request at a time. */
-export class StreamRounds {
+export class StreamRounds implements StreamSource {
   readonly #deps: StreamRoundsDeps;
   #broken = 0;
 
@@ -36,15 +37,23 @@ export class StreamRounds {
     return this.#broken < maxInterrupted && this.#deps.index.replicaCount() <= maxReplicasPerRequest;
   }
 
-  /** Like the other polls, resolves with how long the cluster spent on it (ms). */
+  get weight(): number {
+    return this.#deps.index.replicaCount();
+  }
+
   placement(): Promise<DurationMs> {
     return this.fitsOneRequest ? this.#all(1, placement()) : this.#each(2, this.#deps.index.accounts(), false);
   }
 
-  /**
-   * Polls all streams at once if that is small enough. Otherwise returns false and leaves it to the scheduled polls.
-   */
-  async everything(): Promise<boolean> {
+  async fresh(priority: Priority, account: AccountId): Promise<ReadonlySet<ServerName>> {
+    return (await this.#account(priority, account, true, true)).answered;
+  }
+
+  async changed(accounts: ReadonlySet<AccountId> | null, shown: ShownStreams): Promise<boolean> {
+    if (accounts !== null && (accounts.size <= 3 || !this.fitsOneRequest)) {
+      for (const account of accounts) await this.#account(0, account, shown.accounts.has(account), true);
+      return true;
+    }
     if (!this.fitsOneRequest) return false;
     await this.#all(0, { ...placement(), urgent: true });
     return true;
@@ -57,9 +66,9 @@ export class StreamRounds {
   }
 
   /** Polls the accounts that are on screen, with consumers and configuration. */
-  async details(accounts: Iterable<AccountId>): Promise<DurationMs> {
+  async details({ accounts }: ShownStreams): Promise<DurationMs> {
     let took = 0;
-    for (const account of accounts) took += (await this.account(1, account, true)).tookMs;
+    for (const account of accounts) took += (await this.#account(1, account, true)).tookMs;
     return took;
   }
 
@@ -71,7 +80,7 @@ export class StreamRounds {
   }
 
   /** `full` adds consumers and configuration. `urgent` shows the result without batching. */
-  async account(
+  async #account(
     priority: Priority,
     account: AccountId,
     full: boolean,

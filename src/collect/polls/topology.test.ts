@@ -17,6 +17,7 @@ async function running(servers = 5) {
   const recording = new IntakeRecording();
   const seen: Observation[] = [];
   const collector = new Collector({
+    facts: emptyFacts,
     transport,
     clock,
     recording,

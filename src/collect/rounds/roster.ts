@@ -139,6 +139,7 @@ export class Roster {
 }
 
 function senderOf(observation: Observation): ServerInfo | null {
-  if (observation.kind === 'accountPlacement' || observation.kind === 'tenantReport') return observation.server;
+  if (observation.kind === 'accountPlacement' || observation.kind === 'tenantReport' || observation.kind === 'server')
+    return observation.server;
   return 'reply' in observation ? observation.reply.server : null;
 }

@@ -40,7 +40,7 @@ export interface RoundResult {
 }
 
 export interface RoundDeps {
-  readonly transport: Transport;
+  readonly transport: Pick<Transport, 'gather'>;
   readonly clock: Clock;
   readonly take: Ingest;
   readonly signal: AbortSignal;

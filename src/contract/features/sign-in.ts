@@ -1,5 +1,6 @@
 import type { Credentials } from '../../domain/session/access/credentials';
 import type { Identity } from '../../domain/session/access/identity';
+import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
 import type { AuditTarget } from '../../domain/session/installation/audit-target';
 import type { Thresholds } from '../../domain/session/installation/thresholds';
 import { ownSession } from '../declare';
@@ -20,7 +21,9 @@ export interface ConnectRequest extends InstallationSettings {
   readonly urls: readonly string[];
   readonly credentials: Credentials;
   readonly inboxPrefix: string | null;
-  /** A user who cannot see the cluster sees its own account, instead of being refused. */
+  /** Counts for an ordinary user. A system user sees all domains. */
+  readonly jetStream?: JetStreamAddress;
+  /** For a frame: nothing is stored of a user who sees only its own account. */
   readonly asTenant?: true;
 }
 

@@ -29,6 +29,7 @@ export function isAtLeast(text: string | null, minimum: Version): boolean {
 interface Versioned {
   readonly presence: { readonly kind: string };
   readonly version: string | null;
+  readonly isByLeaders?: true;
 }
 
 /**
@@ -37,8 +38,8 @@ interface Versioned {
  */
 export function lowestVersion(servers: Iterable<Versioned>): Version | null {
   let lowest: Version | null = null;
-  for (const { presence, version } of servers) {
-    if (presence.kind !== 'answering') continue;
+  for (const { presence, version, isByLeaders } of servers) {
+    if (presence.kind !== 'answering' || isByLeaders) continue;
     const parsed = version === null ? null : parseVersion(version);
     if (!parsed) return null;
     if (lowest === null || compareVersions(parsed, lowest) < 0) lowest = parsed;

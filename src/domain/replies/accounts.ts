@@ -4,8 +4,8 @@ import type { LocalMs } from '../base/time';
 import type { ServerInfo } from './server';
 
 /** One server's response with an entry for each account. */
-export interface PerAccountReply<Entry> {
-  readonly server: ServerInfo;
+export interface PerAccountReply<Entry, Server = Pick<ServerInfo, 'name' | 'domain' | 'version'>> {
+  readonly server: Server;
   readonly accounts: readonly Entry[];
 }
 

@@ -1,6 +1,7 @@
 import type { AccountId, ConsumerName, DomainName, PeerId, ServerId, ServerName, StreamName } from '../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import type { AccountDetail, JszReply } from './jsz';
+import type { ApiReport } from './listed';
 import type { RaftzReply } from './raftz';
 import type { ServerInfo } from './server';
 import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './servers';
@@ -38,6 +39,9 @@ export type Observation =
       /** The streams were requested. */
       readonly full: boolean;
     }
+  /** A server's answer to the liveness poll of an ordinary user. */
+  | { readonly kind: 'server'; readonly at: LocalMs; readonly server: ServerInfo }
+  | ({ readonly kind: 'api' } & ApiReport)
   | { readonly kind: 'health'; readonly at: LocalMs; readonly reply: HealthzReply }
   | { readonly kind: 'routes'; readonly at: LocalMs; readonly reply: RoutezReply }
   | { readonly kind: 'gateways'; readonly at: LocalMs; readonly reply: GatewayzReply }

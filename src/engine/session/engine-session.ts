@@ -1,18 +1,22 @@
 import { Collector } from '../../collect/collector';
 import { IntakeRecording } from '../../collect/intake/recording';
 import type { ConnectRequest } from '../../contract/features/sign-in';
+import { domainName } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
+import { blockKey } from '../../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { deploymentName } from '../../domain/cluster/model/deployment-name';
 import type { Observation } from '../../domain/replies/observation';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { Identity } from '../../domain/session/access/identity';
+import { levelOf } from '../../domain/session/access/levels';
 import { invariant } from '../../lib/invariant';
 import { err, ok, type Result } from '../../lib/result';
 import { engineModules } from '../modules/modules';
 import type { EngineStatus } from '../protocol';
 import type { WatchedTopic } from '../serving/watch-board';
 import { ClusterStorage } from '../storage/cluster-storage';
+import { ScopedClusters } from '../storage/scoped-clusters';
 import { clusterKey, clusterRow } from './cluster-row';
 import { detailOf } from './discovery-detail';
 import { problemsIn, viewOf, type EngineView } from './engine-view';
@@ -53,6 +57,7 @@ export class EngineSession {
       recording: this.#recording,
       accountPrefix: deps.request.accountPrefix,
       tenancy,
+      facts: () => this.host.facts,
       sink: (observations, urgent) => {
         for (const observation of observations) {
           this.storage?.observe(observation);
@@ -130,8 +135,15 @@ export class EngineSession {
     invariant(first !== null, 'a session that has signed in has a model');
     // Not earlier, or servers that have not responded yet would be left out. The name is now fixed for the session.
     this.#name = deploymentName(first.servers.values()) ?? '';
+    const { engine, tenancy } = this.#deps;
+    const clusters = new ScopedClusters(engine.clusters, {
+      scope: tenancy && blockKey(tenancy.api?.account.domain ?? domainName(''), tenancy.account.id),
+      systemUser: (levelOf(identity) === 'system' && identity.user) || undefined,
+      mayAdopt: engine.isLabelled === true,
+    });
     const storage = new ClusterStorage({
       ...this.#deps,
+      engine: { ...engine, clusters },
       since,
       shared: clusterKey(this.#name),
       recall: (inventory) => host.recall(inventory),
@@ -152,6 +164,7 @@ export class EngineSession {
       storage,
       model: () => host.model ?? first,
       identity: () => this.#identity ?? identity,
+      formerSystemUser: () => (levelOf(identity) === 'system' ? undefined : clusters.systemUser),
       documents: () => storage.documents,
       onChange: () => host.flush(),
     });

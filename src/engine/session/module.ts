@@ -63,6 +63,8 @@ export interface ModuleContext extends Pick<SessionDeps, 'engine' | 'transport' 
   readonly modules: Modules;
   readonly model: () => ClusterModel;
   readonly identity: () => Identity;
+  /** Below the system level: the user with which this cluster was once seen in full. */
+  readonly formerSystemUser: () => string | undefined;
   /** `null` while it is uncertain which cluster the model is of. */
   readonly documents: () => ClusterDocuments | null;
   /** Call when rows have changed without a new model. */
@@ -95,4 +97,9 @@ export function editorOf({ engine, request, identity }: ModuleContext, page: Que
   const user = identity();
   if (engine.commands === null || (!allowsReadOnly && (request.readOnly === true || isReadOnlyUser(user)))) return null;
   return { name: page.service?.person ?? user.userName ?? user.user };
+}
+
+/** Someone else runs the cluster and Conclave, and nothing is stored. */
+export function isFramedTenant({ tenancy, request }: Pick<ModuleContext, 'tenancy' | 'request'>): boolean {
+  return tenancy !== undefined && request.asTenant === true;
 }

@@ -1,7 +1,7 @@
 import type { ConnectRequest, InstallationSettings } from '../../contract/features/sign-in';
 import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
 import type { Identity } from '../../domain/session/access/identity';
-import { err, ok, type Result } from '../../lib/result';
+import { err, type Result } from '../../lib/result';
 import type { EngineDeps } from '../deps';
 import type { EngineStatus, FromEngine } from '../protocol';
 import { SharedPolls } from '../serving/shared-polls';
@@ -184,7 +184,7 @@ export class SessionHolder {
       onOther: () => this.signIn({ ...session.request }),
       onError: this.fault,
     };
-    const fitted = request.asTenant ? await this.#fitToUser(deps, connecting.signal) : ok(deps);
+    const fitted = await this.#fitToUser(deps, connecting.signal);
     if (!fitted.ok || isAborted()) {
       opened.value.close();
       return err(fitted.ok || isAborted() ? { code: 'aborted' } : { code: 'connect', problem: fitted.error });

@@ -106,8 +106,8 @@ export class ClusterIdentifier {
     const cluster = answer === 'another' ? record : { ...record, store: known.store, inherited: known.inherited };
     // A lookup that is in progress no longer counts.
     this.#connection = { ...this.#connection };
-    await this.#deps.clusters.settle(() => cluster);
-    this.#found({ kind: 'known', cluster }, null);
+    const stored = await this.#deps.clusters.settle(() => cluster);
+    this.#found({ kind: 'known', cluster: stored ?? cluster }, null);
     return true;
   }
 

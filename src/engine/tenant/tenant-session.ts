@@ -1,5 +1,6 @@
-import { findTenancy } from '../../collect/access/tenancy';
+import { findTenancy } from '../../collect/access/find-tenancy';
 import type { ConnectProblem } from '../../domain/session/access/errors';
+import { localJetStream } from '../../domain/session/access/jetstream-address';
 import { ok, type Result } from '../../lib/result';
 import type { SessionDeps } from '../session/session-deps';
 import { memoryAuditStore } from '../storage/audit-store';
@@ -8,13 +9,14 @@ import { memoryInventoryStore } from '../storage/inventory-store';
 import { memoryKnownClusterStore } from '../storage/known-cluster-store';
 
 /**
- * Makes the session a tenant's, unless its user sees the whole cluster. A tenant's session stores nothing and reads
- * nothing stored, because the browser's stores are for each cluster, and so shared with its other users.
+ * Makes the session a tenant's, unless its user sees the whole cluster. In a frame it then stores nothing and reads
+ * nothing stored, because the people who use the host's console share the browser.
  */
 export async function forTenant(deps: SessionDeps, signal: AbortSignal): Promise<Result<SessionDeps, ConnectProblem>> {
-  const found = await findTenancy(deps.transport, signal);
+  const found = await findTenancy(deps.transport, deps.request.jetStream ?? localJetStream, signal);
   if (!found.ok) return found;
   if (found.value === null) return ok(deps);
+  if (!deps.request.asTenant) return ok({ ...deps, tenancy: found.value });
   const stores = {
     clusters: memoryKnownClusterStore(),
     inventory: memoryInventoryStore(),

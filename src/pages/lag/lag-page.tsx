@@ -22,6 +22,7 @@ import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
+import { LagSourceNote } from '../../widgets/coverage';
 import { BoardTable } from '../../widgets/lag/board-table';
 import { describeLagBoard, historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
@@ -74,6 +75,7 @@ export function LagPage() {
         )
       }
     >
+      <LagSourceNote />
       {board === null ? (
         <Skeleton label={t('model:loading')} lines={10} />
       ) : (

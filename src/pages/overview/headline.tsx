@@ -7,6 +7,7 @@ import { paths } from '../../text/paths';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
+import { MoreAccessLink, useCoverage } from '../../widgets/coverage';
 import { overviewHeadline, type OverviewHeadline } from '../../widgets/overview-headline';
 
 function useHeadline(cluster: ClusterRow): OverviewHeadline {
@@ -39,6 +40,7 @@ export function Reasons({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const [isOpen, setOpen] = useState(false);
+  const coverage = useCoverage();
   const { reason, rest } = useHeadline(cluster);
   return (
     <span data-testid="overview-reasons" className="block pl-7 text-pretty @3xl:max-w-[calc(100cqw-16rem)]">
@@ -56,6 +58,11 @@ export function Reasons({ cluster }: { readonly cluster: ClusterRow }) {
           </a>
         )}
       </span>
+      {coverage !== null && (
+        <span data-testid="coverage" className="type-small block wrap-anywhere">
+          {coverage} <MoreAccessLink />
+        </span>
+      )}
     </span>
   );
 }

@@ -1,8 +1,10 @@
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { useLevel } from '../../state/sign-in/use-level';
 import { useMay } from '../../state/sign-in/use-person';
 import { Deferred } from '../../ui/deferred';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { LagSourceNote } from '../../widgets/coverage';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
 import { LagHistoryPanel } from './lag-history-panel';
@@ -12,7 +14,8 @@ import { ReplicasTable } from './replicas-table';
 /** The Replicas tab: each replica's statuses, its position in the Raft log, and its lag over time. */
 export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
-  const hasRaftLog = useMay('watch:raftLog');
+  const level = useLevel();
+  const hasRaftLog = useMay('watch:raftLog') && level !== 'account';
   return (
     <>
       <Panel
@@ -25,6 +28,7 @@ export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
       </Panel>
       {stream.replicas.length > 1 && (
         <Deferred>
+          <LagSourceNote />
           {hasRaftLog && <RaftLogPanel stream={stream} />}
           <LagHistoryPanel stream={stream} />
         </Deferred>

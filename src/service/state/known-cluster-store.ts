@@ -24,6 +24,8 @@ const knownClusters = v.array(
     runs: v.array(v.pipe(v.string(), v.transform(serverId))),
     seenAt: v.pipe(v.number(), v.transform(localMs)),
     inherited: v.boolean(),
+    scope: v.optional(v.string()),
+    systemUser: v.optional(v.string()),
   }),
 );
 

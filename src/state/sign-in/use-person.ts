@@ -7,7 +7,7 @@ import { lackOf, rightsOf, type Grants, type Lack, type Need } from '../../domai
 import type { Person, Rights, Role } from '../../domain/session/access/roles';
 import { useEngine } from '../engine/engine-context';
 import { useFrame } from '../frame';
-import { useTenant } from './use-tenant';
+import { useHasProvider, useTenant } from './use-tenant';
 
 /** Who the service has admitted this page as. `null` until it has said so, and always without a service. */
 export function usePerson(): Person | null {
@@ -25,7 +25,8 @@ export function useIsFramedByStranger(): boolean {
 function useGrants(): Grants | null {
   const { home } = useEngine();
   const held = usePerson() ?? (home === 'worker' ? natsUser : null);
-  const tenant = useTenant();
+  const account = useTenant();
+  const tenant = useHasProvider() ? account : null;
   const isStranger = useIsFramedByStranger();
   const around = useFrame()?.scopes ?? (isStranger ? 'stranger' : 'top');
   return useMemo(() => held && { held, tenant, around }, [held, tenant, around]);

@@ -1,7 +1,16 @@
 import type { AccountId } from '../../domain/base/ids';
 import { useSelected } from '../engine/use-topic';
+import { useFrame } from '../frame';
+import { useLevel } from './use-level';
 
 /** The one account that this page sees. `null`: it sees the whole cluster, or nothing yet. */
 export function useTenant(): AccountId | null {
   return useSelected('cluster', {}, ({ rows }) => rows[0]?.tenant ?? null);
+}
+
+/** Whether someone else has limited this page to one account, as opposed to Conclave's having only an ordinary user. */
+export function useHasProvider(): boolean {
+  const isFramed = useFrame() !== null;
+  const level = useLevel();
+  return useTenant() !== null && (isFramed || level !== 'account');
 }

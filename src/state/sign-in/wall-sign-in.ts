@@ -10,7 +10,7 @@ import { installationSettings } from '../installation';
 
 export type WallSignInState =
   /** `refused`: the role of a user that was signed out again. */
-  | { readonly phase: 'asking'; readonly refused: 'system' | 'unknown' | null }
+  | { readonly phase: 'asking'; readonly refused: 'system' | 'tenant' | 'unknown' | null }
   /** `isStored`: the sign-in outlasts this page; `null` while it is being stored. `problem`: why the latest attempt failed. */
   | { readonly phase: 'kept'; readonly isStored: boolean | null; readonly problem: ConnectProblem | null };
 
@@ -55,7 +55,7 @@ export class WallSignIn {
   }
 
   /** Signs out and deletes what is stored. */
-  async forget(refused: 'system' | 'unknown' | null = null): Promise<void> {
+  async forget(refused: 'system' | 'tenant' | 'unknown' | null = null): Promise<void> {
     this.#sealed = null;
     this.#typed = null;
     preferences.remove(this.#storageKey);
@@ -71,7 +71,7 @@ export class WallSignIn {
     const identity = sessionLost || status?.link === 'refused' ? null : status?.identity;
     const role = identity?.isRoleAssumed === true ? 'unknown' : identity?.role;
     // A cluster that is just starting may not report the role of a user who is known to be an observer.
-    if (role === 'system' || (role === 'unknown' && phase === 'asking')) void this.forget(role);
+    if (role === 'system' || ((role === 'unknown' || role === 'tenant') && phase === 'asking')) void this.forget(role);
     else if (role === 'observer' && phase === 'asking') void this.#alone(() => this.#keep());
     else if (this.#pause !== null) return;
     else if (health === 'stopped') this.#after(() => this.#client.revive());

@@ -2,6 +2,7 @@ import type { AccountId, DomainName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import type { AccessLevel } from '../../session/access/levels';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
 import type { Preflight, PreflightResult } from './preflight';
 import type { RefusalReason } from './refusal';
@@ -9,6 +10,8 @@ import type { RefusalReason } from './refusal';
 /** The session state that a permit depends on, besides the model. */
 export interface PermitContext {
   readonly readOnly: boolean;
+  /** Default: `system`. */
+  readonly level?: AccessLevel | undefined;
   readonly now: LocalMs;
   /** Actions are refused if the data is older. */
   readonly maxAge: DurationMs;
@@ -22,6 +25,8 @@ export interface PermitContext {
 export interface Action<C extends Command> {
   /** How a server accepts the request. */
   readonly reply: ReplyKind;
+  /** The least access with which it can be checked and sent. Default: an account's. */
+  readonly needs?: AccessLevel;
   /** How long to keep reading for the outcome. Default: as long as an election or a change of peers can take. */
   readonly verifyWithin?: DurationMs;
   /** Only one peer change runs at a time, and verifying it may take as long as replication does. */

@@ -214,6 +214,8 @@ export interface Plan {
   /** The command for CLI versions before 0.5.0, if it differs. */
   readonly olderCli?: string;
   readonly madeAt: LocalMs;
+  /** Its checks rest on what the leader says of the other replicas, and on no server's free space. */
+  readonly isByLeader?: true;
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }

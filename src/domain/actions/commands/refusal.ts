@@ -1,6 +1,10 @@
 /** Why an action is refused. Each reason has its own message. */
 export type RefusalReason =
   | 'readOnly'
+  /** Only the system account can send it. */
+  | 'needsSystemUser'
+  /** It needs a spare server, and this user cannot see those that hold nothing of its account. */
+  | 'serversUnknown'
   | 'linkNotLive'
   | 'dataTooOld'
   | 'noLeader'

@@ -1,10 +1,12 @@
 import { withDomainOption } from '../../base/shell';
 import type { DurationMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { reaches } from '../../session/access/levels';
 import { accountAndDomainOf } from '../commands/account-of';
 import type { Action, PermitContext, ReplyKind, Verification } from '../commands/action';
 import type { Command, CommandKind, ConfirmedPlan, Effect, Plan } from '../commands/command';
 import { noPreflight, noPreflightResult, type Preflight, type PreflightResult } from '../commands/preflight';
+import type { RefusalReason } from '../commands/refusal';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
@@ -56,12 +58,24 @@ const actions: Actions = {
 
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
-  const plan = planOf(model, command.kind, command, context);
+  const plan = withinLevel(model, planOf(model, command.kind, command, context), context);
   const place = accountAndDomainOf(command);
   if (place === null) return plan;
   const { cli, olderCli } = plan;
   const older = olderCli === undefined ? {} : { olderCli: withDomainOption(place.domain, olderCli) };
   return { ...plan, cli: withDomainOption(place.domain, cli), ...older };
+}
+
+/** Refuses what Conclave's access cannot do, and marks what it can check only in part. */
+function withinLevel(model: ClusterModel, plan: Plan, { level = 'system' }: PermitContext): Plan {
+  const { command, effect, permit } = plan;
+  const { listing } = model.summary;
+  const refused = (reason: RefusalReason): Plan => ({ ...plan, permit: { kind: 'refused', reason } });
+  if (!reaches(level, actions[command.kind].needs ?? 'account')) return refused('needsSystemUser');
+  if (listing === undefined) return plan;
+  const lacksServer = permit.kind === 'refused' && ['noRoomElsewhere', 'tooFewServers'].includes(permit.reason);
+  if (lacksServer && !listing.hasAllServers) return refused('serversUnknown');
+  return changesPeers(command, effect) || effect.kind === 'leaderChanges' ? { ...plan, isByLeader: true } : plan;
 }
 
 /** Verifies a plan against the data read after the request. */

@@ -23,6 +23,7 @@ export const rescueAfter: DurationMs = 600_000;
  * stays unchanged.
  */
 export const metaRescue: Action<MetaRescueCommand> = {
+  needs: 'system',
   reply: 'info',
   changesPeers: true,
   preflight: (model, { domain }) => {

@@ -25,6 +25,7 @@ const since: Version = { major: 2, minor: 9, patch: 0, pre: '' };
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2958
  */
 export const metaStepDown: Action<MetaStepDownCommand> = {
+  needs: 'system',
   reply: 'success',
   changesPeers: false,
   plan: planMetaStepDown,

@@ -23,6 +23,7 @@ type ServerReload = Extract<Command, { kind: 'serverReload' }>;
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L63
  */
 export const clientNudge: Action<ClientNudge> = {
+  needs: 'system',
   reply: 'server',
   // A client that obeys disconnects at once.
   verifyWithin: 3000,
@@ -37,6 +38,7 @@ export const clientNudge: Action<ClientNudge> = {
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L62
  */
 export const clientClose: Action<ClientClose> = {
+  needs: 'system',
   reply: 'server',
   changesPeers: false,
   preflight: clientPreflight,
@@ -49,6 +51,7 @@ export const clientClose: Action<ClientClose> = {
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/events.go#L70
  */
 export const serverReload: Action<ServerReload> = {
+  needs: 'system',
   reply: 'server',
   changesPeers: false,
   preflight: (model, { server }) => {

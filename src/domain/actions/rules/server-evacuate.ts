@@ -24,6 +24,7 @@ type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
  * if every stream has a target.
  */
 export const serverEvacuate: Action<ServerEvacuate> = {
+  needs: 'system',
   reply: 'success',
   changesPeers: true,
   plan: (model, command, context) => {

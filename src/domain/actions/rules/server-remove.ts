@@ -26,6 +26,7 @@ type ServerRemove = Extract<Command, { kind: 'serverRemove' }>;
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2437
  */
 export const serverRemove: Action<ServerRemove> = {
+  needs: 'system',
   reply: 'success',
   changesPeers: true,
   plan: (model, command, context) => {

@@ -23,6 +23,7 @@ type Move = Extract<Command, { kind: 'streamMove' }>;
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2568
  */
 export const streamMove: Action<Move> = {
+  needs: 'system',
   reply: 'info',
   changesPeers: true,
   plan: (model, command, context) => {

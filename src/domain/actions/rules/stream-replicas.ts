@@ -14,6 +14,7 @@ import type { Command, Effect, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf, groupRefusal, isChanging, isInSync, leaderOf, peersOf, verifyReplicas } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
+import { administrationRefusal } from './administration';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
 type CancelMove = Extract<Command, { kind: 'streamCancelMove' }>;
@@ -45,6 +46,7 @@ export const streamPeerRemove: Action<PeerRemove> = {
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L2729
  */
 export const streamCancelMove: Action<CancelMove> = {
+  needs: 'system',
   reply: 'info',
   changesPeers: true,
   plan: (model, command, context) => {
@@ -163,8 +165,8 @@ function metaRefusal(
   const common = commonRefusal(model, context);
   if (common !== null) return common;
   if (!stream || stream.source !== 'reported') return 'notReported';
-  const isLed = model.metas.get(stream.domain)?.leadership.kind === 'led';
-  return isLed || isMetaHidden(model, stream.domain) ? null : 'noMetaLeader';
+  if (isMetaHidden(model, stream.domain)) return administrationRefusal(model, stream.domain);
+  return model.metas.get(stream.domain)?.leadership.kind === 'led' ? null : 'noMetaLeader';
 }
 
 /** The group without the replica on `from`, and the servers that could take it. */

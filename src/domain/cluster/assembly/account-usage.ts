@@ -11,9 +11,8 @@ import type {
   TierInfo,
   TierLimits,
 } from '../../replies/accounts';
-import type { ServerInfo } from '../../replies/server';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
 import type { AccountUsage, JetStreamUsage, Quota } from '../model/account-usage';
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
 
 export interface AccountReports {
   readonly model: Pick<ClusterModel, 'accounts' | 'servers' | 'streams'>;
@@ -30,7 +29,7 @@ interface DatedTiers {
 }
 
 /** An account as one server reports it. */
-type Reported<Entry> = Entry & { readonly server: ServerInfo };
+type Reported<Entry> = Entry & Pick<PerAccountReply<Entry>, 'server'>;
 
 /** Every account that a server reports, except a default account that was never used. */
 export function assembleAccountUsage(reports: AccountReports): readonly AccountUsage[] {

@@ -42,6 +42,8 @@ function knowledgeOf(
   facts: AccountFacts | undefined,
   outage: Outage,
 ): AccountModel['streams'] {
+  const { api } = context.facts;
+  if (api !== null) return !context.live || api.failure ? 'unknown' : api.listedAt === null ? 'reading' : 'complete';
   if (!isComplete(context, facts, outage)) return 'unknown';
   return isAccountLoading(context, id) ? 'reading' : 'complete';
 }

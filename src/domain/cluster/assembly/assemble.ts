@@ -1,14 +1,17 @@
 import { keepIdentity, keepMapIdentity } from '../../base/equality';
 import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
+import type { ApiFacts } from '../facts/api-facts';
 import { lastSeenAt, type ClusterFacts } from '../facts/facts';
-import { holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
+import { blockKey, holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
 import type { ClusterModel, MetaGroup } from '../model/cluster-model';
 import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
 import { assembleConsumers } from './consumers';
 import type { MembershipView } from './forget';
 import { peersOfHiddenGroups } from './hidden-peers';
+import { listedBlock, listingOf } from './listed/block';
+import { withListedServers } from './listed/servers';
 import { loadProgressOf } from './load-progress';
 import { assembleMeta, hasUnnamedPeer, latestLeaderRecord, metaPeerNames, metaRecords, type MetaRecord } from './meta';
 import { seenByMetaLeaders, seenOverRoutes } from './partitioned';
@@ -33,6 +36,40 @@ export function assemble(
   now: LocalMs,
 ): ClusterModel {
   const seen = snapshotServers(facts, now);
+  const before = previous ? blocksOf.get(previous) : undefined;
+  const { api } = facts;
+  const { context, metas, blocks } = api
+    ? fromApi(seen, api, inventory, previous)
+    : fromServers(seen, inventory, previous);
+  const streams = streamsOf(blocks, before, previous?.streams);
+  const rows = [...blocks.values()].map((block) => block.rows);
+  const tally = tallyOf(rows);
+  const servers = keepMapIdentity(previous?.servers, assembleServers(context, metas, tally, previous?.servers));
+  const accounts = assembleAccounts(context, blocks.values(), previous?.accounts);
+  const parts = { link: facts.link.state, servers, metas, accounts };
+  const isRead = [...accounts.values()].every((account) => account.streams !== 'reading');
+  const reading = isRead ? null : loadProgressOf(context);
+  const listing = api && { listing: listingOf(context, api) };
+  const model: ClusterModel = {
+    now,
+    ...parts,
+    streams,
+    consumers: assembleConsumers(context, blocks, before, previous?.consumers),
+    rounds: assembleRounds(context, previous?.rounds),
+    summary: keepIdentity(previous?.summary, summarise({ ...parts, reading, ...listing }, tally, rows)),
+  };
+  blocksOf.set(model, blocks);
+  return model;
+}
+
+interface Assembled {
+  readonly context: AssemblyContext;
+  readonly metas: ClusterModel['metas'];
+  readonly blocks: ReadonlyMap<BlockKey, StreamBlock>;
+}
+
+/** From each server's report on its own replicas. */
+function fromServers(seen: AssemblyContext, inventory: Inventory, previous: ClusterModel | null): Assembled {
   const records = metaRecords(seen);
   const metaFacts = [...records.values()].flat().map(({ meta }) => meta);
   const peerNames = peerNamesOf(metaFacts, () => [...seen.snapshots.keys(), ...holdersIn(inventory)]);
@@ -50,26 +87,25 @@ export function assemble(
   const partitioned = seenOverRoutes(named);
   const metas = keepMapIdentity(previous?.metas, metasOf({ ...named, partitioned }, peerNames, previous));
   const context = { ...named, partitioned: new Map([...partitioned, ...seenByMetaLeaders(metas)]) };
-  const before = previous ? blocksOf.get(previous) : undefined;
-  const blocks = assembleBlocks(context, inventory, peers, before);
-  const streams = streamsOf(blocks, before, previous?.streams);
-  const rows = [...blocks.values()].map((block) => block.rows);
-  const tally = tallyOf(rows);
-  const servers = keepMapIdentity(previous?.servers, assembleServers(context, metas, tally, previous?.servers));
-  const accounts = assembleAccounts(context, blocks.values(), previous?.accounts);
-  const parts = { link: facts.link.state, servers, metas, accounts };
-  const isRead = [...accounts.values()].every((account) => account.streams !== 'reading');
-  const reading = isRead ? null : loadProgressOf(context);
-  const model: ClusterModel = {
-    now,
-    ...parts,
-    streams,
-    consumers: assembleConsumers(context, blocks, before, previous?.consumers),
-    rounds: assembleRounds(context, previous?.rounds),
-    summary: keepIdentity(previous?.summary, summarise({ ...parts, reading }, tally, rows)),
+  return {
+    context,
+    metas,
+    blocks: assembleBlocks(context, inventory, peers, previous ? blocksOf.get(previous) : undefined),
   };
-  blocksOf.set(model, blocks);
-  return model;
+}
+
+/** From the leaders' reports in one account's API. */
+function fromApi(seen: AssemblyContext, api: ApiFacts, inventory: Inventory, previous: ClusterModel | null): Assembled {
+  const context = withListedServers(seen, api, inventory);
+  const key = blockKey(api.account.domain, api.account.id);
+  const block = listedBlock(
+    context,
+    api,
+    inventory,
+    previous ? blocksIn(previous).get(key) : undefined,
+    previous?.consumers,
+  );
+  return { context, metas: previous?.metas ?? new Map(), blocks: new Map([[key, block]]) };
 }
 
 /** A model's streams, grouped by domain and account. */

@@ -76,7 +76,7 @@ function consumersOf(
   before: StreamBlock | undefined,
   previous: Consumers | undefined,
 ): ByStream {
-  const ready = cache.get(block);
+  const ready = block.listed?.consumers ?? cache.get(block);
   if (ready) return ready;
   const known = before && samePresence(before, block) ? cache.get(before) : undefined;
   const byStream = new Map<StreamName, readonly ConsumerModel[]>();
@@ -156,7 +156,10 @@ function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<Consumer
  * `replicas: 0` inherits the stream's count, except that an ephemeral consumer of a Limits stream then has one replica.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L402
  */
-function replicaCountOf({ replicas, durable }: ReportedConsumerConfig, stream: StreamModel): number | null {
+export function consumerReplicaCount(
+  { replicas, durable }: ReportedConsumerConfig,
+  stream: StreamModel,
+): number | null {
   if (replicas > 0) return replicas;
   return !durable && stream.config?.retention === 'limits' ? 1 : stream.configuredReplicas;
 }
@@ -170,7 +173,7 @@ function consumerRow(
   previous: ConsumerModel | undefined,
 ): ConsumerModel {
   const reportedConfig = records.find(({ detail }) => detail.config)?.detail.config ?? null;
-  const configured = reportedConfig && replicaCountOf(reportedConfig, stream);
+  const configured = reportedConfig && consumerReplicaCount(reportedConfig, stream);
   const claims = records.filter(({ snapshot, detail }) => claimsLeadership(snapshot.name, detail.group, configured));
   const claim = strongestClaim(claims.filter(({ snapshot }) => snapshot.responding).map(claimOf));
   const leader = records.find(({ snapshot }) => snapshot.name === claim?.server) ?? null;
@@ -206,7 +209,7 @@ function consumerRow(
     config,
     group: { name: group?.raftGroup ?? null, leadership, quorum, desired: leader?.detail.group?.desired ?? null },
     replicas,
-    mark: markOf(context, { leadership, quorum, replicas, delivery }),
+    mark: consumerMark(context, { leadership, quorum, replicas, delivery }),
     delivery,
     delivered,
     ackFloor,
@@ -295,7 +298,7 @@ interface ConsumerStatus {
   readonly delivery: DeliveryStatus;
 }
 
-function markOf(
+export function consumerMark(
   context: AssemblyContext,
   { leadership, quorum: { have, of }, replicas, delivery }: ConsumerStatus,
 ): HealthMark {
@@ -312,7 +315,7 @@ function markOf(
   }
 }
 
-function sameConsumer(a: ConsumerModel, b: ConsumerModel): boolean {
+export function sameConsumer(a: ConsumerModel, b: ConsumerModel): boolean {
   const slack = asOfSlack.least;
   if (!sameAsOf(a.asOf, b.asOf, slack) || !sameReplicas(a.replicas, b.replicas, slack)) return false;
   return deepEqual({ ...a, replicas: null, asOf: 0 }, { ...b, replicas: null, asOf: 0 });

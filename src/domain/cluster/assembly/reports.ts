@@ -1,10 +1,12 @@
 import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
+import type { ListedAsset } from '../facts/api-facts';
 import type { Stamp } from '../facts/stamp';
 import { blockKey } from '../inventory/inventory';
 import type { ClusterModel, ConsumerModel, RaftGroup, StreamModel } from '../model/cluster-model';
 import { blocksIn } from './assemble';
 import type { StreamRecord } from './stream-record';
+import type { StreamBlock } from './streams';
 
 /*
  * A row's `asOf` trails while the row does not change. A rate needs the exact time of the reply that last confirmed
@@ -13,8 +15,13 @@ import type { StreamRecord } from './stream-record';
 
 /** Each stream with the latest reply about it. `null`: no responding server reports it. */
 export function* reportedStreams(model: ClusterModel): Generator<readonly [StreamModel, Stamp | null]> {
-  for (const { rows, records } of blocksIn(model).values())
-    for (const [name, stream] of rows) yield [stream, sourceOf(stream.group, records.get(name))?.stamp ?? null];
+  for (const { rows, records, listed } of blocksIn(model).values())
+    for (const [name, stream] of rows) {
+      const stamp = listed
+        ? listedStamp(stream.group, listed.streams.get(name))
+        : sourceOf(stream.group, records.get(name))?.stamp;
+      yield [stream, stamp ?? null];
+    }
 }
 
 /** Each consumer with its stream and the latest reply about it. `null`: no responding server reports it. */
@@ -23,23 +30,30 @@ export function* reportedConsumers(
 ): Generator<readonly [ConsumerModel, StreamModel, Stamp | null]> {
   const blocks = blocksIn(model);
   let stream: StreamModel | undefined;
-  let records: readonly StreamRecord[] | undefined;
+  let block: StreamBlock | undefined;
   for (const consumer of model.consumers.values()) {
     // A stream's consumers follow each other.
     if (stream?.key !== consumer.stream) {
       stream = model.streams.get(consumer.stream);
-      records = stream && blocks.get(blockKey(stream.domain, stream.account))?.records.get(stream.name);
+      block = stream && blocks.get(blockKey(stream.domain, stream.account));
     }
     if (stream === undefined) continue;
-    const kept = sourceOf(consumer.group, records)?.source.kept.get(stream.name);
-    yield [consumer, stream, kept?.consumers?.stamp ?? null];
+    const stamp = block?.listed
+      ? listedStamp(consumer.group, block.listed.streams.get(stream.name)?.consumers?.items.get(consumer.name))
+      : sourceOf(consumer.group, block?.records.get(stream.name))?.source.kept.get(stream.name)?.consumers?.stamp;
+    yield [consumer, stream, stamp ?? null];
   }
 }
 
 /** When a stream's configuration was last received, which may be long before its placement. */
 export function configuredAt(model: ClusterModel, { domain, account, name, group }: StreamModel): LocalMs | null {
-  const records = blocksIn(model).get(blockKey(domain, account))?.records.get(name);
-  return sourceOf(group, records)?.source.kept.get(name)?.config?.stamp.at ?? null;
+  const block = blocksIn(model).get(blockKey(domain, account));
+  if (block?.listed) return listedStamp(group, block.listed.streams.get(name))?.at ?? null;
+  return sourceOf(group, block?.records.get(name))?.source.kept.get(name)?.config?.stamp.at ?? null;
+}
+
+function listedStamp({ quorum }: RaftGroup, asset: ListedAsset<unknown> | undefined): Stamp | undefined {
+  return asset?.missing === null && quorum.have !== 0 ? asset.report?.stamp : undefined;
 }
 
 function sourceOf({ leadership }: RaftGroup, records: readonly StreamRecord[] = []): StreamRecord | undefined {

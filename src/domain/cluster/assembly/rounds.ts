@@ -1,4 +1,5 @@
 import { keepMapIdentity } from '../../base/equality';
+import type { ServerName } from '../../base/ids';
 import type { RequestKind } from '../../replies/observation';
 import type { RoundModel } from '../model/cluster-model';
 import type { AssemblyContext } from './server-snapshots';
@@ -13,7 +14,8 @@ export function assembleRounds(
   for (const [request, [latest]] of [...context.facts.rounds].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (!latest) continue;
     const { endedAt, undecodable, interrupted } = latest;
-    const answered = [...latest.answered].sort();
+    const answered =
+      context.facts.api && !interrupted ? withSighted(context, latest.answered) : [...latest.answered].sort();
     const missing = interrupted ? [] : known.filter((name) => !answered.includes(name));
     const late = missing.filter((name) => request === 'liveness' && context.snapshots.get(name)?.responding);
     fresh.set(request, {
@@ -28,4 +30,11 @@ export function assembleRounds(
     });
   }
   return keepMapIdentity(previous, fresh);
+}
+
+/** A server that cannot be polled counts if the leaders see it. */
+function withSighted({ snapshots }: AssemblyContext, answered: readonly ServerName[]): readonly ServerName[] {
+  return [...snapshots.values()].flatMap(({ name, sighting, responding }) =>
+    (sighting ? responding : answered.includes(name)) ? [name] : [],
+  );
 }

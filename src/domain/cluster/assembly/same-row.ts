@@ -79,7 +79,10 @@ export function sameAsOf(known: LocalMs | null, fresh: LocalMs | null, slack: Du
 }
 
 function sameConsumers(a: StreamModel['consumers'], b: StreamModel['consumers']): boolean {
-  return a === b || (a !== null && b !== null && a.count === b.count && a.complete === b.complete);
+  return (
+    a === b ||
+    (a !== null && b !== null && a.count === b.count && a.complete === b.complete && a.isUnread === b.isUnread)
+  );
 }
 
 // Compares field by field because it runs for every replica of every stream: three times as fast as `deepEqual`.

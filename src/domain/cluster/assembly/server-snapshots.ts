@@ -2,6 +2,7 @@ import type { DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { PollRound } from '../../replies/observation';
 import { domainOf, lastSeenAt, type ClusterFacts, type ServerFacts } from '../facts/facts';
+import type { PeerSighting } from '../facts/peer-sightings';
 import type { Stamp } from '../facts/stamp';
 import type { Presence } from '../model/cluster-model';
 import { peerReports } from '../model/lame-duck';
@@ -23,6 +24,8 @@ export interface ServerSnapshot {
   readonly domain: DomainName;
   /** `null`: the server is only mentioned by others. */
   readonly facts: ServerFacts | null;
+  /** Set if all that is known of it comes from the leaders of an account's streams. */
+  readonly sighting?: PeerSighting;
   /** Never late, so that no stream or consumer changes with that. */
   readonly presence: Presence;
   /** For the server's own row and its meta peer. */

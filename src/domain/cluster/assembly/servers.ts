@@ -27,13 +27,13 @@ export function assembleServers(
 }
 
 function serverModel(
-  { facts: { alarms }, now, rounds, partitioned }: AssemblyContext,
+  { facts: { alarms, api }, now, rounds, partitioned }: AssemblyContext,
   snapshot: ServerSnapshot,
   meta: MetaGroup | undefined,
   own: ServerTally | undefined,
   before: ServerModel | undefined,
 ): ServerModel {
-  const { name, facts, ownPresence: presence, lastSeen, domain } = snapshot;
+  const { name, facts, ownPresence: presence, lastSeen, domain, sighting } = snapshot;
   const info = facts?.info ?? null;
   const statsz = facts?.statsz[0] ?? null;
   const metaRole = metaRoleOf(name, meta);
@@ -43,7 +43,7 @@ function serverModel(
     name,
     id: info?.id ?? null,
     version: info?.version ?? null,
-    cluster: info?.cluster ?? null,
+    cluster: info?.cluster ?? sighting?.cluster ?? null,
     domain,
     tags: info?.tags ?? [],
     presence,
@@ -51,7 +51,8 @@ function serverModel(
     mark: markOf(snapshot, metaRole, health),
     lastSeen,
     responseTime: responseTimeOf(snapshot, rounds),
-    jetstream: info?.jetstream ?? null,
+    jetstream: sighting ? true : (info?.jetstream ?? null),
+    ...(sighting && { isByLeaders: true }),
     load: statsz?.load ?? null,
     loadAt: statsz?.load ? statsz.stamp.at : null,
     messageRate: messageRate(snapshot),
@@ -63,7 +64,7 @@ function serverModel(
     ...alarmsOf(facts, alarms),
     health,
     metaRole,
-    ...replicaCountsOf(snapshot, own),
+    ...replicaCountsOf(snapshot, own, api?.triedAt != null),
   };
 }
 
@@ -85,10 +86,10 @@ function alarmsOf(facts: ServerFacts | null, alarms: Alarms): Pick<ServerModel, 
  * The counts are unknown if the server's stream report is missing or undecodable. If it is not responding, uses what
  * other servers report.
  */
-function replicaCountsOf({ facts, responding }: ServerSnapshot, own: ServerTally | undefined) {
+function replicaCountsOf({ facts, responding }: ServerSnapshot, own: ServerTally | undefined, isListed: boolean) {
   const isRead =
     facts !== null && (facts.full.length > 0 || facts.accounts.size > 0 || facts.info?.jetstream === false);
-  if (!isRead) {
+  if (!isRead && !isListed) {
     const fromOthers = responding ? undefined : own;
     return {
       leads: null,

@@ -7,11 +7,12 @@ import {
   type StreamName,
 } from '../../base/ids';
 import { localMs, type DurationMs } from '../../base/time';
+import type { ApiFacts } from '../facts/api-facts';
 import { currentListing, type AccountListing, type StreamListing } from '../facts/listing';
 import { alignedTimes } from '../facts/stamp';
 import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '../inventory/inventory';
 import { isWrittenFrom } from '../inventory/remember';
-import type { StreamModel } from '../model/cluster-model';
+import type { ConsumerModel, StreamModel } from '../model/cluster-model';
 import { isAnyLate } from '../raft/same-poll';
 import { isDeleted, isForgotten, type MembershipView } from './forget';
 import { isNameOnly } from './name-only';
@@ -33,6 +34,11 @@ export interface StreamBlock {
   readonly settled: boolean;
   readonly rows: ReadonlyMap<StreamName, StreamModel>;
   readonly records: ReadonlyMap<StreamName, readonly StreamRecord[]>;
+  /** In place of records, if the account is read through its API. */
+  readonly listed?: {
+    readonly streams: ApiFacts['streams'];
+    readonly consumers: ReadonlyMap<StreamName, readonly ConsumerModel[]>;
+  };
 }
 
 interface ServerListing {

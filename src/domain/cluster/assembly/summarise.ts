@@ -11,7 +11,8 @@ import type { Summary } from '../model/summary';
 import type { ServerTally, StreamTally } from '../model/tally';
 import { metaVote } from '../model/votes';
 
-type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> & Pick<Summary, 'reading'>;
+type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> &
+  Pick<Summary, 'reading' | 'listing'>;
 
 /** The counts for the overview's summary sentence. Each can be checked by counting rows. */
 export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonly StreamRows[]): Summary {
@@ -50,6 +51,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
       streams: rows,
     }),
     reading: parts.reading,
+    ...(parts.listing && { listing: parts.listing }),
     readingConsumers: unreadConsumers === 0 ? null : { read: consumers - unreadConsumers, of: consumers },
     unseenAccounts: [...parts.accounts.values()].filter(({ streams: seen }) => seen === 'unknown').map(({ id }) => id),
   };
@@ -84,7 +86,7 @@ function metaNextLoss({ metas, servers }: SummaryInput): readonly ServerName[] {
     .flatMap((vote) => (vote !== null && vote.have === vote.need ? vote.voters : []));
 }
 
-function markOf({ link, servers, metas, accounts }: SummaryInput, tally: StreamTally): HealthMark {
+function markOf({ link, servers, metas, accounts, listing }: SummaryInput, tally: StreamTally): HealthMark {
   if (link !== 'live' || servers.size === 0) return 'unknown';
   const marks = new Set<HealthMark>(tally.marks);
   for (const { mark } of metas.values()) marks.add(mark);
@@ -93,6 +95,7 @@ function markOf({ link, servers, metas, accounts }: SummaryInput, tally: StreamT
     if (presence.kind === 'unknown') marks.add('unknown');
   }
   for (const { streams: seen } of accounts.values()) if (seen !== 'complete') marks.add('unknown');
+  if (listing?.silentConsumers) marks.add('unknown');
   return worstMark(marks, 'ok');
 }
 

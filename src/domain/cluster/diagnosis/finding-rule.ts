@@ -1,4 +1,5 @@
 import type { DurationMs, LocalMs } from '../../base/time';
+import type { AccessLevel } from '../../session/access/levels';
 import type { Finding } from './finding';
 import type { RuleInput } from './rule-input';
 
@@ -44,6 +45,12 @@ export interface ScheduledRule {
   readonly period: DurationMs;
   /** Runs by the clock. Other rules run only after a liveness poll to which a server has responded. */
   readonly whileDisconnected?: true;
+  /** The least access with which it can judge. Default: an account's. */
+  readonly needs?: AccessLevel;
+}
+
+export function needing(needs: AccessLevel, rules: readonly ScheduledRule[]): readonly ScheduledRule[] {
+  return rules.map((rule) => ({ ...rule, needs }));
 }
 
 /** For failures that must show within seconds. */

@@ -20,6 +20,8 @@ export interface RuleSources extends AccountSources {
   readonly thresholds: Thresholds;
   /** Why the service cannot write its state folder, such as `ENOSPC`. */
   readonly stateFault?: string | null;
+  /** Conclave's user, if it once saw the whole cluster and no longer does. */
+  readonly demotedUser?: string | undefined;
   /** `null` for a tenant of the service. */
   readonly trends: TrendHistory | null;
   /** One reply for each process that responded. */

@@ -2,6 +2,7 @@ import type { ClusterModel } from '../model/cluster-model';
 import { accountLimits } from './accounts/account-limits';
 import { accountStorage } from './accounts/account-storage';
 import { accountJwtExpiry, userJwtExpiry } from './accounts/jwt-expiry';
+import { apiUnavailable } from './conclave/api-unavailable';
 import { clusterUnreachable } from './conclave/cluster-unreachable';
 import { ruleFailed } from './conclave/rule-failed';
 import { evenDisconnected, everyPoll, slowly, type FindingRule, type ScheduledRule } from './finding-rule';
@@ -13,12 +14,12 @@ import { serverDownId } from './subjects';
 import { workRules } from './work/rules';
 
 /**
- * The rules for a model of one account, with empty memories: its streams, consumers and limits, and the outages that it
+ * The rules for a tenant of the service or of a frame, with empty memories: its streams, consumers and limits, and the outages that it
  * suffers from. None of them needs the servers' load, totals, settings, health or links.
  */
 export function createTenantRules(): readonly ScheduledRule[] {
   return [
-    ...[ownServerDown(), metaNoQuorum, metaLeaderless].map(everyPoll),
+    ...[ownServerDown(), metaNoQuorum, metaLeaderless, apiUnavailable].map(everyPoll),
     ...assetRules(),
     ...workRules(),
     ...[accountStorage(), accountLimits(), accountJwtExpiry(), userJwtExpiry(), ruleFailed].map(slowly),
@@ -27,7 +28,7 @@ export function createTenantRules(): readonly ScheduledRule[] {
 }
 
 /** A server that has nothing of the account is not the tenant's problem. */
-function ownServerDown(): FindingRule {
+export function ownServerDown(): FindingRule {
   const rule = serverDown();
   return (input) => {
     const results = rule(input);
@@ -42,7 +43,8 @@ function ownServerDown(): FindingRule {
 }
 
 /** Whether any server may matter: a stream is known only by its name, or a meta group lacks votes. */
-function needsEveryServer({ streams, metas }: ClusterModel): boolean {
+function needsEveryServer({ streams, metas, summary }: ClusterModel): boolean {
+  if (summary.listing?.failure) return true;
   for (const { replicas } of streams.values()) if (replicas.length === 0) return true;
   return [...metas.values()].some(({ leadership }) => leadership.kind === 'noQuorum');
 }

@@ -20,6 +20,7 @@ import type { MetaFacts } from '../../replies/raft';
 import type { ServerInfo } from '../../replies/server';
 import type { HealthzReply } from '../../replies/servers';
 import type { ServerLoad } from '../../replies/statsz';
+import type { ApiFacts } from './api-facts';
 import { noLinks, type LinkReports } from './link-reports';
 import type { AccountListing } from './listing';
 import { noRaftReports, type RaftReports } from './raft-reports';
@@ -40,6 +41,8 @@ export interface ClusterFacts {
   /** The latest polls for each request, newest first. */
   readonly rounds: ReadonlyMap<RequestKind, readonly PollRound[]>;
   readonly accounts: ReadonlyMap<AccountId, AccountFacts>;
+  /** Set if the streams are read from one account's API, and not from the servers. */
+  readonly api: ApiFacts | null;
   /** The servers' reports on their connections to each other. */
   readonly links: LinkReports;
   /** The servers' reports on the Raft groups that were polled. */
@@ -130,6 +133,7 @@ export function emptyFacts(): ClusterFacts {
     servers: new Map(),
     rounds: new Map(),
     accounts: new Map(),
+    api: null,
     links: noLinks,
     raft: noRaftReports,
     advisories: [],

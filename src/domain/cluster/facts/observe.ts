@@ -3,6 +3,7 @@ import type { AccountId, ServerName, StreamName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { ConnectionState, Observation, PollRound } from '../../replies/observation';
 import { foldAdvisory } from './advisories';
+import { foldApi } from './api-facts';
 import { emptyServer, type AccountFacts, type ClusterFacts, type ServerFacts } from './facts';
 import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-reports';
 import { foldRaft } from './raft-reports';
@@ -47,6 +48,12 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
       return withServer(facts, observation.server.name, (server) =>
         foldAccounts(server, observation, observation.at, observation.full, poolOf(facts)),
       );
+    case 'server':
+      return withServer(facts, observation.server.name, (server) =>
+        foldReply(server, observation.server, observation.at),
+      );
+    case 'api':
+      return { ...facts, api: foldApi(facts, observation) };
     case 'health':
       return withServer(facts, observation.reply.server.name, (server) =>
         foldHealth(server, observation.reply, observation.at),

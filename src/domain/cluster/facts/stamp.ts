@@ -1,4 +1,4 @@
-import type { ServerId } from '../../base/ids';
+import { serverId, type ServerId } from '../../base/ids';
 import { serverMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
 import type { ServerInfo } from '../../replies/server';
 
@@ -69,3 +69,6 @@ export function newestFew<T extends { readonly stamp: Stamp }>(
   if (place >= kept || (holder && compareStamps(holder.stamp, incoming.stamp) === 0)) return known;
   return [...known.slice(0, place), incoming, ...known.slice(place)].slice(0, kept);
 }
+
+/** Stands in for the id of a server that is known only by its name. */
+export const unknownProcess = serverId('');

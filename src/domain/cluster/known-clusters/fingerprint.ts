@@ -29,27 +29,34 @@ export interface ConnectionEpoch {
 const maxReportWait: DurationMs = 60_000;
 
 export function fingerprintOf(
-  { servers, streams, now }: Pick<ClusterModel, 'servers' | 'streams' | 'now'>,
+  {
+    servers,
+    streams,
+    now,
+    summary: { listing, unknown },
+  }: Pick<ClusterModel, 'servers' | 'streams' | 'now' | 'summary'>,
   { since, first }: ConnectionEpoch,
 ): ClusterFingerprint {
-  const peers = deploymentServers(servers.values());
+  const peers = deploymentServers([...servers.values()].filter(({ isByLeaders }) => !isByLeaders));
   const responding = peers.filter(({ presence }) => presence.kind === 'answering');
   const isSinceConnect = (at: LocalMs | null) => at !== null && at >= since;
   // Liveness polls record server names, not ids, except for a tenant's own user, who gets neither load nor totals.
   const seen = responding.filter(
     ({ loadAt, totalsAt, lastSeen }) => isSinceConnect(loadAt) || isSinceConnect(totalsAt ?? loadAt ?? lastSeen),
   );
+  const isAllReported = listing
+    ? listing.isListed && unknown === 0
+    : first && responding.length > 0 && responding.every(hasReportedAllStreams);
   return {
     at: now,
     clusters: deploymentClusters(peers),
     runs: new Map(
       seen.flatMap(({ id, upSince, loadAt }) => (id === null ? [] : [[id, isSinceConnect(loadAt) ? upSince : null]])),
     ),
-    domain: peers[0]?.domain ?? null,
+    domain: listing?.domain ?? peers[0]?.domain ?? null,
     streams,
     since,
-    streamsReported:
-      now - since > maxReportWait || (first && responding.length > 0 && responding.every(hasReportedAllStreams)),
+    streamsReported: now - since > maxReportWait || isAllReported,
   };
 }
 

@@ -14,6 +14,10 @@ export interface KnownCluster {
   readonly seenAt: LocalMs;
   /** Legacy data, stored by name only, has been checked for this cluster. */
   readonly inherited: boolean;
+  /** Set if only one account of it was seen. */
+  readonly scope?: string | undefined;
+  /** The user who last saw all of it. */
+  readonly systemUser?: string | undefined;
 }
 
 /** Per cluster: enough for a hundred servers with ten restarts each. */

@@ -1,5 +1,6 @@
 import type { ServerId, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
+import { unknownProcess } from '../facts/stamp';
 import type { ClusterModel, ServerModel } from '../model/cluster-model';
 import type { HeldStream } from './loss';
 
@@ -20,7 +21,9 @@ export function restartedHolders(
   reporter: ReportingProcess | null,
 ): { readonly servers: readonly ServerName[]; readonly isHalf: boolean } {
   const hasRestarted = ({ name, id, upSince }: ServerModel) =>
-    upSince === null ? name === reporter?.server && id !== reporter.id : upSince > from && upSince <= to;
+    upSince === null
+      ? name === reporter?.server && id !== null && ![id, unknownProcess].includes(reporter.id)
+      : upSince > from && upSince <= to;
   const responding = respondingIn(model, domain);
   const restarted = responding.filter(hasRestarted).map(({ name }) => name);
   const own = restarted.filter((name) => holders.includes(name));

@@ -103,6 +103,8 @@ export interface ServerModel {
   readonly presence: Presence;
   /** Set if it does not respond to Conclave although it is running: a server that is in contact with it. */
   readonly seenBy?: ServerName;
+  /** It is known only from the leaders of an account's streams, which do not tell its version or tags. */
+  readonly isByLeaders?: true;
   readonly mark: HealthMark;
   readonly lastSeen: LocalMs | null;
   /** How long it takes to respond to the engine's liveness polls; `null` while it is not responding. */
@@ -195,6 +197,8 @@ export interface ReplicaModel {
   readonly log: LogStatus;
   readonly store: StoreStatus;
   readonly mark: HealthMark;
+  /** Set if it cannot be asked: `store` is its leader's word, and the leader's size stands in for its own. */
+  readonly byLeader?: { readonly bytes: Count | null };
   /** The replica's own state; the last known one if its server is not responding. */
   readonly state: StreamState | null;
   readonly asOf: LocalMs | null;
@@ -217,6 +221,8 @@ export interface ConsumerCount {
   readonly count: number;
   /** Every replica has named as many consumers as it counts. Otherwise `count` is a lower bound. */
   readonly complete: boolean;
+  /** They are read apart from the stream, and have not been yet. */
+  readonly isUnread?: true;
 }
 
 export interface StreamModel {

@@ -1,6 +1,6 @@
 import type { BucketKind } from '../../base/bucket-names';
 import type { Count } from '../../base/count';
-import type { AccountId, PeerId, ServerName } from '../../base/ids';
+import type { AccountId, DomainName, PeerId, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { HealthMark } from './cluster-model';
 import type { Resilience } from './resilience';
@@ -58,6 +58,20 @@ export interface Summary {
   readonly readingConsumers: LoadProgress<number> | null;
   /** Accounts whose streams on unresponsive servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
+  /** Set if the streams are known only through their account's API, and so as their leaders see them. */
+  readonly listing?: ApiListing;
+}
+
+export interface ApiListing {
+  readonly domain: DomainName;
+  /** All streams have been listed on this connection. */
+  readonly isListed: boolean;
+  /** Why the latest list failed, and since when all have. */
+  readonly failure: { readonly since: LocalMs; readonly reason: string } | null;
+  /** Otherwise only the connected server and those with a replica are known. */
+  readonly hasAllServers: boolean;
+  /** Consumers that are listed, but that no server has answered for. */
+  readonly silentConsumers: number;
 }
 
 /** How much has been loaded of what the servers count. */

@@ -2,6 +2,7 @@ import { bucketOf, type BucketKind } from '../../base/bucket-names';
 import type { ServerName } from '../../base/ids';
 import type { HealthMark, StreamModel } from './cluster-model';
 import { failureGroups, type FailureGroup } from './failure-groups';
+import { isUnreported } from './replica-size';
 import { isReplicated } from './votes';
 
 /** Totals over a set of streams. */
@@ -164,8 +165,9 @@ function countSingle(sum: Sum, { source, replicas }: StreamModel): void {
 
 function countReplicas(sum: Sum, { group, replicas }: StreamModel): void {
   if (group.leadership.kind === 'led') serverIn(sum, group.leadership.by).leads += 1;
-  for (const { server, role, presence, state } of replicas) {
-    if (server === null || (presence.kind === 'answering' && state === null)) continue;
+  for (const replica of replicas) {
+    const { server, role } = replica;
+    if (server === null || isUnreported(replica)) continue;
     const own = serverIn(sum, server);
     own.replicaCount += 1;
     if (role === 'single') own.singleReplicaCount += 1;
@@ -176,7 +178,7 @@ function countReplicas(sum: Sum, { group, replicas }: StreamModel): void {
  * Consumers that are counted but not named yet. Names arrive with the configuration, which is polled after all streams.
  */
 export function unloadedConsumerCount({ config, consumers, replicas }: StreamModel): number {
-  return config === null && replicas.some(({ presence }) => presence.kind === 'answering')
+  return (config === null || consumers?.isUnread) && replicas.some(({ presence }) => presence.kind === 'answering')
     ? (consumers?.count ?? 0)
     : 0;
 }

@@ -1,6 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from './cluster-model';
 import { isInService } from './presence';
+import { isUnreported } from './replica-size';
 
 /**
  * The peers that currently keep a Raft group available; the basis of all failure calculations. R1 is a group of one.
@@ -38,7 +39,7 @@ function voteOfStream(stream: StreamModel): Voters | null {
   const { have, need } = stream.group.quorum;
   // Servers respond without reporting a stream that they should have, so its state is undecided.
   if (have !== null && have < need && stream.health === 'unknown') return null;
-  return voteOf(stream, (replica) => replica.state !== null || replica.contact.kind === 'fresh');
+  return voteOf(stream, (replica) => !isUnreported(replica) || replica.contact.kind === 'fresh');
 }
 
 /** Returns `null` if the voters are unknown. */

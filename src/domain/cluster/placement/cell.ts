@@ -1,6 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import type { ConsumerModel, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { isNotResponding } from '../model/presence';
+import { isUnreported } from '../model/replica-size';
 
 /** Replica states in ascending order of importance. If several share a pixel, the last is drawn. */
 export const cellStates = [
@@ -82,7 +83,7 @@ function cellsOf(
 
 function streamReplicaState(replica: ReplicaModel, unread: UnreadServers): CellState {
   const state = groupState(replica);
-  if (replica.presence.kind !== 'answering' || replica.state !== null || state === 'pending') return state;
+  if (!isUnreported(replica) || state === 'pending') return state;
   return replica.server !== null && unread.has(replica.server) ? 'unknown' : 'missing';
 }
 

@@ -127,6 +127,7 @@ export function obstacles(
   if (constraints.cluster !== null && server.cluster !== constraints.cluster)
     found.push({ kind: 'otherCluster', wanted: constraints.cluster, actual: server.cluster });
   if (!placed) found.push(...notReady(server));
+  if (server.isByLeaders) return found;
   if (!placed && has(server, '!jetstream')) found.push({ kind: 'excluded' });
   for (const tag of constraints.tags) if (!has(server, tag)) found.push({ kind: 'missingTag', tag });
   for (const tag of constraints.forbidden) if (has(server, tag)) found.push({ kind: 'forbiddenTag', tag });

@@ -1,5 +1,6 @@
-import { approximate } from '../../base/count';
+import { approximate, type Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
+import { replicaBytes } from '../model/replica-size';
 import type { PlacementCell } from './cell';
 import type { PlacementRow } from './row';
 
@@ -31,7 +32,7 @@ export function heatOf(
       if (replica.log.kind === 'behind') return approximate(replica.log.entries);
       return replica.log.kind === 'leader' || replica.log.kind === 'even' ? 0 : null;
     case 'bytes':
-      return replica.state === null ? null : approximate(replica.state.bytes);
+      return approximateOrNull(replicaBytes(replica));
     case 'rate':
       return rateOf(row.stream.key);
   }
@@ -56,3 +57,5 @@ export function maxHeat(rows: readonly PlacementRow[], heat: Heat, rateOf: RateO
     for (const cell of row.cells) maxValue = Math.max(maxValue, heatOf(row, cell, heat, rateOf) ?? 0);
   return maxValue;
 }
+
+const approximateOrNull = (count: Count | null) => (count === null ? null : approximate(count));

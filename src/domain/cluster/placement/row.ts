@@ -2,6 +2,7 @@ import { mapInSteps, type Steps } from '../../../lib/steps';
 import { add, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
 import type { StreamModel } from '../model/cluster-model';
+import { replicaBytes } from '../model/replica-size';
 import { streamCells, type NameOf, type PlacementCell, type UnreadServers } from './cell';
 import { naturalKey } from './natural-key';
 
@@ -64,7 +65,7 @@ function faultToleranceOf({ health, spare }: StreamModel): FaultTolerance {
 
 function bytesOf(cells: readonly PlacementCell[]): Count | null {
   return cells.reduce<Count | null>((sum, { replica }) => {
-    const own = replica?.state?.bytes;
+    const own = (replica && replicaBytes(replica)) ?? undefined;
     return own === undefined ? sum : add(sum ?? 0, own);
   }, null);
 }

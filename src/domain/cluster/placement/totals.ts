@@ -1,5 +1,6 @@
 import { add, approximate, type Count, type Limit } from '../../base/count';
 import type { ServerName } from '../../base/ids';
+import { replicaBytes } from '../model/replica-size';
 import type { PlacementColumn } from './columns';
 import type { PlacementRow } from './row';
 
@@ -43,7 +44,7 @@ export function holdingsOf(rows: readonly PlacementRow[]): Holdings {
     for (const { server, replica } of cells) {
       const sum = sumOf(server);
       sum.copies += 1;
-      if (replica?.state) sum.bytes = add(sum.bytes, replica.state.bytes);
+      if (replica) sum.bytes = add(sum.bytes, replicaBytes(replica) ?? 0);
     }
     if (leader !== null) sumOf(leader).leaders += 1;
   }

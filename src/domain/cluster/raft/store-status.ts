@@ -7,7 +7,8 @@ import { storeRate, uncertainty, type StorePosition } from './store-position';
 export type StoreStatus =
   | { readonly kind: 'leader' }
   | { readonly kind: 'complete' }
-  | { readonly kind: 'behind'; readonly messages: Count; readonly catchUp: CatchUp | null }
+  /** `isByLeader`: the leader's count of operations stands in. They are messages only during a catch-up. */
+  | { readonly kind: 'behind'; readonly messages: Count; readonly catchUp: CatchUp | null; readonly isByLeader?: true }
   /**
    * The replica is not responding, or has not reported its position for a whole poll. Compares its last known position
    * with the leader's current one.

@@ -4,6 +4,7 @@ import type { DurationMs } from '../../base/time';
 import { reportedConsumers, reportedStreams } from '../assembly/reports';
 import type { Stamp } from '../facts/stamp';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import { replicaBytes } from '../model/replica-size';
 import { Meter } from './meter';
 import type { TrendKind } from './trend';
 
@@ -110,7 +111,9 @@ export class Sampler {
       accounts.set(stream.account, sums);
       const { state, group } = stream;
       const isOld = isOlder(stamp, maxAge, model);
-      const unprocessed = backlogs.get(stream) ?? (stream.config === null && stream.consumers?.count ? NaN : 0);
+      const unprocessed =
+        backlogs.get(stream) ??
+        ((stream.config === null || stream.consumers?.isUnread) && stream.consumers?.count ? NaN : 0);
       // A stream that no responding server has cannot take messages from this side of the cluster.
       let rate = isOld ? NaN : 0;
       if (stream.health === 'unreachable' || stream.created !== meter.created) meter.restart();
@@ -165,7 +168,7 @@ function isOlder(stamp: Stamp | null, maxAge: DurationMs, { now }: ClusterModel)
 
 /** All replicas count, as they do against an account's limit. */
 function storageOf({ replicas }: StreamModel): number {
-  return replicas.reduce((sum, { state }) => sum + approximate(state?.bytes ?? 0), 0);
+  return replicas.reduce((sum, replica) => sum + approximate(replicaBytes(replica) ?? 0), 0);
 }
 
 /** A server's totals and load are polled every few seconds, and in a hidden tab twice a minute (ms). */

@@ -37,7 +37,7 @@ export interface StreamEnvironment {
   readonly version: Version | null;
   /** The other streams of the account. */
   readonly streams: readonly ExistingStream[];
-  readonly room: PlacementScope;
+  readonly room: PlacementScope | null;
   /** The servers that have a replica. */
   readonly members: readonly ServerName[];
 }

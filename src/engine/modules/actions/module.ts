@@ -1,6 +1,7 @@
 import type { CommandDeps, Commands } from '../../../commands/deps';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
 import type { OpError } from '../../../domain/session/access/errors';
+import { levelOf } from '../../../domain/session/access/levels';
 import { err, ok, type Result } from '../../../lib/result';
 import { notAvailable, type OpCall, type OpHandlers } from '../../serving/op-server';
 import { clusterKey } from '../../session/cluster-row';
@@ -88,6 +89,7 @@ export class ActionsModule implements EngineModule {
       transport,
       clock,
       tenant: tenancy?.account.id,
+      level: levelOf(identity()),
       exclusively: this.#exclusively,
       streaming: (name) => modules.get(StreamingModule).source(name),
       permissions: () => identity().permissions,
@@ -116,7 +118,7 @@ export class ActionsModule implements EngineModule {
         const answered =
           reading.kind === 'meta'
             ? (await collector.freshSummary()).answered
-            : await collector.freshAccount(reading.account);
+            : await collector.freshAccount(reading.account, reading.stream);
         host.flush();
         return answered;
       },

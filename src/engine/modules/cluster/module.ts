@@ -40,7 +40,10 @@ export class ClusterModule implements EngineModule {
     );
     const listed =
       lists.size === 0 ? [] : [...streams.values()].filter(({ account }) => lists.has(undefined) || lists.has(account));
-    this.context.collector.setDetails(new Set([...named, ...listed].map(({ account }) => account)));
+    this.context.collector.setDetails({
+      accounts: new Set([...named, ...listed].map(({ account }) => account)),
+      streams: [...new Set(named.map(({ name }) => name))],
+    });
   }
 
   forTenant(): TopicSource {

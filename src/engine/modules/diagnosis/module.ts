@@ -18,10 +18,12 @@ import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rule
 import { extentOf, withTriage } from '../../../domain/cluster/diagnosis/triage';
 import { lossFindingId, type Loss } from '../../../domain/cluster/losses/loss';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { levelOf } from '../../../domain/session/access/levels';
 import { ok } from '../../../lib/result';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
 import {
   editorOf,
+  isFramedTenant,
   type EngineModule,
   type ModuleContext,
   type TenantContext,
@@ -56,7 +58,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
 
   constructor(deps: ModuleContext) {
     this.#deps = deps;
-    const { modules, engine, storage, tenancy } = deps;
+    const { modules, engine, storage, identity } = deps;
     const { activity } = modules.get(ActivityModule);
     storage.users.push(this);
     this.#expected = modules.get(ExpectedModule).list;
@@ -64,12 +66,15 @@ export class DiagnosisModule implements EngineModule, StorageUser {
       ...deps,
       takeEarlier: engine.isLabelled === true ? () => storage.takeEarlier() : undefined,
       activity: () => activity.rows,
-      canClose: engine.commands !== null && tenancy === undefined,
+      canClose: engine.commands !== null && !isFramedTenant(deps),
     });
     this.#triage = new TriageBook(deps);
     this.#rememberedServers = new RememberedServers(deps, this.#triage);
     this.#readSources = ruleSourcesReader(deps);
-    this.#diagnosis = new Diagnosis(tenancy === undefined ? createRules() : createTenantRules(), deps.onError);
+    this.#diagnosis = new Diagnosis(
+      isFramedTenant(deps) ? createTenantRules() : createRules(levelOf(identity())),
+      deps.onError,
+    );
   }
 
   readonly topics: TopicReaders = { incidents: () => this.incidents, losses: () => this.#losses.open };

@@ -2,7 +2,13 @@ import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { ok } from '../../../lib/result';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
 import { atMostOne, noRows } from '../../session/engine-view';
-import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
+import {
+  editorOf,
+  isFramedTenant,
+  type EngineModule,
+  type ModuleContext,
+  type TopicReaders,
+} from '../../session/module';
 import { ActivityModule } from '../activity/module';
 import { ExpectedView } from './expected-view';
 
@@ -24,7 +30,7 @@ export class ExpectedModule implements EngineModule {
   }
 
   readonly topics: TopicReaders = {
-    expectedStatus: () => (this.context.tenancy ? noRows : this.list.status && atMostOne(this.list.status)),
+    expectedStatus: () => (isFramedTenant(this.context) ? noRows : this.list.status && atMostOne(this.list.status)),
     expectedAssets: () => this.list.rows(),
   };
 

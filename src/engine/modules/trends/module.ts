@@ -1,6 +1,8 @@
+import { listedPeriods } from '../../../collect/api/api-polls';
 import { configurationPeriod, placementPeriod } from '../../../collect/rounds/periods';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { TrendHistory } from '../../../domain/cluster/trends/history';
+import type { PollPeriods } from '../../../domain/cluster/trends/sampler';
 import type { WatchedTopic } from '../../serving/watch-board';
 import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '../../session/module';
 import { TenantTrends } from './tenant-trends';
@@ -18,11 +20,7 @@ export class TrendsModule implements EngineModule {
   }
 
   update(model: ClusterModel): void {
-    const replicas = [...model.servers.values()].reduce(
-      (sum, { totals, replicaCount }) => sum + (totals?.streams ?? replicaCount ?? 0),
-      0,
-    );
-    this.history.observe(model, { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) });
+    this.history.observe(model, periodsOf(model));
     this.#view.update();
   }
 
@@ -35,4 +33,13 @@ export class TrendsModule implements EngineModule {
   forTenant({ account }: Pick<TenantContext, 'account'>): TrendView {
     return new TenantTrends(this.history, account);
   }
+}
+
+function periodsOf({ servers, summary: { listing, streams } }: ClusterModel): PollPeriods {
+  if (listing) return listedPeriods(streams);
+  const replicas = [...servers.values()].reduce(
+    (sum, { totals, replicaCount }) => sum + (totals?.streams ?? replicaCount ?? 0),
+    0,
+  );
+  return { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) };
 }

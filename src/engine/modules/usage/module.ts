@@ -19,6 +19,7 @@ export class UsageModule implements EngineModule {
       model,
       rights: identity,
       tenant: tenancy?.account.id,
+      api: tenancy?.api,
       apiRoute: (account, domain) => collector.apiRoute(account, domain),
       // A connection without a known `cid` matches any client of its server.
       isAccountConnection: (id, cid) =>

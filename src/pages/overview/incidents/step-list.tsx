@@ -1,6 +1,6 @@
 import { subjectOf } from '../../../domain/actions/commands/subject';
 import { useFlows } from '../../../state/flows';
-import { useTenant } from '../../../state/sign-in/use-tenant';
+import { useHasProvider } from '../../../state/sign-in/use-tenant';
 import { useClusterKey } from '../../../state/use-page-search';
 import type { GuideStep } from '../../../text/findings/finding-text';
 import type { GuideScreen, StepAid } from '../../../text/findings/guides/guide';
@@ -22,7 +22,7 @@ const clusterScreens: readonly GuideScreen[] = ['meta', 'topology', 'expected'];
 /** What to do now, each step with its commands, buttons and links. */
 export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {
   const { t } = useTranslation();
-  const isTenant = useTenant() !== null;
+  const isTenant = useHasProvider();
   const host = useHostKind();
   const isOffered = (aid: StepAid) =>
     !isTenant || (aid.kind !== 'host' && !(aid.kind === 'screen' && clusterScreens.includes(aid.screen)));

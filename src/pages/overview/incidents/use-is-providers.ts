@@ -1,8 +1,8 @@
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
-import { useTenant } from '../../../state/sign-in/use-tenant';
+import { useHasProvider } from '../../../state/sign-in/use-tenant';
 
 /** Whether this page is a tenant's, and the incident is one that only whoever runs the cluster can repair. */
 export function useIsProviders(incident: Incident): boolean {
   const [{ kind }] = leadFinding(incident).subjects;
-  return useTenant() !== null && (kind === 'server' || kind === 'meta' || kind === 'cluster');
+  return useHasProvider() && (kind === 'server' || kind === 'meta' || kind === 'cluster');
 }

@@ -266,6 +266,9 @@ export default {
     streamsStay: 'Some streams have no other eligible server. They would lose a replica or stay on this server.',
     streamsUnknown: 'More streams could be lost: the streams of at least one account cannot be read.',
     anotherRunning: 'Another peer change is in progress, started from this or another Conclave page.',
+    needsSystemUser: 'This needs a system user, which Conclave does not have.',
+    serversUnknown:
+      'Conclave cannot check that another server can take a replica, because this user sees only the servers of its streams.',
     notPermitted: 'This user is not permitted to publish to the request subject.',
     accountNotLive: 'The connection for this account is down or not responding.',
     auditNotTaken:

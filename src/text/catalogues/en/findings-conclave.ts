@@ -16,6 +16,22 @@ export default {
       'Look for an authentication error in the servers’ logs.\nCheck whether the user has expired, was revoked or has a new password. If an auth callout checks it, make sure that its service is running.\nSign in again, or restart the Conclave service with valid credentials.',
     avoid: 'Do not restart the servers: clients that are still connected may be refused too.',
   },
+  accessLost: {
+    title: 'Conclave’s user has lost the system account',
+    evidence: '{{user}} used to see the whole cluster, and is now an ordinary user.',
+    risk: 'Problems that only the system account shows are no longer detected.',
+    steps:
+      'Check the latest change to the servers’ accounts, imports or auth callout.\nGive the user its access back, then sign in again or restart the Conclave service.\nIf the change was intended, accept this incident.',
+    avoid: 'Do not take the absence of other incidents for a healthy cluster.',
+  },
+  apiUnavailable: {
+    title: 'The JetStream API of {{subject}} does not list streams',
+    evidence: 'The connection works, but STREAM.LIST keeps failing: {{reason}}',
+    risk: 'Most likely the meta group has no leader, so nothing can be created or changed. Streams that have a quorum still take messages.',
+    steps:
+      'Run nats stream ls as the same user, and check its permissions if that is denied.\nStart the servers that are down, with their own names and data.\nTo see the meta group, give Conclave the monitoring ports or a system user.',
+    avoid: 'Do not restart servers that still respond.',
+  },
   conclaveJwtExpiring: {
     title: 'Conclave’s own credentials expire soon',
     evidence: 'Expiry of its user JWT: {{expires}}.',

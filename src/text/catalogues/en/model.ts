@@ -56,6 +56,18 @@ export default {
     last_other: '{{count}} entries behind when last reported',
     unknown: 'unknown',
   },
+  /** What is known with less than a system user. */
+  coverage: {
+    account: 'Covers the account {{account}} only, not the meta group or the servers’ health.',
+    monitoring: 'Read from the monitoring ports, without the servers’ events.',
+    more: 'Get more access',
+    lag: 'Lag is as each leader reports it, in operations. The replicas’ own positions are unknown.',
+    unchecked:
+      'Not checked: the replicas’ own positions and the servers’ free space. This rests on the leader’s report.',
+    complete: 'in sync, says its leader',
+    behind_one: '{{count}} operation behind, says its leader',
+    behind_other: '{{count}} operations behind, says its leader',
+  },
   store: {
     leader_one: '{{count}} message',
     leader_other: '{{count}} messages',

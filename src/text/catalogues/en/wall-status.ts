@@ -82,6 +82,10 @@ export default {
     kept: 'The observer’s credentials are kept in this browser, encrypted. To remove them, add #sign-out to the address.',
     notKept:
       'Over HTTP, credentials cannot be kept. Use HTTPS or the Conclave service for a wall that starts unattended.',
+    tenant: {
+      title: 'Signed out: this user sees only its own account',
+      body: 'A wall shows the whole cluster. Sign in as an observer, or use the Conclave service with the monitoring ports.',
+    },
     system: {
       title: 'Signed out: this user is in the system account',
       body: 'Whoever gets at this screen could change the cluster with it, whatever its permissions. Sign in as an observer.',

@@ -251,6 +251,8 @@ export default {
     streamsStay: '部分流找不到其他符合条件的服务器，它们会少一个副本或留在此服务器上。',
     streamsUnknown: '可能还会丢失其他流：至少有一个账户的流无法读取。',
     anotherRunning: '另一项对等节点变更正在进行，由此页面或其他 Conclave 页面发起。',
+    needsSystemUser: '此操作需要系统用户，而 Conclave 没有系统用户。',
+    serversUnknown: '此用户只能看到其流所在的服务器，因此 Conclave 无法确认是否有其他服务器可以接收副本。',
     notPermitted: '当前用户无权向该请求的主题发布消息。',
     accountNotLive: '此账户的连接已断开或无响应。',
     auditNotTaken:

@@ -15,6 +15,22 @@ export default {
       '请在服务器日志中查找认证错误。\n请检查该用户是否已过期、被吊销或更换了密码。如果由 auth callout 验证，请确认其服务正在运行。\n请重新登录，或用有效的凭据重启 Conclave 服务。',
     avoid: '不要重启服务器：仍在连接的客户端也可能被拒绝。',
   },
+  accessLost: {
+    title: 'Conclave 的用户已失去系统账户的访问权限',
+    evidence: '{{user}} 之前能看到整个集群，现在只是普通用户。',
+    risk: '只有系统账户才能发现的问题将不再被检测到。',
+    steps:
+      '请检查服务器的账户、导入或认证回调最近的变更。\n请恢复该用户的权限，然后重新登录或重启 Conclave 服务。\n如果这是有意的变更，请接受此故障。',
+    avoid: '不要因为没有其他故障就认为集群健康。',
+  },
+  apiUnavailable: {
+    title: '{{subject}} 的 JetStream API 无法列出流',
+    evidence: '连接正常，但 STREAM.LIST 持续失败：{{reason}}',
+    risk: '很可能是元数据组没有领导者，因此无法创建或更改任何内容。仍有法定人数的流可以继续接收消息。',
+    steps:
+      '请以同一用户运行 nats stream ls；如果被拒绝，请检查其权限。\n请用原有的名称和数据启动已宕机的服务器。\n要查看元数据组，请为 Conclave 提供监控端口或系统用户。',
+    avoid: '不要重启仍有响应的服务器。',
+  },
   conclaveJwtExpiring: {
     title: 'Conclave 自己的凭据即将过期',
     evidence: '其用户 JWT 的过期时间：{{expires}}。',

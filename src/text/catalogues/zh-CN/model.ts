@@ -51,6 +51,15 @@ export default {
     last_other: '上次报告时滞后 {{count}} 个条目',
     unknown: '未知',
   },
+  coverage: {
+    account: '仅涵盖账户 {{account}}，不含元数据组和服务器的健康状况。',
+    monitoring: '数据来自监控端口，不含服务器的事件。',
+    more: '获取更多访问权限',
+    lag: '滞后来自各领导者的报告，以操作数计。各副本自身的位置未知。',
+    unchecked: '未检查：各副本自身的位置和服务器的剩余空间。检查依据的是领导者的报告。',
+    complete: '已同步（据领导者报告）',
+    behind_other: '滞后 {{count}} 个操作（据领导者报告）',
+  },
   store: {
     leader_other: '{{count}} 条消息',
     complete: '已同步',

@@ -78,6 +78,10 @@ export default {
   signIn: {
     kept: '观察者的凭据会加密保存在此浏览器中。要删除凭据，请在地址末尾加上 #sign-out。',
     notKept: '通过 HTTP 无法保存凭据。要让大屏自行启动，请使用 HTTPS 或 Conclave 服务。',
+    tenant: {
+      title: '已退出登录：此用户只能看到自己的账户',
+      body: '大屏显示整个集群。请以观察者身份登录，或使用 Conclave 服务并提供监控端口。',
+    },
     system: {
       title: '已退出登录：此用户属于系统账户',
       body: '无论其权限如何，能接触此屏幕的人都可以用它更改集群。请以观察者身份登录。',

@@ -1,4 +1,4 @@
-import { slowly, type ScheduledRule } from '../finding-rule';
+import { needing, slowly, type ScheduledRule } from '../finding-rule';
 import { accountLimits } from './account-limits';
 import { accountStorage } from './account-storage';
 import { accountJwtExpiry, userJwtExpiry } from './jwt-expiry';
@@ -7,6 +7,9 @@ import { signIns } from './sign-ins';
 
 /** The limits of accounts, and whether their users can sign in. */
 export function accountRules(): readonly ScheduledRule[] {
-  const expiries = [operatorJwtExpiry(), accountJwtExpiry(), userJwtExpiry()];
-  return [accountStorage(), accountLimits(), ...expiries, signIns()].map(slowly);
+  return [
+    ...[accountStorage(), accountLimits()].map(slowly),
+    ...needing('monitoring', [operatorJwtExpiry(), accountJwtExpiry(), userJwtExpiry()].map(slowly)),
+    ...needing('system', [slowly(signIns())]),
+  ];
 }

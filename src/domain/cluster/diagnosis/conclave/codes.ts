@@ -1,6 +1,8 @@
 export const conclaveCodes = [
   'clusterUnreachable',
   'conclaveRefused',
+  'accessLost',
+  'apiUnavailable',
   'conclaveJwtExpiring',
   'pollsFailing',
   'repliesUnreadable',

@@ -24,3 +24,11 @@ export const requestsDenied: FindingRule = ({ model, denied }) => {
   if (requests.length === 0) return [];
   return bad({ id: code, code, severity: 'advice', subjects: [clusterSubject(model)], values: { requests } });
 };
+
+/** The same user once saw the whole cluster. Another user is a choice. */
+export const accessLost: FindingRule = ({ model, demotedUser }) => {
+  if (demotedUser === undefined) return [];
+  const code = 'accessLost';
+  const values = { user: { text: demotedUser } };
+  return bad({ id: code, code, severity: 'P1', subjects: [clusterSubject(model)], values, raiseAfter: 1 });
+};

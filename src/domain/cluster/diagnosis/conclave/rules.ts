@@ -1,7 +1,8 @@
-import { evenDisconnected, slowly, type ScheduledRule } from '../finding-rule';
+import { evenDisconnected, everyPoll, needing, slowly, type ScheduledRule } from '../finding-rule';
+import { apiUnavailable } from './api-unavailable';
 import { clusterUnreachable } from './cluster-unreachable';
 import { pollsFailing, repliesUnreadable } from './own-polls';
-import { ownJwtExpiry, requestsDenied } from './own-user';
+import { accessLost, ownJwtExpiry, requestsDenied } from './own-user';
 import { ruleFailed } from './rule-failed';
 import { stateUnwritable } from './state-unwritable';
 
@@ -10,6 +11,8 @@ export function conclaveRules(): readonly ScheduledRule[] {
   return [
     evenDisconnected(clusterUnreachable()),
     evenDisconnected(stateUnwritable),
-    ...[ownJwtExpiry(), pollsFailing, repliesUnreadable, requestsDenied, ruleFailed].map(slowly),
+    ...[accessLost, apiUnavailable].map(everyPoll),
+    ...[ownJwtExpiry(), ruleFailed].map(slowly),
+    ...needing('monitoring', [pollsFailing, repliesUnreadable, requestsDenied].map(slowly)),
   ];
 }

@@ -26,7 +26,7 @@ export function consumerAvailability(): FindingRule {
     const { model } = input;
     const restarted = restartedServers(input);
     for (const consumer of model.consumers.values()) {
-      const { key, group, replicas, config, asOf } = consumer;
+      const { key, group, replicas, config } = consumer;
       // Clients replace an ephemeral consumer by themselves.
       if ((group.leadership.kind === 'led' && !replicas.some(isDetached)) || config?.durable === false) continue;
       const stream = model.streams.get(consumer.stream);
@@ -41,6 +41,8 @@ export function consumerAvailability(): FindingRule {
       if (member === null) continue;
       const id = `${member.code}:${stream.domain}:${member.servers.join(',')}`;
       const isCertain = member.code === 'consumerUnavailable';
+      // The API has no newer report of a consumer that stays without a leader.
+      const asOf = model.summary.listing && consumer.mark === 'crit' ? null : consumer.asOf;
       suspects.add(model.now, { key, id, member, asOf, holdFor: isCertain ? 0 : settlingTime, progress: member.code });
     }
     return suspects.results((members) => {

@@ -1,4 +1,4 @@
-import { everyPoll, slowly, type FindingRule, type ScheduledRule } from '../finding-rule';
+import { everyPoll, needing, slowly, type FindingRule, type ScheduledRule } from '../finding-rule';
 import { replicasDisagree } from './agreement';
 import { consumerAvailability } from './consumer-availability';
 import { replicasDiffer } from './contents';
@@ -12,7 +12,11 @@ import { streamAvailability } from './stream-availability';
 import { streamOffline } from './stream-offline';
 
 export function replicaRules(): readonly ScheduledRule[] {
-  return [...assetRules(), everyPoll(clusterUnrecognised), ...[leadersUneven, haAssets].map(slowly)];
+  return [
+    ...assetRules(),
+    everyPoll(clusterUnrecognised),
+    ...needing('monitoring', [leadersUneven, haAssets].map(slowly)),
+  ];
 }
 
 /** The rules that judge each stream or consumer by itself, whatever else its servers hold. */

@@ -39,8 +39,8 @@ export function streamAvailability(): FindingRule {
       else if (member !== null && (suspects.isConfirmed(stream.key) || !isExcused(member, restarted))) {
         const { kind, servers, isDown } = member;
         const id = `${kind}:${stream.domain}:${servers.join(',')}`;
-        // The model has waited for an election before it calls a stream leaderless.
-        const holdFor = isDown || kind === 'streamLeaderless' ? 0 : settlingTime;
+        // The model has waited for an election before it calls a stream leaderless or unavailable.
+        const holdFor = isDown || kind === 'streamLeaderless' || kind === 'streamUnreachable' ? 0 : settlingTime;
         suspects.add(model.now, { key: stream.key, id, member, holdFor, asOf: stream.asOf });
       } else if (stream.health === 'unknown' || stream.health === 'electing') suspects.keep(stream.key);
     }

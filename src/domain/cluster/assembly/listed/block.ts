@@ -1,0 +1,92 @@
+import type { StreamName } from '../../../base/ids';
+import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
+import type { ApiFacts, ListedStream } from '../../facts/api-facts';
+import { blockKey, type Inventory } from '../../inventory/inventory';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import type { ApiListing } from '../../model/summary';
+import { asOfSlack, sameStream } from '../same-row';
+import type { AssemblyContext } from '../server-snapshots';
+import { samePresence, type StreamBlock } from '../streams';
+import { listedConsumerRows } from './consumers';
+import { seesAllServers } from './servers';
+import { listedStreamRow } from './stream';
+
+/** While the API fails, a report stands for as long as a meta leader's election takes, and a little more (ms). */
+const maxUnconfirmedAge: DurationMs = 15_000;
+
+/** The streams and consumers of an account that is read through its API. Rows with unchanged inputs are reused. */
+export function listedBlock(
+  context: AssemblyContext,
+  api: ApiFacts,
+  inventory: Inventory,
+  before: StreamBlock | undefined,
+  knownConsumers: ClusterModel['consumers'] | undefined,
+): StreamBlock {
+  const { account, failure } = api;
+  const remembered = inventory.blocks.get(blockKey(account.domain, account.id)) ?? new Map<never, never>();
+  const inputs = [context.live, [...context.snapshots].map(([name, one]) => `${name} ${one.signature}`).join('\n')];
+  const settled = failure === null;
+  const isSteady = settled && before?.settled === true && samePresence(before, { inputs });
+  const isOutdated = (at: LocalMs | undefined) =>
+    failure !== null && context.now - Math.max(at ?? 0, failure.since) > maxUnconfirmedAge;
+  const rows = new Map<StreamName, StreamModel>();
+  const consumers = new Map<StreamName, readonly ConsumerModel[]>();
+  for (const [name, stream] of streamsIn(api, remembered.keys())) {
+    const previous = before?.rows.get(name);
+    if (isSteady && previous && stream.report !== null && before.listed?.streams.get(name) === stream) {
+      rows.set(name, previous);
+      consumers.set(name, before.listed.consumers.get(name) ?? []);
+      continue;
+    }
+    const input = { account, name, stream, remembered: remembered.get(name), previous };
+    const fresh = listedStreamRow(context, { ...input, isOutdated: stream === unlisted || isOutdated(stream.askedAt) });
+    const row = previous && sameStream(previous, fresh, asOfSlack.least) ? previous : fresh;
+    rows.set(name, row);
+    consumers.set(
+      name,
+      listedConsumerRows(context, row, stream, isOutdated(stream.consumers?.askedAt), knownConsumers),
+    );
+  }
+  const isSame = before?.rows.size === rows.size && [...rows].every(([name, row]) => before.rows.get(name) === row);
+  return {
+    domain: account.domain,
+    account: account.id,
+    accountName: account.name,
+    inputs,
+    remembered,
+    settled,
+    rows: isSame ? before.rows : rows,
+    records: new Map(),
+    listed: { streams: api.streams, consumers },
+  };
+}
+
+const unlisted: ListedStream = {
+  askedAt: localMs(0),
+  report: null,
+  missing: null,
+  isGone: false,
+  rate: null,
+  consumers: null,
+};
+
+/** Until the first complete list, the streams of an earlier visit may still exist. */
+function streamsIn({ streams, listedAt }: ApiFacts, remembered: Iterable<StreamName>) {
+  const earlier = listedAt === null ? [...remembered].filter((name) => !streams.has(name)) : [];
+  return [...[...streams].filter(([, { isGone }]) => !isGone), ...earlier.map((name) => [name, unlisted] as const)];
+}
+
+/** How much of the account the model covers. */
+export function listingOf(context: AssemblyContext, api: ApiFacts): ApiListing {
+  const { account, failure, listedAt } = api;
+  let silentConsumers = 0;
+  for (const { consumers } of api.streams.values())
+    for (const { report } of consumers?.items.values() ?? []) if (report === null) silentConsumers += 1;
+  return {
+    domain: account.domain,
+    isListed: listedAt !== null && listedAt >= context.facts.link.downAt,
+    failure,
+    hasAllServers: seesAllServers(context, api),
+    silentConsumers,
+  };
+}

@@ -1,0 +1,140 @@
+import type { ServerName } from '../../../base/ids';
+import type { DurationMs } from '../../../base/time';
+import type { GroupFacts, PeerFacts } from '../../../replies/raft';
+import type { ListedAsset } from '../../facts/api-facts';
+import type { RaftGroup, ReplicaModel } from '../../model/cluster-model';
+import { contactOf, logFollowerMark } from '../../model/marks';
+import { isResponding } from '../../model/presence';
+import { leadershipOf, type LeaderClaim } from '../../raft/leadership';
+import { quorumOf } from '../../raft/quorum';
+import { lastingLogStatus, logStatus } from '../../raft/replica-status';
+import { withNames } from '../peer-names';
+import { isSinceReturn, presenceIn, type AssemblyContext } from '../server-snapshots';
+import { claimsLeadership } from '../stream-record';
+
+type Grouped = ListedAsset<{ readonly group: GroupFacts | null }>;
+
+/** The Raft group of a stream or consumer, by its leader's report and by which servers respond. */
+export interface ListedGroup {
+  readonly group: RaftGroup;
+  /** Without the state of any store. */
+  readonly replicas: readonly ReplicaModel[];
+  /** Nothing of it answers clients. */
+  readonly isLost: boolean;
+}
+
+export interface ListedGroupInput {
+  readonly asset: Grouped;
+  readonly configured: number | null;
+  /** Its servers at an earlier visit. */
+  readonly remembered?: readonly ServerName[] | undefined;
+  /** The API has failed to confirm the report for too long. */
+  readonly isOutdated: boolean;
+  readonly previous: Pick<ListedGroup, 'group' | 'replicas'> | undefined;
+}
+
+/** Longer than an election, or than a new asset takes to answer (ms). */
+const longAbsence: DurationMs = 12_000;
+
+export function listedHolders(
+  { report, missing }: Grouped,
+  remembered: readonly ServerName[] = [],
+): readonly ServerName[] {
+  if (missing !== null && missing.holders.length > 0) return missing.holders;
+  const group = report?.detail.group;
+  if (!group) return remembered;
+  return [group.leader, ...group.replicas.map(({ name }) => name)].filter((name) => name !== null);
+}
+
+export function listedGroup(context: AssemblyContext, input: ListedGroupInput): ListedGroup {
+  const { asset, configured, isOutdated, previous } = input;
+  const { report, missing, askedAt } = asset;
+  const reported = withNames(report?.detail.group ?? null, context.peerNames);
+  const claim = missing === null && !isOutdated ? claimOf(context, asset, configured) : null;
+  const replicas = peersOf(input, reported).map((peer, _, all) =>
+    replicaOf(context, peer, claim, all.length === 1 && (configured ?? 1) === 1, previous),
+  );
+  const voters = replicas.filter(({ role }) => role !== 'pending');
+  const of = Math.max(voters.length, claim === null ? (configured ?? 1) : 1);
+  const isCounted = context.live && voters.length === of && voters.every(({ presence }) => presence.kind !== 'unknown');
+  const have = isCounted ? voters.filter(({ presence }) => isResponding(presence)).length : null;
+  const quorum = { have, need: quorumOf(of), of };
+  const isLongMissing = missing !== null && askedAt - missing.since >= longAbsence;
+  const isLost =
+    context.live && (have === 0 || missing?.offline != null || (isLongMissing && (of === 1 || have === null)));
+  // A peer that says that there is no leader needs no count of the others.
+  const isLeaderless = missing === null && reported?.leader === null;
+  const isJudged = isOutdated ? have !== null && have < quorum.need : claim !== null || of > 1;
+  const leadership = leadershipOf({
+    claim,
+    known: context.live && !isLost && isJudged,
+    quorum: isLeaderless ? { ...quorum, have: have ?? of } : quorum,
+    reportedLeader: reported?.leader ?? null,
+    lostAt: () => missing?.since ?? askedAt,
+    previous: previous?.group.leadership,
+  });
+  const desired = claim === null ? null : (reported?.desired ?? null);
+  return { group: { name: reported?.raftGroup ?? null, leadership, quorum, desired }, replicas, isLost };
+}
+
+function claimOf({ snapshots }: AssemblyContext, { report }: Grouped, configured: number | null): LeaderClaim | null {
+  const group = report?.detail.group;
+  const leader = group?.leader ? snapshots.get(group.leader) : undefined;
+  if (!report || !group || !leader?.responding || !isSinceReturn(leader, report.stamp)) return null;
+  const claim = { server: leader.name, since: group.leaderSince, at: report.stamp.at };
+  return claimsLeadership(leader.name, group, configured) ? claim : null;
+}
+
+interface ListedPeer {
+  readonly server: ServerName | null;
+  readonly row: PeerFacts | null;
+}
+
+/** Sorted by name, with unnamed peers last. */
+function peersOf({ asset, remembered }: ListedGroupInput, reported: GroupFacts | null): readonly ListedPeer[] {
+  const rows = reported?.replicas ?? [];
+  const names = new Set([...listedHolders(asset, remembered), ...rows.flatMap(({ name }) => name ?? [])]);
+  return [
+    ...[...names].sort().map((server) => ({ server, row: rows.find(({ name }) => name === server) ?? null })),
+    ...rows.filter(({ name }) => name === null).map((row) => ({ server: null, row })),
+  ];
+}
+
+function replicaOf(
+  context: AssemblyContext,
+  { server, row }: ListedPeer,
+  claim: LeaderClaim | null,
+  isSingle: boolean,
+  previous: ListedGroupInput['previous'],
+): ReplicaModel {
+  const presence = presenceIn(context, server);
+  const asOf = claim?.at ?? null;
+  const common = { server, peer: row?.peer ?? null, presence, state: null, asOf };
+  if (claim !== null && claim.server === server) {
+    const role = isSingle ? 'single' : 'leader';
+    return {
+      ...common,
+      role,
+      contact: { kind: 'self' },
+      log: { kind: 'leader' },
+      store: { kind: 'leader' },
+      mark: 'ok',
+    };
+  }
+  // Only a leader's rows mean anything.
+  const told = claim && row;
+  const contact = contactOf(presence, told, asOf);
+  const log = lastingLogStatus(
+    { log: logStatus(told, isResponding(presence), false), asOf },
+    previous?.replicas.find((known) => known.server === server),
+  );
+  const role = told ? (told.pending ? 'pending' : 'follower') : isSingle ? 'single' : 'unknown';
+  return {
+    ...common,
+    role,
+    contact,
+    log,
+    store: { kind: 'unknown' },
+    mark: logFollowerMark(presence, contact, log, told),
+  };
+}

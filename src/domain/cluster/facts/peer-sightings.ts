@@ -1,0 +1,54 @@
+import type { ClusterName, ServerName } from '../../base/ids';
+import { localMs, type DurationMs, type LocalMs } from '../../base/time';
+import type { ReportedStream } from '../../replies/jsz';
+import type { ListedItem } from '../../replies/listed';
+import { contactStatus } from '../raft/replica-status';
+
+/** What the leaders of an account's streams say of each server. */
+export type PeerSightings = ReadonlyMap<ServerName, PeerSighting>;
+
+export interface PeerSighting {
+  readonly cluster: ClusterName | null;
+  /** When it last answered as a leader, or was seen by one. */
+  readonly seenAt: LocalMs | null;
+  /** When a leader last said that it does not see it. */
+  readonly missedAt: LocalMs | null;
+}
+
+/** A new leader has seen all its living followers by then (ms). */
+const greetingTime: DurationMs = 3000;
+
+export function withSightings(
+  known: PeerSightings,
+  items: Iterable<ListedItem<ReportedStream>>,
+  askedAt: LocalMs,
+): PeerSightings {
+  const next = new Map(known);
+  const note = (name: ServerName, { cluster, seenAt, missedAt }: PeerSighting) => {
+    const before = next.get(name);
+    next.set(name, {
+      cluster: cluster ?? before?.cluster ?? null,
+      seenAt: later(seenAt, before?.seenAt),
+      missedAt: later(missedAt, before?.missedAt),
+    });
+  };
+  for (const item of items) {
+    if (item.kind === 'missing')
+      for (const name of item.holders) note(name, { cluster: null, seenAt: null, missedAt: askedAt });
+    if (item.kind !== 'reported' || item.detail.group?.leader == null) continue;
+    const { cluster, leader, leaderSince, replicas } = item.detail.group;
+    const isNew = (item.time ?? askedAt) - (leaderSince ?? item.detail.created ?? 0) < greetingTime;
+    note(leader, { cluster, seenAt: askedAt, missedAt: null });
+    for (const row of replicas) {
+      if (row.name === null) continue;
+      const isMissed = !isNew && !row.pending && contactStatus(row).kind !== 'fresh';
+      const seenAt = row.active === null ? null : localMs(askedAt - row.active);
+      note(row.name, { cluster, seenAt, missedAt: isMissed ? askedAt : null });
+    }
+  }
+  return next;
+}
+
+function later(one: LocalMs | null, other: LocalMs | null = null): LocalMs | null {
+  return one === null || (other !== null && other > one) ? other : one;
+}

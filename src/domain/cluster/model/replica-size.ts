@@ -1,0 +1,12 @@
+import type { Count } from '../../base/count';
+import type { ReplicaModel } from './cluster-model';
+
+/** The bytes that a replica takes, or last took. `null`: unknown. */
+export function replicaBytes({ state, byLeader }: ReplicaModel): Count | null {
+  return state?.bytes ?? byLeader?.bytes ?? null;
+}
+
+/** Its server responds, was asked, and does not report it. */
+export function isUnreported({ presence, state, byLeader }: ReplicaModel): boolean {
+  return presence.kind === 'answering' && state === null && byLeader === undefined;
+}
