@@ -37,17 +37,13 @@ test(
   },
 );
 
-test(
-  'a user of another account is told to use the system account',
-  pageOnly('the connect page'),
-  async ({ page, start }) => {
-    const world = await start(demoCluster(), { build: 'production', account: 'ORDERS' });
-    world.server.switches.noResponders = ['$SYS.REQ.SERVER.>'];
-    await page.goto(world.url);
-    await logIn(page, world.server.urls[0]!, user, password);
-    await expect(problem(page, 'notSystemAccount')).toBeVisible({ timeout: 15_000 });
-  },
-);
+test('a user whose account has no JetStream is told so', pageOnly('the connect page'), async ({ page, start }) => {
+  const world = await start(demoCluster(), { build: 'production', account: 'ORDERS' });
+  world.server.switches.noResponders = ['$SYS.REQ.SERVER.>', '$SYS.REQ.ACCOUNT.>', '$JS.API.>'];
+  await page.goto(world.url);
+  await logIn(page, world.server.urls[0]!, user, password);
+  await expect(problem(page, 'notSystemAccount')).toBeVisible({ timeout: 15_000 });
+});
 
 test(
   'servers without JetStream are reported, with the configuration that enables it',

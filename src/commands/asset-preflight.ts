@@ -109,10 +109,8 @@ function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamE
   return {
     version: lowestVersion(model.servers.values()),
     streams: existingStreams(model, place).filter((other) => other.name !== name),
-    room:
-      model.summary.listing?.hasAllServers === false
-        ? null
-        : { fit: placementContext([...model.servers.values()]), domain, cluster: null },
+    isRoomPartial: model.summary.listing?.hasAllServers === false,
+    room: { fit: placementContext([...model.servers.values()]), domain, cluster: null },
     members: stream ? peersOf(stream) : [],
   };
 }

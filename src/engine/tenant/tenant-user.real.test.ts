@@ -110,14 +110,11 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
     expect(text).not.toMatch(/FOREIGN|"APP"/);
   });
 
-  it('names the import that an account lacks, and shows other users what they see anyway', async () => {
+  it('needs no import, and shows other users what they see anyway', async () => {
     const { admin, observer, app, orders } = cluster.logins;
-    const problem = { code: 'permissionsMissing', detail: '$SYS.REQ.ACCOUNT.APP.JSZ' };
-    expect((await connect(app)).connected).toMatchObject({ error: { problem } });
-    expect((await connect(orders)).connected).toMatchObject({ value: { role: 'tenant' } });
-    expect((await connect(orders, false)).connected).toMatchObject({
-      error: { problem: { code: 'notSystemAccount' } },
-    });
+    const { page } = await connect(app);
+    await page.watch('streams').until(([one]) => one?.name === 'FOREIGN' && one.health === 'healthy', 'its stream');
+    expect((await connect(orders, false)).connected).toMatchObject({ value: { role: 'tenant' } });
     expect((await connect(admin)).connected).toMatchObject({ value: { role: 'system' } });
     expect((await connect(observer)).connected).toMatchObject({ value: { role: 'observer' } });
   });

@@ -37,7 +37,9 @@ export interface StreamEnvironment {
   readonly version: Version | null;
   /** The other streams of the account. */
   readonly streams: readonly ExistingStream[];
-  readonly room: PlacementScope | null;
+  readonly room: PlacementScope;
+  /** There may be servers beside those in `room`. */
+  readonly isRoomPartial?: boolean;
   /** The servers that have a replica. */
   readonly members: readonly ServerName[];
 }
@@ -95,9 +97,9 @@ export function compareStreamConfig(
 const noChange = { changes: [], seals: false, moves: false, messages: 0 } as const;
 
 function contextOf(current: ParsedConfig<StreamConfig> | null, environment: StreamEnvironment): StreamContext {
-  const { version, streams, room, members: peers } = environment;
+  const { version, streams, room, isRoomPartial, members: peers } = environment;
   const edited = current === null ? null : { config: current.config, members: peers, consumers: [] };
-  return { version, streams, limits: null, room, edited };
+  return { version, streams, limits: null, room: isRoomPartial ? null : room, edited };
 }
 
 /**

@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest';
+import { ledBy, ListedReplay, missing } from '../../../../testing/listed-account';
+
+const r3 = ledBy('n2', { n1: {}, n3: {} });
+const codes = ({ findings }: ListedReplay) => findings.map(({ code }) => code).sort();
+
+function healthy(hasPings = true, stream = r3) {
+  const replay = new ListedReplay(hasPings);
+  expect(replay.poll(4, { S: stream }).summary.mark).toBe('ok');
+  return replay;
+}
+
+it('is not green before the first list', () => {
+  expect(new ListedReplay().poll(4, null).summary).toMatchObject({ mark: 'unknown', reading: { of: null } });
+});
+
+it('takes a follower’s lag from its leader, and makes up no position for it', () => {
+  const replay = healthy();
+  replay.poll(2, { S: ledBy('n2', { n1: {}, n3: { lag: 40, current: false } }) });
+  expect(replay.stream('S')).toMatchObject({
+    health: 'catchingUp',
+    replicas: [
+      { store: { kind: 'complete' }, state: null },
+      { store: { kind: 'leader' }, state: { lastSeq: 100 } },
+      { store: { kind: 'behind', messages: 40, isByLeader: true }, state: null },
+    ],
+  });
+});
+
+it.each([
+  { up: ['n1', 'n2'], health: 'reduced' },
+  { up: ['n1', 'n3'], health: 'electing' },
+  { up: ['n2'], health: 'noQuorum' },
+])('is $health from the pings alone, however long ago it was listed', ({ up, health }) => {
+  const replay = healthy();
+  replay.up = up;
+  replay.poll(30, null);
+  expect(replay.stream('S')?.health).toBe(health);
+});
+
+it('keeps the last state of an R1 stream whose server is gone, also for the next visit', () => {
+  const first = healthy(true, ledBy('n3'));
+  for (const replay of [first, new ListedReplay(true, first.picture.inventory)]) {
+    replay.up = ['n1', 'n2'];
+    replay.poll(8, { S: missing });
+    expect(replay.stream('S')).toMatchObject({ health: 'unreachable', state: { lastSeq: 100 } });
+    expect(codes(replay)).toContain('streamUnreachable');
+  }
+});
+
+it('calls a stream that only has a name unknown, then unavailable', () => {
+  const replay = new ListedReplay();
+  expect(replay.poll(4, { S: missing }).summary).toMatchObject({ mark: 'unknown', streams: 1 });
+  replay.poll(16, { S: missing });
+  expect(codes(replay)).toEqual(['streamUnreachable']);
+});
+
+it('shows why a stream is offline', () => {
+  const replay = healthy();
+  replay.poll(12, { S: { kind: 'missing', holders: [], offline: 'unsupported' } });
+  expect(codes(replay)).toEqual(['streamOffline']);
+});
+
+it('trusts no report for long while the API fails', () => {
+  const replay = healthy();
+  expect(replay.poll(2, 'timeout').summary.mark).toBe('unknown');
+  replay.poll(18, 'timeout');
+  expect(replay.stream('S')?.health).toBe('unknown');
+  replay.tell({ S: r3 });
+  expect(replay.stream('S')?.health).toBe('healthy');
+});
+
+it('drops a stream that a list omits, but not one that slipped between two pages', () => {
+  expect(healthy().poll(2, {}).streams.size).toBe(0);
+  const paged = healthy();
+  expect(paged.poll(2, {}, 2).streams.size).toBe(1);
+  expect(paged.poll(2, {}, 2).streams.size).toBe(0);
+});
+
+it('does not let a slow list bring a deleted stream back', () => {
+  const replay = healthy();
+  replay.tell({ S: { kind: 'gone' } });
+  replay.tell({ S: r3 }, 1000);
+  expect(replay.model.streams.size).toBe(0);
+});
+
+it('believes the leaders about a server whose pings do not arrive', () => {
+  const replay = healthy();
+  replay.up = ['n1', 'n2'];
+  expect(replay.poll(10, { S: r3 }).summary).toMatchObject({ mark: 'ok', unresponsive: [] });
+});
+
+it('finds a dead follower without pings, and does not blame the followers of a dead leader', () => {
+  const replay = healthy(false);
+  replay.poll(6, null);
+  const { unresponsive } = replay.poll(2, { S: ledBy('n2', { n1: {}, n3: { active: 8000 } }) }).summary;
+  expect(unresponsive).toMatchObject([{ server: 'n3' }]);
+  expect(healthy(false).poll(8, { S: missing }).summary).toMatchObject({ mark: 'unknown', unresponsive: [] });
+});
+
+it('counts consumers as loading until they are read, and says if one has never answered', () => {
+  const replay = healthy(true, ledBy('n1', {}, 1));
+  expect(replay.model.summary.readingConsumers).toEqual({ read: 0, of: 1 });
+  replay.tellConsumer(missing);
+  expect(replay.model.summary).toMatchObject({ mark: 'unknown', listing: { silentConsumers: 1 } });
+  replay.tellConsumer(ledBy('n1'));
+  expect(replay.model.summary).toMatchObject({ mark: 'ok', readingConsumers: null });
+  expect(replay.model.consumers.size).toBe(1);
+});
