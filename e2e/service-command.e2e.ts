@@ -49,8 +49,7 @@ async function expectRefusal(args: readonly string[], problem: string, next: str
   return stderr;
 }
 
-test('without a context or with an unknown one, the known ones are listed; a selected one is used', async () => {
-  await expectRefusal([], 'No nats context is selected', 'one of these: prod');
+test('with an unknown context, the known ones are listed; a selected one is used', async () => {
   await expectRefusal(['--context', 'prd'], 'There is no nats context "prd"', 'one of these: prod');
   expect(readdirSync(home)).toEqual(['.config']);
 

@@ -188,6 +188,8 @@ describe('a connection', () => {
       const refused = await connect({ urls: [host.url], credentials });
       expect(refused).toEqual({ ok: false, error: { code: 'badCredentials', url: null, detail: null } });
     }
+    const credentials = { kind: 'nkey', seed: 'SUPQ2'.padEnd(61, 'A') } as const;
+    expect(await connect({ urls: [host.url], credentials })).toMatchObject({ error: { cause: 'unsupportedSeed' } });
     expect(host.logins).toEqual([]);
   });
 });

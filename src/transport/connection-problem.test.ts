@@ -4,7 +4,7 @@ import { classifyProblem, isAuthProblem, sanitize, type LinkEnding } from './con
 import type { PreparedCredentials } from './credentials';
 import { watchPolicy } from './policy-watch';
 
-const login: PreparedCredentials = { authenticator: null, expires: null, secrets: ['hunter2', 'hunter'] };
+const login: PreparedCredentials = { authenticators: [], expires: null, secrets: ['hunter2', 'hunter'] };
 const now = localMs(1_000_000);
 const unresponsive: LinkEnding = {
   url: 'ws://n1:8080/',

@@ -1,14 +1,14 @@
 import type { Authenticator } from 'nats.ws';
 import type * as Nats from './nats-library';
 import { localMs, type LocalMs } from '../domain/base/time';
-import type { Credentials } from '../domain/session/access/credentials';
-import { userClaims, userKeys } from '../domain/session/access/user-keys';
+import { partsOf, type Credentials } from '../domain/session/access/credentials';
+import { isUnsupportedSeed, userClaims, userKeys } from '../domain/session/access/user-keys';
 import { err, ok, type Result } from '../lib/result';
 import type { LinkProblem } from './transport';
 
 /** Credentials that were found to be well-formed. */
 export interface PreparedCredentials {
-  readonly authenticator: Authenticator | null;
+  readonly authenticators: readonly Authenticator[];
   /** When the JWT expires, according to its own claims. */
   readonly expires: LocalMs | null;
   /** Strings that must not appear in any text. */
@@ -20,11 +20,14 @@ export interface PreparedCredentials {
  * server that is not responding.
  */
 export function prepareCredentials(nats: typeof Nats, data: Credentials): Result<PreparedCredentials, LinkProblem> {
+  if (data.kind === 'nkey' && isUnsupportedSeed(data.seed.trim()))
+    return err({ code: 'badCredentials', cause: 'unsupportedSeed', url: null, detail: null });
   try {
-    const authenticator = authenticatorOf(nats, data);
-    authenticator?.('challenge');
+    const parts = partsOf(data);
+    const authenticators = parts.flatMap((part) => authenticatorOf(nats, part) ?? []);
+    for (const authenticator of authenticators) authenticator('challenge');
     const jwt = jwtOf(data);
-    return ok({ authenticator, expires: jwt === null ? null : expiryOf(jwt), secrets: secretsOf(data) });
+    return ok({ authenticators, expires: jwt === null ? null : expiryOf(jwt), secrets: parts.flatMap(secretsOf) });
   } catch {
     // The thrown error may quote the seed.
     return err({ code: 'badCredentials', url: null, detail: null });

@@ -39,7 +39,6 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
     const { open, refine = (problem) => problem } = prepared.value;
     const login = prepareCredentials(nats, prepared.value.credentials);
     if (!login.ok) return login;
-    const { authenticator } = login.value;
     const classify = (ending: LinkEnding) => refine(classifyProblem(ending, login.value, clock.now()));
     const policy = watchPolicy(url);
     const socket = new DialledSocket(url);
@@ -53,7 +52,7 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
       timeout: timeoutMs + libraryGrace,
       pingInterval: never,
       ...(inboxPrefix === null ? {} : { inboxPrefix }),
-      ...(authenticator === null ? {} : { authenticator }),
+      authenticator: [...login.value.authenticators],
       wsFactory: () => Promise.resolve({ socket: socket.watch(open()), encrypted: url.startsWith('wss:') }),
     };
     const connecting = nats.connect(options).then(

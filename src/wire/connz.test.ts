@@ -35,6 +35,7 @@ it.each([
   ['2.11.2', undefined, 'app', true],
   ['unknown', 'APP', 'might-be-a-token', false],
   ['2.15.3', 'APP', 'eyJhbGci.eyJzdWIi.signature', false],
+  ['2.15.4', 'APP', `SUPQ2${'A'.repeat(56)}`, false],
   ['2.15.3', 'APP', `SU${'A'.repeat(56)}`, false],
 ])('from %s, in account %s, the user %s is kept: %s', (version, account, user, isKept) => {
   const connection = decoded(version, { account, authorized_user: user, jwt: 'a-bearer-jwt' });

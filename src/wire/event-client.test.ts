@@ -41,7 +41,7 @@ describe('the client of an event', () => {
   it('shows a public key on any server, and a seed or a JWT on none', () => {
     const key = `U${'A'.repeat(55)}`;
     expect(userOf({ user: key }, '2.9.10', 'refused')).toBe(key);
-    for (const user of [`SU${'A'.repeat(56)}`, 'eyJ0eXAi.e30.c2ln', '[REDACTED]'])
+    for (const user of [`SUPQ2${'A'.repeat(56)}`, `SU${'A'.repeat(56)}`, 'eyJ0eXAi.e30.c2ln', '[REDACTED]'])
       expect(userOf({ user }, '2.15.3', 'refused')).toBeNull();
   });
 

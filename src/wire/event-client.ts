@@ -1,5 +1,6 @@
 import { defaultAccount } from '../domain/base/ids';
 import { isAtLeast } from '../domain/base/version';
+import { isSeed } from '../domain/session/access/user-keys';
 import type { EventClient } from '../domain/replies/client-event';
 import { fields, optional, textOrNull, type Decoder, type ReplyFields } from './decode';
 
@@ -36,7 +37,7 @@ export function eventClient(value: unknown, version: string | null, login: 'acce
 function mayBeSecret(user: string, client: ReplyFields, version: string | null, login: 'accepted' | 'refused') {
   if (/^U[A-Z2-7]{55}$/.test(user)) return false;
   // The servers' own mark for a token, or a seed or JWT in the wrong field.
-  if (/^\[REDACTED\]$|^S[A-Z][A-Z2-7]{56}$|^eyJ/.test(user)) return true;
+  if (/^\[REDACTED\]$|^eyJ/.test(user) || isSeed(user)) return true;
   const from = (minor: number, patch: number) => isAtLeast(version, { major: 2, minor, patch, pre: '' });
   if (from(11, 2) || (from(10, 28) && version?.startsWith('2.10.') === true)) return false;
   return login === 'refused' || client['issuer_key'] !== undefined || client['acc'] === defaultAccount;

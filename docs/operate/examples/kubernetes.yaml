@@ -40,7 +40,7 @@ spec:
         - name: conclave
           # Built from the Containerfile. Replace this with its name in your registry.
           image: localhost/conclave:0.2.0
-          args: [--no-address, --server, 'nats://nats:4222', --creds, /etc/conclave/sys.creds]
+          args: [--no-address, --server, 'nats://nats:4222', --creds, /etc/conclave/user.creds]
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

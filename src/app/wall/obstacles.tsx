@@ -31,6 +31,8 @@ const aboutUrl = [
   'handshakeFirst',
   'handshakeNotFirst',
   'unknownCa',
+  'selfSigned',
+  'certificateUnfit',
   'certificateName',
   'certificateDates',
   'clientCertificateMissing',

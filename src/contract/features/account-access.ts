@@ -4,13 +4,16 @@ import type {
   AccountConnectionInfo,
   AccountReachability,
 } from '../../domain/session/access/account-route';
-import type { Credentials } from '../../domain/session/access/credentials';
+import type { Credentials, SharedSecret } from '../../domain/session/access/credentials';
 import type { AccountSignIn } from '../../domain/session/access/identity';
 import { ofAccount, ofCluster } from '../access';
 import { account, byKind, list, shape, text } from '../arguments/fields';
 import { operation, typed } from '../declare';
 
 const secret = v.string();
+const extra = v.optional(
+  byKind<SharedSecret>({ password: { user: text, password: secret }, token: { token: secret } }),
+);
 /** Everybody uses an account's connection, and a sign-in would tell whether a password of another account is right. */
 const signIn = ofCluster('administrator');
 
@@ -37,11 +40,11 @@ export const accountAccessContract = {
       inboxPrefix: v.nullable(text),
       credentials: byKind<Credentials>({
         anonymous: {},
-        password: { user: text, password: secret },
+        password: { user: text, password: secret, extra },
         token: { token: secret },
-        nkey: { seed: secret },
-        creds: { text: secret },
-        jwt: { jwt: secret },
+        nkey: { seed: secret, extra },
+        creds: { text: secret, extra },
+        jwt: { jwt: secret, extra },
       }),
     }),
     value: typed<AccountConnectionInfo>(),

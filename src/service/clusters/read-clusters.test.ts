@@ -75,7 +75,7 @@ describe('several contexts', () => {
 it('a single context still takes variables, and accounts without a label', () => {
   const [only] = valueOf(aHome().read('--context eu --account-context eu-app', { NATS_TOKEN: 'token' }));
   expect([only.target.signIn.credentials, only.accounts.length]).toEqual([
-    expect.objectContaining({ token: 'token' }),
+    expect.objectContaining({ extra: { kind: 'token', token: 'token' } }),
     1,
   ]);
 });

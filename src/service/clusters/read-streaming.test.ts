@@ -23,6 +23,7 @@ it('needs no name for the options of a single system', () => {
         monitors: ['http://a:8222', 'https://b'],
         credentials: { kind: 'token', token: 'old' },
         inboxPrefix: null,
+        jetStream: { domain: null, apiPrefix: null, eventPrefix: null },
       },
     ],
   ]);

@@ -28,7 +28,7 @@ export interface ChannelRoute {
   /** Without TLS, nothing may be sent. */
   readonly needsTls: boolean;
   readonly tlsFirst: boolean;
-  readonly tls: TlsFiles | null;
+  readonly tls: TlsFiles;
   /** The server's certificate must be valid for one of these. */
   readonly names: readonly string[];
 }
@@ -41,7 +41,7 @@ export function tcpOptions({ address: { host, port } }: ChannelRoute) {
 export function tlsOptions({ tls, names }: ChannelRoute): ConnectionOptions {
   const servername = names.find((name) => isIP(name) === 0);
   return {
-    ...(tls === null ? {} : { secureContext: tls.secureContext }),
+    secureContext: tls.secureContext(),
     ...(servername === undefined ? {} : { servername }),
     // Explicit, so that no variable of the environment turns it off.
     rejectUnauthorized: true,

@@ -1,7 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import * as v from 'valibot';
+import { jsonFault } from '../../domain/config/form/json-fault';
 import { parseCliContext } from '../../domain/session/access/read-credentials';
+import { findCommonMistake } from '../../domain/session/installation/config-text';
 import { err, ok, type Result } from '../../lib/result';
 import { decodeText, unicodeText } from '../../lib/unicode-text';
 import type { StartFailure } from '../failure';
@@ -44,14 +46,13 @@ export const emptyContext: ContextFields = v.parse(contextSchema, {});
 
 const natsFolder = (env: NodeJS.ProcessEnv) => join(env['XDG_CONFIG_HOME'] || join(homeFolder(env), '.config'), 'nats');
 
-/** The context that `nats context select` chose. */
-export function selectedContext(env: NodeJS.ProcessEnv): Result<ContextFile, StartFailure> {
+/** The context that `nats context select` chose, if any. */
+export function selectedContext(env: NodeJS.ProcessEnv): Result<ContextFile | null, StartFailure> {
   const path = join(natsFolder(env), 'context.txt');
   const file = existsSync(path) ? readSmallFile(path, 'file') : ok(new Uint8Array());
   if (!file.ok) return file;
   const name = decodeText(file.value).trim();
-  if (name !== '') return findContext(name, env);
-  return err({ problem: 'No nats context is selected, and no server is given.', next: choices(env) });
+  return name === '' ? ok(null) : findContext(name, env);
 }
 
 /** @param name of a context, or the path of a `.json` file */
@@ -63,7 +64,7 @@ export function findContext(name: string, env: NodeJS.ProcessEnv): Result<Contex
   if (knownContexts(env).includes(name)) return ok({ name, path: resolve(natsFolder(env), 'context', `${name}.json`) });
   // A URL may contain a password.
   if (/:\/\/|@/.test(name) && isPath) return err({ problem: 'A URL is not a nats context.', next: 'Use --server.' });
-  return err({ problem: `There is no nats context "${name}" in ${natsFolder(env)}.`, next: choices(env) });
+  return err({ problem: `There is no nats context "${name}" in ${natsFolder(env)}.`, next: howToName(env) });
 }
 
 export function readContext({ name, path }: ContextFile): Result<ContextFields, StartFailure> {
@@ -73,14 +74,25 @@ export function readContext({ name, path }: ContextFile): Result<ContextFields, 
   const broken = (fault: string) =>
     err({
       problem: `The context file ${path} ${fault}.`,
-      next: `Correct the file, or write it anew with: nats context add ${name} --server URL --creds FILE`,
+      next: `Correct the file, or write it anew with: nats context add ${name} --server URL`,
     });
-  const json = parseCliContext(unicodeText(file.value) ?? '');
-  if (json === null) return broken('is not a JSON object in UTF-8 or UTF-16');
+  const content = unicodeText(file.value);
+  if (content === null) return broken('is not text in UTF-8 or UTF-16');
+  const json = parseCliContext(content);
+  if (json === null) return broken(whyNoObject(content));
   const fields = v.safeParse(contextSchema, json);
   return fields.success
     ? ok(fields.output)
     : broken(`has a value of the wrong type in "${v.getDotPath(fields.issues[0])}"`);
+}
+
+function whyNoObject(content: string): string {
+  if (content.trim() === '') return 'is empty';
+  const mistake = findCommonMistake(content);
+  if (mistake !== null)
+    return `has a ${mistake.kind === 'comment' ? 'comment' : 'trailing comma'} in line ${mistake.line}`;
+  const fault = jsonFault(content);
+  return fault === null ? 'is not a JSON object' : `has a syntax error in line ${fault.line}, column ${fault.column}`;
 }
 
 function knownContexts(env: NodeJS.ProcessEnv): readonly string[] {
@@ -92,10 +104,10 @@ function knownContexts(env: NodeJS.ProcessEnv): readonly string[] {
   }
 }
 
-function choices(env: NodeJS.ProcessEnv): string {
+export function howToName(env: NodeJS.ProcessEnv): string {
   const known = knownContexts(env);
-  const direct = 'conclave --server nats://HOST:4222 --creds sys.creds';
+  const direct = 'conclave --server nats://HOST:4222';
   return known.length === 0
-    ? `Run "${direct}", or save a context first: nats context add NAME --server nats://HOST:4222 --creds sys.creds --select`
+    ? `Run "${direct}", or save a context first: nats context add NAME --server nats://HOST:4222 --select`
     : `Run "conclave --context NAME" with one of these: ${known.join(', ')}. Or name a server: ${direct}`;
 }

@@ -1,8 +1,10 @@
 import type { ConnectProblem, ConnectProblemCode, ProblemCause } from '../../domain/session/access/errors';
 import { claimsOf } from '../../domain/session/access/user-keys';
 import type { StartFailure } from '../failure';
+import { explainRejection } from './explain-rejection';
+import { unsupportedSeed } from './sign-in';
 import type { NatsTarget } from './target';
-import { utcTime } from './validity';
+import { thisClock, utcTime } from './validity';
 
 interface Facts {
   readonly url: string;
@@ -17,13 +19,11 @@ export function explainProblem({ code, cause, url, detail }: ConnectProblem, tar
   return explanations[cause ?? code](facts);
 }
 
-const signInFlags = '--creds FILE, --nkey FILE, --user NAME with --password-file FILE, or --token-file FILE';
 const clientCertificateFlags = '--tlscert FILE and --tlskey FILE (cert and key in a context)';
-const thisClock = () => `This machine's clock shows ${utcTime(Date.now() / 1000)}.`;
 
 const unexpected = ({ url, detail }: Facts) => ({
   problem: `The connection to ${url} failed${detail}.`,
-  next: 'Look into the log of the server, and check whether "nats server list" works with the same settings.',
+  next: 'Look into the log of the server, and check whether "nats account info" works with the same settings.',
 });
 
 const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: Facts) => StartFailure>> = {
@@ -35,10 +35,13 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
     problem: `${url} cannot be reached${detail}.`,
     next: 'Check the network, and that any tunnel or proxy in between leads to a running server.',
   }),
-  portClosed: ({ url }) => ({
-    problem: `Nothing listens at ${url}: the connection was refused.`,
-    next: 'Check that the server is running, and that this is its client port (4222 by default).',
-  }),
+  portClosed: ({ url, target: { howToName } }) =>
+    howToName === null
+      ? {
+          problem: `Nothing listens at ${url}: the connection was refused.`,
+          next: 'Check that the server is running, and that this is its client port (4222 by default).',
+        }
+      : { problem: `No nats context is selected, and nothing listens at ${url}.`, next: howToName },
   unknownHost: ({ url }) => ({
     problem: `The host name of ${url} is unknown.`,
     next: 'Check its spelling, and whether it resolves only inside a VPN or a Kubernetes cluster.',
@@ -65,11 +68,19 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
   }),
   unknownCa: ({ url }) => ({
     problem: `The certificate of ${url} was issued by a CA that is not trusted.`,
-    next: 'Name the certificate of the CA that issued it with --tlsca FILE (ca in a context).',
+    next: 'Name that CA with --tlsca FILE (ca in a context). Only this file then counts, so include any intermediate CA that the server does not send.',
+  }),
+  selfSigned: ({ url }) => ({
+    problem: `The certificate of ${url} is self-signed, or has the same subject as its CA, which Node.js takes for self-signed.`,
+    next: "Name the server's own certificate (its cert_file) with --tlsca FILE (ca in a context), or issue one whose subject differs from its CA's.",
+  }),
+  certificateUnfit: ({ url, detail }) => ({
+    problem: `The certificate of ${url} is not valid for a server${detail}.`,
+    next: 'Issue one that allows server authentication, from a CA that may issue it.',
   }),
   certificateName: ({ url, detail }) => ({
     problem: `The certificate of ${url} is for another name${detail}.`,
-    next: 'Connect by a name that the certificate lists, or issue one that includes this name.',
+    next: 'Connect by a name that the certificate lists, or issue one that includes this name. For a forwarded port, point a listed name to it in the hosts file.',
   }),
   certificateDates: ({ url, detail }) => ({
     problem: `The certificate of ${url} is not valid at this time${detail}.`,
@@ -81,7 +92,7 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
   }),
   clientCertificateRejected: ({ url, target }) => {
     const access = target.read();
-    const certificate = access.ok ? access.value.tls?.certificate : null;
+    const certificate = access.ok ? access.value.tls.certificate : null;
     const dates = certificate ? ` It is valid from ${certificate.validFrom} to ${certificate.validTo}.` : '';
     return {
       problem: `${url} rejected the client certificate.`,
@@ -92,7 +103,11 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
     const access = target.read();
     return access.ok ? { problem: `A file changed while it was read${detail}.`, next: 'Try again.' } : access.error;
   },
-  wrongPassword: ({ url, target }) => rejected(url, target),
+  wrongPassword: ({ url, target }) => {
+    const access = target.read();
+    return explainRejection(url, (access.ok ? access.value : target.signIn).credentials);
+  },
+  unsupportedSeed: () => unsupportedSeed('The credentials setting'),
   badCredentials: () => ({
     problem: 'The seed or the JWT in the credentials is damaged.',
     next: 'Copy the file again, exactly as nsc or nk wrote it.',
@@ -101,7 +116,7 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
     const expires = claimsOf(target.signIn.credentials)?.expires ?? null;
     return {
       problem: expires === null ? 'The credentials have expired.' : `The credentials expired at ${utcTime(expires)}.`,
-      next: 'Issue new ones: "nsc edit user --account SYS --name USER --expiry 30d", then "nsc generate creds" with the same account and name.',
+      next: 'Issue new ones: "nsc edit user --account ACCOUNT --name USER --expiry 30d", then "nsc generate creds" with the same account and name.',
     };
   },
   credentialsNotYetValid: ({ detail }) => ({
@@ -134,7 +149,7 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
   }),
   noReply: ({ url }) => ({
     problem: `${url} accepted the connection, but requests get no response.`,
-    next: 'If the servers are busy or still starting, try again. Otherwise check that the user is in the system account.',
+    next: 'If the servers are busy or still starting, try again. Otherwise look for permissions violations in the log of the server.',
   }),
   unknown: unexpected,
   // These three occur only in a browser.
@@ -142,29 +157,3 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
   blockedByPolicy: unexpected,
   engineLost: unexpected,
 };
-
-function rejected(url: string, { signIn: { credentials } }: NatsTarget): StartFailure {
-  const allowed = 'that allowed_connection_types of the user permits this kind of connection';
-  switch (credentials.kind) {
-    case 'anonymous':
-      return { problem: `${url} requires credentials.`, next: `Sign in as a system account user with ${signInFlags}.` };
-    case 'password':
-      return { problem: `${url} rejected the user or the password.`, next: `Check both, and ${allowed}.` };
-    case 'token':
-      return {
-        problem: `${url} rejected the token.`,
-        next: 'Check it. As in the nats CLI, a user without a password in NATS_USER or in a URL is sent as a token.',
-      };
-    case 'nkey':
-      return {
-        problem: `${url} rejected the nkey.`,
-        next: `Check that the configuration of the server lists its public key, and ${allowed}.`,
-      };
-    case 'creds':
-    case 'jwt':
-      return {
-        problem: `${url} rejected the credentials.`,
-        next: `Check that they belong to this cluster's operator, that the account was pushed and the user is not revoked, and that the server's clock is right. ${thisClock()}`,
-      };
-  }
-}

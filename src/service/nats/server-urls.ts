@@ -1,8 +1,11 @@
 import { isIPv6 } from 'node:net';
-import { unescape } from 'node:querystring';
+import { splitUserInfo, urlSecret, type SharedSecret } from '../../domain/session/access/credentials';
 import { err, ok, type Result } from '../../lib/result';
 import { parseUrl } from '../../transport/address';
 import type { StartFailure } from '../failure';
+
+/** Where the `nats` CLI connects if no server is named. */
+export const defaultServer = '127.0.0.1';
 
 const defaultPorts: Readonly<Record<string, number>> = { 'nats:': 4222, 'tls:': 4222, 'ws:': 80, 'wss:': 443 };
 
@@ -20,15 +23,10 @@ export interface ServerAddress {
   readonly isSecure: boolean;
 }
 
-/** What stood before the `@` of a URL. Without a password, the user is a token. */
-export interface UrlSecret {
-  readonly user: string;
-  readonly password: string;
-}
-
 export interface ServerUrls {
   readonly addresses: readonly [ServerAddress, ...ServerAddress[]];
-  readonly secret: UrlSecret | null;
+  /** What stood before the `@`. */
+  readonly secret: SharedSecret | null;
 }
 
 /** Parses a URL without credentials, or a bare host with or without a port. `null`: it is neither. */
@@ -56,8 +54,8 @@ export function serverUrls(list: string, source: string): Result<ServerUrls, Sta
   const addresses: ServerAddress[] = [];
   const userInfos = new Set<string>();
   for (const text of texts.filter((one) => one !== '')) {
-    const [, scheme = '', userInfo, rest = ''] = /^(\w+:\/\/)?(?:(.*)@)?(.*)$/s.exec(text) ?? [];
-    const address = serverAddress(scheme + rest);
+    const { url, userInfo } = splitUserInfo(text);
+    const address = serverAddress(url);
     if (address === null)
       return invalid(`URL ${addresses.length + 1} of ${source} is not the address of a NATS server.`);
     addresses.push(address);
@@ -72,7 +70,7 @@ export function serverUrls(list: string, source: string): Result<ServerUrls, Sta
       next: 'Use the same user for all servers.',
     });
   }
-  return ok({ addresses: [first, ...others], secret: userInfo === undefined ? null : secretOf(userInfo) });
+  return ok({ addresses: [first, ...others], secret: userInfo === undefined ? null : urlSecret(userInfo) });
 }
 
 function invalid(problem: string) {
@@ -80,9 +78,4 @@ function invalid(problem: string) {
     problem,
     next: 'Write it like nats://HOST:4222, or with tls://, ws:// or wss://. Separate several with commas.',
   });
-}
-
-function secretOf(userInfo: string): UrlSecret {
-  const [user = '', ...password] = userInfo.split(':');
-  return { user: unescape(user), password: unescape(password.join(':')) };
 }

@@ -75,7 +75,7 @@ function routeTo(
   { tls, tlsFirst }: TargetAccess,
   configured: readonly ServerAddress[],
 ): ChannelRoute {
-  const needsTls = tls !== null || tlsFirst || [address, ...configured].some(({ isSecure }) => isSecure);
+  const needsTls = tls.isNamed || tlsFirst || [address, ...configured].some(({ isSecure }) => isSecure);
   // As in nats.go: servers advertise IP addresses, which certificates seldom name, so the configured names count instead.
   const isAdvertisedIp = isIP(address.host) !== 0 && !configured.some(({ url }) => url === address.url);
   const configuredNames = configured.map(({ host }) => host).filter((host) => isIP(host) === 0);

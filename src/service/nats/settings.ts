@@ -1,9 +1,11 @@
-import { signInFields } from '../../domain/session/access/read-credentials';
+import type { SharedSecret } from '../../domain/session/access/credentials';
+import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
+import { holdsJwt, signInFields } from '../../domain/session/access/read-credentials';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { StartFailure } from '../failure';
 import { emptyContext, readContext, type ContextFields, type ContextFile } from './contexts';
-import { serverUrls, type ServerUrls, type UrlSecret } from './server-urls';
+import { defaultServer, serverUrls, type ServerUrls } from './server-urls';
 import type { TargetFlags } from './target';
 
 /** Where the settings of a target come from. Fixed at the start, so selecting another context later changes nothing. */
@@ -17,6 +19,9 @@ export interface SettingSources {
 /** The context, overridden by variables and then by flags. Files that it names have not been read. */
 export interface TargetSettings {
   readonly fields: ContextFields;
+  /** The credentials in the URL, if they are sent with a JWT. Otherwise they are among the fields. */
+  readonly besideJwt: SharedSecret | null;
+  readonly jetStream: JetStreamAddress;
   readonly addresses: ServerUrls['addresses'];
   readonly notes: readonly string[];
 }
@@ -27,7 +32,7 @@ export function readSettings({ context, flags, variables }: SettingSources): Res
   const saved = context === null ? ok(emptyContext) : readContext(context);
   if (!saved.ok) return saved;
   const source = flags.server ? '--server' : variables['NATS_URL'] ? 'NATS_URL' : `the context "${context?.name}"`;
-  const urls = serverUrls(flags.server || variables['NATS_URL'] || saved.value.url || '127.0.0.1', source);
+  const urls = serverUrls(flags.server || variables['NATS_URL'] || saved.value.url || defaultServer, source);
   if (!urls.ok) return urls;
   const { addresses, secret } = urls.value;
   const inArgument =
@@ -35,32 +40,51 @@ export function readSettings({ context, flags, variables }: SettingSources): Res
   if (inArgument) {
     return err({
       problem: 'An argument contains credentials, which other users of this machine can see in the list of processes.',
-      next: 'Remove them, and use --user with --password-file, --token-file, --creds FILE or a nats context.',
+      next: 'Remove them, and use --user with --password-file, --token-file, --creds FILE, NATS_URL or a nats context.',
     });
   }
-  const layers = [fromUrl(secret, saved.value), fromVariables(variables, flags), fromFlags(flags)];
-  const fields = layers.reduce(override, saved.value);
-  const failure = unusable(fields, flags);
+  const layers = [fromVariables(variables, flags), fromFlags(flags)];
+  const { fields, besideJwt, dropped } = combine(saved.value, secret, layers);
+  const jetStream = jetStreamOf(fields);
+  const failure = unusable(fields, flags) ?? badSubject(fields.inbox_prefix, jetStream);
   if (failure !== null) return err(failure);
   const redirected = context !== null && source === 'NATS_URL';
   const notes = [
     ...(redirected ? ['The url of the context is ignored, because NATS_URL is set.'] : []),
+    ...dropped,
     ...ignored(fields),
   ];
-  return ok({ fields, addresses, notes });
+  return ok({ fields, besideJwt, jetStream, addresses, notes });
 }
 
-/** A way to sign in replaces the one below it. Otherwise a context's user would win over `--creds`. */
+/** A way to sign in replaces the one below it. Otherwise a context's user would win over `--creds`. A token stays. */
 function override(fields: ContextFields, overrides: Overrides): ContextFields {
   const given = Object.entries(overrides).filter(([, value]) => value);
   const replaced = signInFields.some((name) => overrides[name]) ? signInFields.map((name) => [name, ''] as const) : [];
   return { ...fields, ...Object.fromEntries([...replaced, ...given]) };
 }
 
-/** A server that asks for a key does not look at the credentials in a URL. */
-function fromUrl(secret: UrlSecret | null, { creds, nkey, user_jwt }: ContextFields): Overrides {
-  if (secret === null || creds || nkey || user_jwt) return {};
-  return secret.password === '' ? { token: secret.user } : secret;
+/** The credentials in a URL go beside a JWT. Otherwise they replace the context's, and the layers override them. */
+function combine(saved: ContextFields, secret: SharedSecret | null, layers: readonly Overrides[]) {
+  const named = layers.reduce(override, saved);
+  if (secret === null) return { fields: named, besideJwt: null, dropped: [] };
+  const besideJwt = holdsJwt(signInFields.find((name) => named[name])) ? secret : null;
+  const { kind, ...inUrl } = secret;
+  const none = { user: '', password: '', creds: '', nkey: '', user_jwt: '', token: '' };
+  const fields = besideJwt ? { ...named, token: '' } : layers.reduce(override, { ...saved, ...none, ...inUrl });
+  const dropped = [...signInFields, 'token' as const]
+    .filter((name) => named[name] && named[name] !== fields[name])
+    .map((name) => `The setting ${name} is ignored, because the URL contains credentials.`);
+  const isSent = besideJwt !== null || (kind === 'token' ? fields.token === secret.token : fields.user === secret.user);
+  const overridden = `The ${kind === 'token' ? kind : 'user'} in the URL is ignored, because an option or a variable overrides it.`;
+  return { fields, besideJwt, dropped: isSent ? dropped : [...dropped, overridden] };
+}
+
+/** A domain wins over an API prefix (jsm.go 0.5.1, `APISubject`). nats.go accepts that prefix with a final dot. */
+function jetStreamOf(fields: ContextFields): JetStreamAddress {
+  const domain = fields.jetstream_domain || null;
+  const apiPrefix = fields.jetstream_api_prefix.replace(/(?<=.)\.$/, '') || null;
+  return { domain, apiPrefix: domain === null ? apiPrefix : null, eventPrefix: fields.jetstream_event_prefix || null };
 }
 
 /** natscli 0.5.1, `nats/main.go` and `loadContext` in `cli/util.go`, where a user without a password is a token. */
@@ -94,6 +118,9 @@ function fromFlags(flags: TargetFlags): Overrides {
     key: flags.tlskey,
     tls_first: flags.tlsfirst,
     inbox_prefix: flags['inbox-prefix'],
+    jetstream_domain: flags['js-domain'],
+    jetstream_api_prefix: flags['js-api-prefix'],
+    jetstream_event_prefix: flags['js-event-prefix'],
   };
 }
 
@@ -102,7 +129,7 @@ function unusable(fields: ContextFields, flags: TargetFlags): StartFailure | nul
   if (fields.nsc) {
     return {
       problem: 'The context gets its credentials from nsc, which Conclave does not run.',
-      next: 'Write them to a file with "nsc generate creds --account SYS --name USER > sys.creds", and use --server with --creds.',
+      next: 'Write them to a file with "nsc generate creds --account ACCOUNT --name USER > user.creds", and use --server with --creds.',
     };
   }
   if (fields.socks_proxy) {
@@ -120,25 +147,39 @@ function unusable(fields: ContextFields, flags: TargetFlags): StartFailure | nul
   if (flags['password-file'] && !fields.user) {
     return { problem: '--password-file is given without a user.', next: 'Add --user NAME.' };
   }
-  if (fields.inbox_prefix && !fields.inbox_prefix.split('.').every(isToken)) {
+  return null;
+}
+
+function badSubject(inboxPrefix: string, { domain, apiPrefix, eventPrefix }: JetStreamAddress): StartFailure | null {
+  if (domain !== null && !isToken(domain)) {
     return {
-      problem: `The inbox prefix "${fields.inbox_prefix}" is not a subject.`,
-      next: 'Write it without wildcards, spaces or a final dot: for _INBOX_ada.> use _INBOX_ada.',
+      problem: `"${domain}" is not the name of a JetStream domain.`,
+      next: 'Write it without dots, wildcards or spaces: for $JS.hub.API use hub.',
     };
   }
-  return null;
+  const prefixes = [
+    { what: 'inbox', prefix: inboxPrefix, example: '_INBOX_ada' },
+    { what: 'JetStream API', prefix: apiPrefix, example: 'JS.orders.API' },
+    { what: 'JetStream event', prefix: eventPrefix, example: 'JS.orders.EVENT' },
+  ];
+  const bad = prefixes.find(({ prefix }) => prefix && !prefix.split('.').every(isToken));
+  if (bad === undefined) return null;
+  return {
+    problem: `The ${bad.what} prefix "${bad.prefix}" is not a subject.`,
+    next: `Write it without wildcards, spaces or a final dot: for ${bad.example}.> use ${bad.example}.`,
+  };
 }
 
 function ignored(fields: ContextFields): readonly string[] {
   const [used, ...unused] = signInFields.filter((name) => fields[name]);
-  const prefixes = (['jetstream_api_prefix', 'jetstream_event_prefix'] as const).filter((name) => fields[name]);
   return [
-    ...unused.map(
-      (name) => `The setting ${name} is ignored, because Conclave signs in one way only and ${used} is set.`,
-    ),
-    ...prefixes.map(
-      (name) => `The setting ${name} is ignored, because Conclave uses the system account's own subjects.`,
-    ),
+    ...unused.map((name) => `The setting ${name} is ignored, as in the nats CLI, because ${used} is set.`),
+    ...(used === 'user' && unused.some(holdsJwt)
+      ? ['To send a user and a password beside a JWT, put them into NATS_URL or the url of the context.']
+      : []),
+    ...(fields.jetstream_domain && fields.jetstream_api_prefix
+      ? ['The JetStream API prefix is ignored, as in the nats CLI, because a domain is set.']
+      : []),
     ...(fields.windows_cert_store
       ? ['The Windows certificate store is ignored: export the certificate and use --tlscert and --tlskey.']
       : []),

@@ -1,15 +1,17 @@
-import type { Credentials } from '../../domain/session/access/credentials';
+import type { Credentials, SharedSecret } from '../../domain/session/access/credentials';
 import {
   contentOf,
   externalReferencePattern,
   readCredentials,
   signInFields,
+  type SignInField,
 } from '../../domain/session/access/read-credentials';
 import { userKeys } from '../../domain/session/access/user-keys';
 import { err, ok, type Result } from '../../lib/result';
 import { decodeText, unicodeText } from '../../lib/unicode-text';
 import type { StartFailure } from '../failure';
 import type { ContextFields } from './contexts';
+import type { TargetSettings } from './settings';
 import { expandPath, readSmallFile } from './small-file';
 
 interface Secret {
@@ -18,18 +20,34 @@ interface Secret {
   readonly origin: string;
 }
 
-/** Reads the credentials that the fields contain or refer to. */
-export function readSignIn(fields: ContextFields, env: NodeJS.ProcessEnv): Result<Credentials, StartFailure> {
-  switch (signInFields.find((name) => fields[name] !== '')) {
-    case undefined:
-      return ok({ kind: 'anonymous' });
+/** Reads the credentials that the settings contain or refer to. */
+export function readSignIn(
+  { fields, besideJwt }: TargetSettings,
+  env: NodeJS.ProcessEnv,
+): Result<Credentials, StartFailure> {
+  const token = fields.token === '' ? ok(null) : literal(fields.token, 'token', env);
+  if (!token.ok) return token;
+  const extra: SharedSecret | null = token.value === null ? besideJwt : { kind: 'token', token: token.value.text };
+  const chosen = signInFields.find((name) => fields[name] !== '');
+  if (chosen === undefined) return ok(extra ?? { kind: 'anonymous' });
+  const main = fromField(chosen, fields, env);
+  return main.ok && extra !== null ? ok({ ...main.value, extra }) : main;
+}
+
+export const unsupportedSeed = (origin: string): StartFailure => ({
+  problem: `${origin} contains an ML-DSA seed, and Conclave signs only with Ed25519 keys.`,
+  next: 'Use a user with an Ed25519 key. Its account may keep an ML-DSA key.',
+});
+
+function fromField(
+  chosen: SignInField,
+  fields: ContextFields,
+  env: NodeJS.ProcessEnv,
+): Result<Credentials, StartFailure> {
+  switch (chosen) {
     case 'user': {
       const password = literal(fields.password, 'password', env);
       return password.ok ? ok({ kind: 'password', user: fields.user, password: password.value.text }) : password;
-    }
-    case 'token': {
-      const token = literal(fields.token, 'token', env);
-      return token.ok ? ok({ kind: 'token', token: token.value.text }) : token;
     }
     case 'creds':
       return keysIn(fromFile(fields.creds, 'credentials', env));
@@ -56,6 +74,7 @@ function keysIn(secret: Result<Secret, StartFailure>): Result<Credentials, Start
   if (!secret.ok) return secret;
   const keys = readCredentials(secret.value.text);
   if (keys.ok) return keys;
+  if (keys.error.kind === 'unsupportedSeed') return err(unsupportedSeed(secret.value.origin));
   const lacks = keys.error.kind === 'noSeed' ? 'user seed' : 'credentials of a NATS user';
   return err({
     problem: `${secret.value.origin} contains no ${lacks}.`,

@@ -1,4 +1,5 @@
 import type { ProblemCause } from '../../domain/session/access/errors';
+import { isRecord } from '../../lib/is-record';
 import { sanitize } from '../../transport/connection-problem';
 import type { LinkProblem, LinkProblemCode } from '../../transport/transport';
 import { errorCode } from '../state/files';
@@ -16,11 +17,14 @@ const codes: Readonly<Record<ProblemCause, LinkProblemCode>> = {
   handshakeFirst: 'unknown',
   handshakeNotFirst: 'unknown',
   unknownCa: 'unknown',
+  selfSigned: 'unknown',
+  certificateUnfit: 'unknown',
   certificateName: 'unknown',
   certificateDates: 'unknown',
   clientCertificateMissing: 'badCredentials',
   clientCertificateRejected: 'badCredentials',
   credentialsNotYetValid: 'badCredentials',
+  unsupportedSeed: 'badCredentials',
   fileUnusable: 'badCredentials',
 };
 
@@ -43,12 +47,20 @@ export function faultOf(error: Error, hasCertificate: boolean): SocketFault {
   if (code === 'ECONNREFUSED') return fault('portClosed');
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return fault('unknownHost');
   if (code === 'ETIMEDOUT') return fault('timedOut');
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
-    return fault('certificateName', error.message.replace(/^.*?altnames: /, ''));
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return fault('certificateName', listedNames(error));
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID') return fault('certificateDates', error.message);
+  if (code === 'DEPTH_ZERO_SELF_SIGNED_CERT') return fault('selfSigned');
+  if (/^(INVALID_(CA|PURPOSE)|PATH_LENGTH_EXCEEDED|UNSPECIFIED)$/.test(code))
+    return fault('certificateUnfit', error.message);
   if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_SIGNATURE_FAILURE/.test(code)) return fault('unknownCa');
   // An alert is the server's verdict on us.
   if (/alert (\w+ )?certificate|alert unknown ca/.test(error.message)) return clientCertificateFault(hasCertificate);
   if (isNotTls(error)) return fault('tlsNotOffered');
   return { code: 'unreachable', detail: sanitize(code || error.message, []) };
+}
+
+/** For an IP address, Node's own message leaves out the host names. */
+function listedNames(error: Error): string {
+  const names = 'cert' in error && isRecord(error.cert) ? error.cert['subjectaltname'] : null;
+  return typeof names === 'string' ? names.replaceAll(/DNS:|IP Address:/g, '') : 'it has no subject alternative names';
 }

@@ -46,9 +46,22 @@ describe('which context counts', () => {
     expect(valueOf(targetName({ server: '[::1]:4333,n2' }, env))).toBe('--1_4333');
   });
 
-  it('is explained if there is none, or not that one', () => {
+  it('is none if none is selected, and the server is then the local one', () => {
     const { env, context } = natsHome();
-    expect(failure({}, env)).toMatch(/No nats context is selected.*nats context add/);
+    context('prod', admin);
+    const name = valueOf(targetName({ server: '127.0.0.1:4222' }, env));
+    expect(valueOf(targetName({}, env))).toBe(name);
+    expect(valueOf(resolveTarget({}, env))).toMatchObject({
+      name,
+      hasContext: false,
+      signIn: { urls: ['nats://127.0.0.1:4222'], credentials: { kind: 'anonymous' } },
+    });
+  });
+
+  it('is explained if it does not exist', () => {
+    const { env, context, write } = natsHome();
+    write('.config/nats/context.txt', 'gone');
+    expect(failure({}, env)).toMatch(/no nats context "gone".*nats context add/);
     for (const name of ['prod', 'dev']) context(name, admin);
     expect(failure({ context: '../prod' }, env)).toMatch(/no nats context "..\/prod".*dev, prod/);
     expect(failure({ context: 'nats://a:hunter2@n1' }, env)).toContain('Use --server');
@@ -100,14 +113,54 @@ describe('the settings', () => {
     expect(credentials({ user_jwt: write('jwt', `${jwt}\n`) })).toEqual({ kind: 'jwt', jwt });
   });
 
-  it('say what is ignored', () => {
-    const { notes } = natsHome().target({
-      ...admin,
-      token: 't',
-      jetstream_api_prefix: 'x',
-      windows_cert_store: 'user',
+  it('send a token beside any other way to sign in', async () => {
+    const { env, target, write } = natsHome();
+    const { file, seed } = await newUser();
+    const extra = { kind: 'token', token: 't' };
+    for (const fields of [admin, { creds: write('creds', file) }, { nkey: write('nkey', seed) }]) {
+      expect(target({ ...fields, token: 'saved' }).notes).toEqual([]);
+      expect(signIn({ context: 'prod', 'token-file': write('token', 't') }, env).credentials).toMatchObject({ extra });
+    }
+  });
+
+  it('say where JetStream is, and prefer a domain to an API prefix', () => {
+    const { env, target } = natsHome();
+    expect(target(admin).signIn.jetStream).toEqual({ domain: null, apiPrefix: null, eventPrefix: null });
+    const saved = target({ jetstream_api_prefix: 'JS.a.API.', jetstream_event_prefix: 'JS.a.EVENT' });
+    expect(saved.signIn.jetStream).toEqual({ domain: null, apiPrefix: 'JS.a.API', eventPrefix: 'JS.a.EVENT' });
+    expect(saved.notes).toEqual([]);
+    const flags = { context: 'prod', 'js-api-prefix': 'b', 'js-event-prefix': 'c' };
+    expect(signIn(flags, env).jetStream).toEqual({ domain: null, apiPrefix: 'b', eventPrefix: 'c' });
+    expect(valueOf(resolveTarget({ ...flags, 'js-domain': 'hub' }, env))).toMatchObject({
+      domain: 'hub',
+      signIn: { jetStream: { domain: 'hub', apiPrefix: null, eventPrefix: 'c' } },
+      notes: [expect.stringContaining('API prefix is ignored')],
     });
-    expect(notes.join('\n')).toMatch(/token is ignored.*\n.*jetstream_api_prefix.*\n.*Windows/);
+  });
+
+  it('say what is ignored', () => {
+    const { env, target } = natsHome();
+    expect(target({ ...admin, creds: 'x', windows_cert_store: 'user' }).notes.join()).toMatch(
+      /creds is ignored.*Windows/,
+    );
+    const inUrl = target({ url: 'ada:@n1', nkey: 'x', token: 't' });
+    expect(inUrl.signIn.credentials).toEqual({ kind: 'password', user: 'ada', password: '' });
+    expect(inUrl.notes.join()).toMatch(/nkey is ignored, because the URL.*token is ignored/);
+    const overridden = valueOf(resolveTarget({ user: 'bo' }, { ...env, NATS_URL: 'a:b@n1', NATS_PASSWORD: 'p' }));
+    expect(overridden.signIn.credentials).toEqual({ kind: 'password', user: 'bo', password: 'p' });
+    expect(overridden.notes.join()).toContain('user in the URL is ignored');
+  });
+
+  it.each([
+    ['\n{\n"password": "hunter2",\n}', 'has a trailing comma in line 3'],
+    ['{\n"url": "nats://n1"\n// hunter2\n}', 'has a comment in line 3'],
+    ['{\n\n# hunter2\n}', 'has a comment in line 3'],
+    ['{\n"password": hunter2}', 'has a syntax error in line 2, column 13'],
+    ['["hunter2"]', 'is not a JSON object'],
+    [' \n', 'is empty'],
+  ])('say where a context is broken, without quoting it (case %#)', (text, message) => {
+    const { env, write } = natsHome();
+    expect(failure({ context: write('a.json', text) }, env)).toContain(message);
   });
 
   it.each([
@@ -125,6 +178,10 @@ describe('the settings', () => {
     [{ url: 'nats://a:hunter2' }, 'URL 1'],
     [{ url: 'a:hunter2@n1,b:c@n2' }, 'different credentials'],
     [{ inbox_prefix: '_INBOX_a.>' }, 'not a subject'],
+    [{ jetstream_api_prefix: 'a.*' }, 'API prefix "a.*" is not a subject'],
+    [{ jetstream_event_prefix: 'a b' }, 'event prefix "a b" is not a subject'],
+    [{ jetstream_domain: 'a.b' }, 'not the name of a JetStream domain'],
+    [{ nkey: `data:;base64,${btoa('SUPQ2'.padEnd(61, 'A'))}` }, 'ML-DSA'],
     [{ password: ['hunter2'] }, 'wrong type in "password"'],
     [{ cert: '~/text' }, 'without its key'],
     [{ ca: '~/text' }, 'no readable certificate'],
@@ -137,9 +194,8 @@ describe('the settings', () => {
     expect(failure({ context: 'prod' }, env)).toContain(message);
   });
 
-  it('do not quote a broken context, and take no secrets from arguments', () => {
-    const { env, write } = natsHome();
-    expect(failure({ context: write('a.json', '{"password": hunter2') }, env)).toContain('not a JSON object');
+  it('take no secrets from arguments', () => {
+    const { env } = natsHome();
     expect(failure({ server: 'nats://hunter2@n1' }, env)).toContain('--password-file');
     expect(failure({ server: 'n1', user: 'hunter2' }, env)).toContain('without a password');
   });
@@ -166,7 +222,7 @@ it('reads certificates and keys as people have them', async () => {
     write('k.der', key.export({ type: 'sec1', format: 'der' })),
   );
   for (const given of [flags(both, both), der]) {
-    expect(valueOf(valueOf(resolveTarget(given, env)).read()).tls?.certificate?.subject).toBe('CN=client');
+    expect(valueOf(valueOf(resolveTarget(given, env)).read()).tls.certificate?.subject).toBe('CN=client');
   }
   const encrypted = write(
     'encrypted',

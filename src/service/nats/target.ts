@@ -1,8 +1,9 @@
 import type { Credentials } from '../../domain/session/access/credentials';
+import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
-import { findContext, selectedContext, type ContextFile } from './contexts';
-import { serverUrls, type ServerUrls } from './server-urls';
+import { findContext, howToName, selectedContext, type ContextFile } from './contexts';
+import { defaultServer, serverUrls, type ServerUrls } from './server-urls';
 import { readSettings, type SettingSources } from './settings';
 import { readSignIn } from './sign-in';
 import { readTlsFiles, type TlsFiles } from './tls-files';
@@ -20,6 +21,9 @@ export interface TargetFlags {
   readonly tlskey?: string | undefined;
   readonly tlsfirst?: boolean | undefined;
   readonly 'inbox-prefix'?: string | undefined;
+  readonly 'js-domain'?: string | undefined;
+  readonly 'js-api-prefix'?: string | undefined;
+  readonly 'js-event-prefix'?: string | undefined;
 }
 
 /** Which servers the service connects to, and as whom. */
@@ -28,11 +32,14 @@ export interface NatsTarget {
   readonly name: string;
   /** Always true in a service with several clusters. */
   readonly hasContext: boolean;
+  /** Advice on naming a server or a context; `null` if one is named. */
+  readonly howToName: string | null;
   /** As it was at the start. */
   readonly signIn: {
     readonly urls: readonly string[];
     readonly credentials: Credentials;
     readonly inboxPrefix: string | null;
+    readonly jetStream: JetStreamAddress;
   };
   readonly domain: string | null;
   /** What is ignored, one sentence each. */
@@ -48,7 +55,7 @@ export interface NatsTarget {
 /** What one dial needs. */
 export interface TargetAccess {
   readonly credentials: Credentials;
-  readonly tls: TlsFiles | null;
+  readonly tls: TlsFiles;
   readonly tlsFirst: boolean;
 }
 
@@ -57,7 +64,7 @@ export function targetName(flags: TargetFlags, env: NodeJS.ProcessEnv): Result<s
   const context = contextOf(flags, env);
   if (!context.ok) return context;
   if (context.value !== null) return ok(context.value.name);
-  const urls = serverUrls(flags.server || (env['NATS_URL'] ?? ''), flags.server ? '--server' : 'NATS_URL');
+  const urls = serverUrls(flags.server || env['NATS_URL'] || defaultServer, flags.server ? '--server' : 'NATS_URL');
   return urls.ok ? ok(nameOf(urls.value.addresses)) : urls;
 }
 
@@ -87,7 +94,7 @@ function nameOf([{ host, port }]: ServerUrls['addresses']): string {
 function targetOf(sources: SettingSources, env: NodeJS.ProcessEnv): Result<NatsTarget, StartFailure> {
   const settings = readSettings(sources);
   if (!settings.ok) return settings;
-  const { fields, addresses, notes } = settings.value;
+  const { fields, jetStream, addresses, notes } = settings.value;
   const name = sources.context?.name ?? nameOf(addresses);
   const read: NatsTarget['read'] = (given) => {
     const now = readSettings(sources);
@@ -96,7 +103,7 @@ function targetOf(sources: SettingSources, env: NodeJS.ProcessEnv): Result<NatsT
     if (!now.value.addresses.some(({ listener }) => addresses.some((first) => first.listener === listener))) {
       return err({ problem: `The context "${name}" now names other servers.`, next: 'Restart Conclave to use them.' });
     }
-    const credentials = given === undefined ? readSignIn(now.value.fields, env) : ok(given);
+    const credentials = given === undefined ? readSignIn(now.value, env) : ok(given);
     if (!credentials.ok) return credentials;
     const tls = readTlsFiles(now.value.fields, env);
     return tls.ok ? ok({ credentials: credentials.value, tls: tls.value, tlsFirst: now.value.fields.tls_first }) : tls;
@@ -104,7 +111,8 @@ function targetOf(sources: SettingSources, env: NodeJS.ProcessEnv): Result<NatsT
   const access = read();
   if (!access.ok) return access;
   const urls = addresses.map(({ url }) => url);
-  const signIn = { urls, credentials: access.value.credentials, inboxPrefix: fields.inbox_prefix || null };
+  const signIn = { urls, credentials: access.value.credentials, inboxPrefix: fields.inbox_prefix || null, jetStream };
   const hasContext = sources.context !== null;
-  return ok({ name, hasContext, signIn, domain: fields.jetstream_domain || null, notes, addresses, read });
+  const advice = hasContext || sources.flags.server || sources.variables['NATS_URL'] ? null : howToName(env);
+  return ok({ name, hasContext, howToName: advice, signIn, domain: jetStream.domain, notes, addresses, read });
 }

@@ -109,7 +109,7 @@ export class TcpChannel implements ByteChannel {
   }
 
   #hasCertificate(): boolean {
-    return Boolean(this.route.tls?.certificate);
+    return Boolean(this.route.tls.certificate);
   }
 }
 

@@ -1,24 +1,29 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { createSecureContext, type SecureContext } from 'node:tls';
+import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { err, ok, type Result } from '../../lib/result';
 import { decodeText } from '../../lib/unicode-text';
 import type { StartFailure } from '../failure';
 import { errorCode } from '../state/files';
 import type { ContextFields } from './contexts';
 import { expandPath, readSmallFile } from './small-file';
+import { pemCertificates, systemCas } from './system-cas';
 
 export interface TlsFiles {
-  readonly secureContext: SecureContext;
+  /** Whether a CA or a client certificate is named. */
+  readonly isNamed: boolean;
+  /** A function, because the system's CAs take a moment to load and plain connections need none. */
+  readonly secureContext: () => SecureContext;
   /** The client's own. */
   readonly certificate: X509Certificate | null;
 }
 
 type Chain = readonly [X509Certificate, ...X509Certificate[]];
 
-/** Reads the CA, the client certificate and its key, each as PEM or DER. `null`: none is given. */
-export function readTlsFiles(fields: ContextFields, env: NodeJS.ProcessEnv): Result<TlsFiles | null, StartFailure> {
+/** Reads the CA, the client certificate and its key, each as PEM or DER. */
+export function readTlsFiles(fields: ContextFields, env: NodeJS.ProcessEnv): Result<TlsFiles, StartFailure> {
   const [caPath, certPath, keyPath] = [fields.ca, fields.cert, fields.key].map((path) => expandPath(path, env));
-  if (!caPath && !certPath && !keyPath) return ok(null);
+  if (!caPath && !certPath && !keyPath)
+    return ok({ isNamed: false, secureContext: () => systemContext(env), certificate: null });
   if ([fields.ca, fields.cert, fields.key].some((value) => /-----BEGIN|^(data:|(env|op|nsc):\/\/)/i.test(value))) {
     return err({
       problem: 'The CA, certificate or key is not the path of a file.',
@@ -30,18 +35,30 @@ export function readTlsFiles(fields: ContextFields, env: NodeJS.ProcessEnv): Res
   const own = certPath || keyPath ? readOwn(certPath, keyPath) : ok(null);
   if (!own.ok) return own;
   try {
-    const secureContext = createSecureContext({
-      ca: ca.value?.map(String),
-      cert: own.value?.chain.join(''),
-      key: own.value?.key.export({ type: 'pkcs8', format: 'pem' }),
-    });
-    return ok({ secureContext, certificate: own.value?.chain[0] ?? null });
+    const client = { cert: own.value?.chain.join(''), key: own.value?.key.export({ type: 'pkcs8', format: 'pem' }) };
+    // Made even without a CA, because it shows whether the client certificate can be used.
+    const named = trusting(ca.value?.map(String) ?? [], client);
+    const secureContext = () => (ca.value === null ? trusting(systemCas(env), client) : named);
+    return ok({ isNamed: true, secureContext, certificate: own.value?.chain[0] ?? null });
   } catch (error) {
     return err({
       problem: `The client certificate ${certPath} cannot be used for TLS (${errorCode(error)}).`,
       next: 'Issue a new one, with an ECDSA key or an RSA key of at least 2048 bits.',
     });
   }
+}
+
+/** As in the `nats` CLI, a chain may end at any of these certificates, also one that is not a root. */
+function trusting(ca: string[], client: Pick<SecureContextOptions, 'cert' | 'key'> = {}): SecureContext {
+  return createSecureContext({ ...client, ca, allowPartialTrustChain: true });
+}
+
+const systemContexts = new WeakMap<NodeJS.ProcessEnv, SecureContext>();
+
+function systemContext(env: NodeJS.ProcessEnv): SecureContext {
+  const context = systemContexts.get(env) ?? trusting(systemCas(env));
+  systemContexts.set(env, context);
+  return context;
 }
 
 function readOwn(
@@ -71,8 +88,7 @@ function readOwn(
 export function readChain(path: string, what: string): Result<Chain, StartFailure> {
   const file = readSmallFile(path, what);
   if (!file.ok) return file;
-  const blocks = decodeText(file.value).match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
-  const [first = file.value, ...others] = blocks;
+  const [first = file.value, ...others] = pemCertificates(file.value);
   try {
     return ok([new X509Certificate(first), ...others.map((block) => new X509Certificate(block))]);
   } catch {

@@ -3,3 +3,5 @@ export function utcTime(unixSeconds: number): string {
   const date = new Date(unixSeconds * 1000);
   return Number.isNaN(date.getTime()) ? 'an invalid date' : date.toISOString().replace(/T(.{8}).*/, ' $1 UTC');
 }
+
+export const thisClock = () => `This machine's clock shows ${utcTime(Date.now() / 1000)}.`;

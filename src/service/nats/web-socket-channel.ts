@@ -23,7 +23,7 @@ export function webSocketChannel(route: ChannelRoute, events: ChannelEvents): By
   );
   socket.on('error', (error) => {
     if (errorCode(error).startsWith('HPE_')) notWebSocket('it does not speak WebSocket');
-    else events.ended(faultOf(error, Boolean(route.tls?.certificate)));
+    else events.ended(faultOf(error, Boolean(route.tls.certificate)));
   });
   socket.on('close', () => events.ended(null));
   return { send: (bytes) => socket.send(bytes), close: () => socket.terminate(), stalled: () => fault('timedOut') };

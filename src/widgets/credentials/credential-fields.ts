@@ -1,4 +1,4 @@
-import type { Credentials } from '../../domain/session/access/credentials';
+import { urlSecret, type Credentials } from '../../domain/session/access/credentials';
 import { readCredentials } from '../../domain/session/access/read-credentials';
 
 export type CredentialKind = Credentials['kind'];
@@ -43,22 +43,10 @@ export function extractUrlCredentials(addresses: string): {
 } {
   let login: Partial<CredentialFields> = {};
   const rest = addresses.replace(/(^|[\s,]|\/\/)([^\s,/@]+)@/gu, (_found, before: string, userInfo: string) => {
-    const [first = '', ...others] = userInfo.split(':').map(decoded);
-    login =
-      others.length === 0
-        ? { kind: 'token', token: first }
-        : { kind: 'password', user: first, password: others.join(':') };
+    login = urlSecret(userInfo);
     return before;
   });
   return { addresses: rest, login };
-}
-
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
 }
 
 /** Returns `null` while a required field is empty. Passwords are not trimmed. */

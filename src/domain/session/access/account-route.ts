@@ -78,9 +78,9 @@ function noRouteReason(id: AccountId, probes: readonly AccessProbe[]): NoRouteRe
   return isDefaultAccount(id) ? 'notImportable' : 'notImported';
 }
 
-/** In operator mode, accounts are identified by their public keys. */
+/** In operator mode, accounts are identified by their public keys, or with ML-DSA by a hash of them (nkeys 0.5.1). */
 export function isPublicKey(account: string): boolean {
-  return /^A[A-Z2-7]{55}$/.test(account);
+  return /^A(?:[A-Z2-7]{55}|PQ2[A-Z2-7]{56}|PQ3[A-Z2-7]{81}|PQ5[A-Z2-7]{107})$/.test(account);
 }
 
 /**

@@ -18,7 +18,7 @@ export type ConnectProblemCode =
   | 'engineLost'
   | 'unknown';
 
-/** What the service can tell about a failed connection and a browser cannot. */
+/** What exactly made a connection fail. Most of these only the service can tell. */
 export type ProblemCause =
   | 'portClosed'
   | 'unknownHost'
@@ -28,11 +28,14 @@ export type ProblemCause =
   | 'handshakeFirst'
   | 'handshakeNotFirst'
   | 'unknownCa'
+  | 'selfSigned'
+  | 'certificateUnfit'
   | 'certificateName'
   | 'certificateDates'
   | 'clientCertificateMissing'
   | 'clientCertificateRejected'
   | 'credentialsNotYetValid'
+  | 'unsupportedSeed'
   | 'fileUnusable';
 
 /**

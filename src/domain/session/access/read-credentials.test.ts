@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { newUser } from '../../../testing/user-credentials';
+import { credentialsFile, newUser } from '../../../testing/user-credentials';
+import { isPublicKey } from './account-route';
 import { maxCredentialsLength, readCredentials } from './read-credentials';
 import { userClaims, userKeys } from './user-keys';
 
@@ -55,6 +56,14 @@ describe('credentials', () => {
         { user: 'ada', password: 'p', creds: '' },
         { kind: 'password', user: 'ada', password: 'p' },
       ],
+      [
+        { url: 'nats://n1, nats://ada:p%40s@n2', token: 't' },
+        { kind: 'password', user: 'ada', password: 'p@s' },
+      ],
+      [
+        { creds: embedded(file), token: 't' },
+        { ...creds, extra: { kind: 'token', token: 't' } },
+      ],
       [{ token: 't' }, { kind: 'token', token: 't' }],
       [{ user_jwt: jwt, user_seed: seed }, creds],
       [{ user_jwt: jwt }, { kind: 'jwt', jwt }],
@@ -69,6 +78,7 @@ describe('credentials', () => {
       [{ creds: '/home/ada/sys.creds' }, '/home/ada/sys.creds'],
       [{ nkey: '~/ada.nk' }, '~/ada.nk'],
       [{ user: 'ada', password: 'op://vault/nats/password' }, 'op://vault/nats/password'],
+      [{ user: 'ada', password: 'p', token: 'env://T' }, 'env://T'],
       [{ token: 'env://NATS_TOKEN' }, 'env://NATS_TOKEN'],
     ] as const)
       expect(readCredentials(context(fields))).toEqual({ ok: false, error: { kind: 'elsewhere', place } });
@@ -91,5 +101,28 @@ it('reports a malformed context without revealing its contents', () => {
   expect(readCredentials('{ "user": "ada", "password": "secret", }')).toEqual({
     ok: false,
     error: { kind: 'brokenContext' },
+  });
+});
+
+describe.each([
+  ['PQ2', 60, 2420],
+  ['PQ3', 85, 3309],
+  ['PQ5', 111, 4627],
+])('ML-DSA keys of the kind %s', (mark, idLength, signatureBytes) => {
+  it('identify an account', () => {
+    expect(isPublicKey(`A${mark}`.padEnd(idLength, 'Q'))).toBe(true);
+    expect(isPublicKey(`A${mark}`.padEnd(idLength + 1, 'Q'))).toBe(false);
+  });
+
+  it('sign a JWT that is read whole', () => {
+    const jwt = ada.jwt.slice(0, -86) + Buffer.alloc(signatureBytes, 7).toString('base64url');
+    const file = credentialsFile(jwt, ada.seed);
+    for (const text of [file, file.replaceAll('\n', '')]) expect(userKeys(text).jwt === jwt).toBe(true);
+  });
+
+  it('have a seed that is unsupported, not damaged', () => {
+    const seed = `SU${mark}`.padEnd(61, 'A');
+    for (const text of [seed, credentialsFile(ada.jwt, seed)])
+      expect(readCredentials(text)).toEqual({ ok: false, error: { kind: 'unsupportedSeed' } });
   });
 });

@@ -1,7 +1,7 @@
 import { isRecord } from '../../../lib/is-record';
 import { err, ok, type Result } from '../../../lib/result';
-import type { Credentials } from './credentials';
-import { userKeys } from './user-keys';
+import { splitUserInfo, urlSecret, type Credentials, type SharedSecret } from './credentials';
+import { isUnsupportedSeed, userKeys } from './user-keys';
 
 /** Maximum length of the input, in characters. A credentials file has about a thousand. */
 export const maxCredentialsLength = 64 * 1024;
@@ -17,6 +17,7 @@ export type CredentialsFault =
   | { readonly kind: 'brokenContext' }
   /** A JWT without its seed. */
   | { readonly kind: 'noSeed' }
+  | { readonly kind: 'unsupportedSeed' }
   /** A `nats` CLI context that refers to credentials stored elsewhere, which a browser cannot open. */
   | { readonly kind: 'elsewhere'; readonly place: string };
 
@@ -30,6 +31,7 @@ export function readCredentials(text: string): Result<ParsedCredentials, Credent
   const { jwt, seed } = userKeys(text);
   if (seed === null && /"(url|user|token|creds)"\s*:/.test(text)) return err({ kind: 'brokenContext' });
   if (seed === null) return err({ kind: jwt === null ? 'none' : 'noSeed' });
+  if (isUnsupportedSeed(seed)) return err({ kind: 'unsupportedSeed' });
   return ok(jwt === null ? { kind: 'nkey', seed } : { kind: 'creds', text: `${jwt}\n${seed}` });
 }
 
@@ -44,34 +46,46 @@ export function parseCliContext(text: string): Readonly<Record<string, unknown>>
 }
 
 /**
- * The fields of a CLI context that each select a way to sign in. The first that is set counts (jsm.go 0.5.1,
- * `natscontext/context.go`, `NATSOptions`).
+ * The fields of a CLI context that each select a way to sign in. The first that is set counts, and a token is sent
+ * beside it (jsm.go 0.5.1, `natscontext/context.go`, `NATSOptions`).
  */
-export const signInFields = ['user', 'creds', 'nkey', 'user_jwt', 'token'] as const;
+export const signInFields = ['user', 'creds', 'nkey', 'user_jwt'] as const;
+export type SignInField = (typeof signInFields)[number];
+
+/** The credentials in a URL replace all others but a JWT (nats.go 1.55.0, `connectProto`). */
+export const holdsJwt = (field: SignInField | undefined) => field === 'creds' || field === 'user_jwt';
 
 function fromCliContext(context: Readonly<Record<string, unknown>>): Result<ParsedCredentials, CredentialsFault> {
   const field = (name: string) => {
     const value = context[name];
     return typeof value === 'string' ? value : '';
   };
-  const [user, password, token, jwt] = [field('user'), field('password'), field('token'), field('user_jwt')];
-  const externalReference = [user === '' ? token : password, jwt, field('user_seed')].find((value) =>
-    externalReferencePattern.test(value),
-  );
-  if (externalReference !== undefined) return err({ kind: 'elsewhere', place: externalReference });
   const chosen = signInFields.find((name) => field(name) !== '');
-  if (chosen === 'user') return ok({ kind: 'password', user, password });
-  if (chosen === 'creds' || chosen === 'nkey') {
-    const file = field(chosen);
-    const parsed = readCredentials(contentOf(file));
-    const isPath = !parsed.ok && parsed.error.kind === 'none' && !file.startsWith('data:');
-    return isPath ? err({ kind: 'elsewhere', place: file }) : parsed;
-  }
+  const urls = field('url').split(',').map(splitUserInfo);
+  const userInfo = urls.find((one) => one.userInfo !== '')?.userInfo;
+  const inUrl = userInfo === undefined ? null : urlSecret(userInfo);
+  if (inUrl !== null && !holdsJwt(chosen)) return ok(inUrl);
+  const token = inUrl === null ? field('token') : '';
+  const place = [chosen === 'user' ? field('password') : '', token, field('user_jwt'), field('user_seed')].find(
+    (value) => externalReferencePattern.test(value),
+  );
+  if (place !== undefined) return err({ kind: 'elsewhere', place });
+  const extra: SharedSecret | null = token === '' ? inUrl : { kind: 'token', token };
+  if (chosen === undefined) return extra === null ? err({ kind: 'none' }) : ok(extra);
+  const main = fromField(chosen, field);
+  return main.ok && extra !== null ? ok({ ...main.value, extra }) : main;
+}
+
+function fromField(chosen: SignInField, field: (name: string) => string): Result<ParsedCredentials, CredentialsFault> {
+  const value = field(chosen);
+  if (chosen === 'user') return ok({ kind: 'password', user: value, password: field('password') });
   if (chosen === 'user_jwt') {
-    const seed = contentOf(field('user_seed'));
-    return seed === '' ? ok({ kind: 'jwt', jwt: contentOf(jwt) }) : readCredentials(`${contentOf(jwt)}\n${seed}`);
+    const [jwt, seed] = [contentOf(value), contentOf(field('user_seed'))];
+    return seed === '' ? ok({ kind: 'jwt', jwt }) : readCredentials(`${jwt}\n${seed}`);
   }
-  return token === '' ? err({ kind: 'none' }) : ok({ kind: 'token', token });
+  const parsed = readCredentials(contentOf(value));
+  const isPath = !parsed.ok && parsed.error.kind === 'none' && !value.startsWith('data:');
+  return isPath ? err({ kind: 'elsewhere', place: value }) : parsed;
 }
 
 /** Values that the CLI resolves from an external source when it connects. */

@@ -9,11 +9,17 @@ export interface UserKeys {
 }
 
 /**
- * Both have a fixed length: 64 bytes of signature, 36 of seed. So matching needs neither the markers of a credentials
- * file nor its line breaks, which a single-line input drops.
+ * Both have fixed lengths: those of ML-DSA-87, -65, -44 and Ed25519 (nkeys 0.5.1). So matching needs neither the markers
+ * of a credentials file nor its line breaks, which a single-line input drops.
  */
-const jwtPattern = /eyJ[\w-]+\.[\w-]+\.[\w-]{86}/;
-const seedPattern = /SU[A-Z2-7]{56}/;
+const jwtPattern = /eyJ[\w-]+\.[\w-]+\.(?:[\w-]{6170}|[\w-]{4412}|[\w-]{3227}|[\w-]{86})/;
+const seedPattern = /SU(?:PQ[235])?[A-Z2-7]{56}/;
+
+/** Of any role and algorithm. */
+export const isSeed = (text: string) => /^S[A-Z](?:PQ[235W])?[A-Z2-7]{56}$/.test(text);
+
+/** The client library signs only with Ed25519. */
+export const isUnsupportedSeed = (seed: string) => /^SUPQ[235]/.test(seed);
 
 /** Extracts the JWT and the seed from any surrounding text, such as a credentials file. */
 export function userKeys(text: string): UserKeys {

@@ -3,21 +3,22 @@ import { decodeText } from '../../../lib/unicode-text';
 import type { FileFault } from './config-fault';
 
 export function parseConfig(bytes: Uint8Array): Result<unknown, FileFault> {
-  const text = decodeText(bytes).trim();
+  const whole = decodeText(bytes);
+  const text = whole.trim();
   if (text === '') return err({ kind: 'empty' });
   if (text.startsWith('<')) return err({ kind: 'page' });
   try {
     return ok(JSON.parse(text));
   } catch (error) {
-    return err(findCommonMistake(text) ?? { kind: 'noJson', detail: error instanceof Error ? error.message : '' });
+    return err(findCommonMistake(whole) ?? { kind: 'noJson', detail: error instanceof Error ? error.message : '' });
   }
 }
 
 /** Detects mistakes that other JSON parsers tolerate; `null` for any other error. */
-function findCommonMistake(text: string): FileFault | null {
+export function findCommonMistake(text: string): Extract<FileFault, { line: number }> | null {
   // After an unmatched quote, strings can no longer be identified.
   const [bare = ''] = text.replace(/"(?:[^"\\\n]|\\.)*"/g, '_').split('"');
-  const found = /(\/[/*]|^\s*#)|,\s*[}\]]/m.exec(bare);
+  const found = /(\/[/*]|^[ \t]*#)|,\s*[}\]]/m.exec(bare);
   if (found === null) return null;
   const line = bare.slice(0, found.index).split('\n').length;
   return { kind: found[1] === undefined ? 'trailingComma' : 'comment', line };

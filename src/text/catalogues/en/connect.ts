@@ -39,6 +39,7 @@ export default {
     unreadable: 'The file could not be read. Choose the .creds file itself, not its folder.',
     none: 'No credentials found. Paste the entire .creds file, including the JWT and the seed.',
     brokenContext: 'This looks like a nats CLI context but is not valid JSON. Choose the unmodified context file.',
+    unsupportedSeed: 'ML-DSA seeds are not supported. Use a user with an Ed25519 key.',
     noSeed: 'The seed (the line that starts with SU) is missing. Paste the entire .creds file.',
     elsewhere:
       'This nats CLI context keeps its credentials in {{place}}, which a browser cannot open. Choose the credentials file itself, or paste its contents.',

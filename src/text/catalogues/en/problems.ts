@@ -138,6 +138,16 @@ export default {
       why: 'The service does not know the CA that issued it.',
       next: 'Add that CA to the CA file of the service.',
     },
+    selfSigned: {
+      title: 'The certificate of {{url}} counts as self-signed',
+      why: 'It is self-signed, or has the same subject as its CA.',
+      next: 'Add the server’s own certificate to the CA file of the service.',
+    },
+    certificateUnfit: {
+      title: 'The certificate of {{url}} is not valid for a server',
+      why: 'It is for another purpose, or its CA may not issue it.',
+      next: 'Issue a certificate that allows server authentication.',
+    },
     certificateName: {
       title: 'The certificate of {{url}} is for another name',
       why: 'It does not list the host name that the service connects to.',
@@ -162,6 +172,11 @@ export default {
       title: 'These credentials are not valid yet',
       why: 'The user JWT starts in the future. The clocks may differ.',
       next: 'Wait, or correct the clocks and issue new credentials.',
+    },
+    unsupportedSeed: {
+      title: 'ML-DSA seeds are not supported',
+      why: 'Conclave signs only with Ed25519 keys.',
+      next: 'Use a user with an Ed25519 key. Its account may keep an ML-DSA key.',
     },
     fileUnusable: {
       title: 'The service cannot use one of its files',

@@ -28,6 +28,8 @@ export default {
     handshakeFirst: 'The server expects the TLS handshake first',
     handshakeNotFirst: 'The server does not accept the TLS handshake first',
     unknownCa: 'The server’s certificate is not trusted',
+    selfSigned: 'The server’s certificate counts as self-signed',
+    certificateUnfit: 'The certificate is not valid for a server',
     certificateName: 'The server’s certificate is for another name',
     certificateDates: 'The server’s certificate is not valid at this time',
     clientCertificateMissing: 'The server requires a client certificate',

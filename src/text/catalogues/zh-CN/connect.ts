@@ -37,6 +37,7 @@ export default {
     unreadable: '无法读取文件。请选择 .creds 文件本身，而不是其所在文件夹。',
     none: '未找到凭据。请粘贴完整的 .creds 文件，包括 JWT 和种子。',
     brokenContext: '内容看起来是 nats CLI 上下文，但不是有效的 JSON。请选择未经修改的上下文文件。',
+    unsupportedSeed: '不支持 ML-DSA 种子。请使用持有 Ed25519 密钥的用户。',
     noSeed: '缺少种子（以 SU 开头的行）。请粘贴完整的 .creds 文件。',
     elsewhere: '此 nats CLI 上下文的凭据存放在 {{place}}，浏览器无法打开。请选择凭据文件本身，或粘贴其内容。',
   },

@@ -132,6 +132,16 @@ export default {
       why: '服务不认识签发该证书的 CA。',
       next: '请将该 CA 加入服务的 CA 文件。',
     },
+    selfSigned: {
+      title: '{{url}} 的证书被视为自签名证书',
+      why: '该证书是自签名的，或与其 CA 的主体名称相同。',
+      next: '请将服务器自己的证书加入服务的 CA 文件。',
+    },
+    certificateUnfit: {
+      title: '{{url}} 的证书不能用于服务器',
+      why: '该证书用于其他用途，或其 CA 无权签发该证书。',
+      next: '请签发允许服务器身份验证的证书。',
+    },
     certificateName: {
       title: '{{url}} 的证书属于其他名称',
       why: '证书中没有服务所连接的主机名。',
@@ -156,6 +166,11 @@ export default {
       title: '这些凭据尚未生效',
       why: '用户 JWT 的生效时间在未来，时钟可能不一致。',
       next: '请等待，或校正时钟后重新签发凭据。',
+    },
+    unsupportedSeed: {
+      title: '不支持 ML-DSA 种子',
+      why: 'Conclave 只能使用 Ed25519 密钥签名。',
+      next: '请使用持有 Ed25519 密钥的用户。其账户可以继续使用 ML-DSA 密钥。',
     },
     fileUnusable: {
       title: '服务无法使用它的某个文件',

@@ -27,6 +27,8 @@ export default {
     handshakeFirst: '服务器要求先进行 TLS 握手',
     handshakeNotFirst: '服务器不接受先进行 TLS 握手',
     unknownCa: '服务器的证书不受信任',
+    selfSigned: '服务器的证书被视为自签名证书',
+    certificateUnfit: '该证书不能用于服务器',
     certificateName: '服务器的证书属于其他名称',
     certificateDates: '服务器的证书当前无效',
     clientCertificateMissing: '服务器要求客户端证书',

@@ -1,0 +1,60 @@
+import { X509Certificate } from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import tls from 'node:tls';
+import { decodeText } from '../../lib/unicode-text';
+import { readSmallFile } from './small-file';
+
+/** Where systems keep their CAs. As for the `nats` CLI, the first bundle counts, and every folder. */
+const bundles = [
+  '/etc/ssl/certs/ca-certificates.crt',
+  '/etc/pki/tls/certs/ca-bundle.crt',
+  '/etc/ssl/ca-bundle.pem',
+  '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem',
+  '/etc/ssl/cert.pem',
+];
+const folders = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
+
+/** From 22.15, Node can list the stores of macOS and Windows. */
+const node: {
+  readonly rootCertificates: readonly string[];
+  readonly getCACertificates?: (store: 'default' | 'system') => readonly string[];
+} = tls;
+
+/** What is trusted if no CA is named: the CAs of the system and of Node. The two `SSL_CERT_…` together replace both. */
+export function systemCas(env: NodeJS.ProcessEnv): string[] {
+  const { SSL_CERT_FILE: bundle, SSL_CERT_DIR: folderList, NODE_EXTRA_CA_CERTS: extra } = env;
+  const paths = [
+    bundle || bundles.find((path) => existsSync(path)),
+    ...(folderList ? folderList.split(delimiter) : folders).flatMap(filesIn),
+    extra,
+  ];
+  const inFiles = paths.flatMap((path) => {
+    const file = path ? readSmallFile(path, 'CA file') : null;
+    return file?.ok ? pemCertificates(file.value) : [];
+  });
+  return [...new Set([...inFiles, ...(bundle && folderList ? [] : nodeCas())])];
+}
+
+export function pemCertificates(bytes: Uint8Array): readonly string[] {
+  return decodeText(bytes).match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+}
+
+function nodeCas(): readonly string[] {
+  if (!node.getCACertificates) return node.rootCertificates;
+  // These stores also hold intermediates that are merely known, which must not end a chain.
+  return [...node.getCACertificates('default'), ...node.getCACertificates('system')].filter(isRoot);
+}
+
+function isRoot(pem: string): boolean {
+  const { subject, issuer } = new X509Certificate(pem);
+  return subject === issuer;
+}
+
+function filesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).map((name) => join(folder, name));
+  } catch {
+    return [];
+  }
+}
