@@ -5,10 +5,16 @@ import type {
   AccountReachability,
 } from '../../domain/session/access/account-route';
 import type { Credentials, SharedSecret } from '../../domain/session/access/credentials';
+import type { AccountId } from '../../domain/base/ids';
 import type { AccountSignIn } from '../../domain/session/access/identity';
 import { ofAccount, ofCluster } from '../access';
 import { account, byKind, list, shape, text } from '../arguments/fields';
 import { operation, typed } from '../declare';
+
+export interface AccountAccessReport extends AccessReport {
+  /** The accounts that the service connects to without credentials, whether or not that has succeeded. */
+  readonly remembered?: readonly AccountId[];
+}
 
 const secret = v.string();
 const extra = v.optional(
@@ -22,7 +28,7 @@ export const accountAccessContract = {
   accountAccess: operation({
     access: ofAccount('viewer', 'read'),
     args: v.null(),
-    value: typed<AccessReport>(),
+    value: typed<AccountAccessReport>(),
     audit: 'readsOnly',
     tenant: {
       value: ({ pattern, accounts }, own) => ({
@@ -31,7 +37,7 @@ export const accountAccessContract = {
       }),
     },
   }),
-  /** Opens a connection for an account until the session ends. Without the service it is the page's own, and not audited. */
+  /** Opens a connection for an account. Without the service it is the page's own, and not audited. */
   connectAccount: operation({
     access: signIn,
     args: shape<AccountSignIn>({

@@ -13,12 +13,15 @@ import { LeadershipsModule } from '../leaderships/module';
 import { RunsModule } from '../runs/module';
 import { StreamingModule } from '../streaming/module';
 import { exclusiveRunner } from './exclusive';
+import { RememberedAccounts } from './remembered-accounts';
 
 /** All that changes a cluster or reads an account's contents. Its code is loaded on first use, and never if read-only. */
 export class ActionsModule implements EngineModule {
   /** `null` until first use. */
   loaded: Commands | null = null;
   readonly #exclusively: CommandDeps['exclusively'];
+  /** `null` without the service, and for a user that cannot add connections. */
+  readonly #remembered: RememberedAccounts | null;
   #isStopped = false;
 
   constructor(private readonly context: ModuleContext) {
@@ -26,6 +29,9 @@ export class ActionsModule implements EngineModule {
       context.engine.locks,
       () => `conclave-change-${clusterKey(context.clusterName)}`,
     );
+    const connections = async () => (await this.commands())?.accounts ?? null;
+    const remembers = context.engine.isLabelled === true && !context.tenancy;
+    this.#remembered = remembers ? new RememberedAccounts({ ...context, connections }) : null;
     // The commands publish what earlier sessions owe the audit stream.
     if (context.request.audit) this.commands().catch(context.onError);
   }
@@ -36,9 +42,14 @@ export class ActionsModule implements EngineModule {
     runCommand: (plan, call) => this.run(plan, call, call.page.service ?? {}),
     accountQuery: (request, { signal, page }) =>
       this.use(async ({ accountQuery }) => ok(await accountQuery(request, signal, page))),
-    connectAccount: (signIn, { signal }) => this.use(({ accounts }) => accounts.connect(signIn, signal)),
+    connectAccount: (signIn, { signal }) =>
+      this.use(async ({ accounts }) => {
+        const connected = await accounts.connect(signIn, signal);
+        if (connected.ok) await this.#remembered?.signedIn(connected.value.account, signIn);
+        return connected;
+      }),
     disconnectAccount: async (account) => {
-      await this.loaded?.accounts.disconnect(account);
+      await Promise.all([this.#remembered?.forget(account), this.loaded?.accounts.disconnect(account)]);
       return ok(null);
     },
     accountAccess: () => {
@@ -48,9 +59,13 @@ export class ActionsModule implements EngineModule {
         ...reach,
         own: connections.find(({ account }) => account === reach.id) ?? null,
       }));
-      return ok({ pattern: request.accountPrefix, accounts });
+      return ok({ pattern: request.accountPrefix, accounts, remembered: this.#remembered?.accounts ?? [] });
     },
   };
+
+  update(): void {
+    void this.#remembered?.restore();
+  }
 
   /** Runs a plan, audited before and after. */
   run(plan: ConfirmedPlan, { signal, sent }: OpCall, { person, tenant }: Asker): Promise<Result<Outcome, OpError>> {
@@ -127,6 +142,7 @@ export class ActionsModule implements EngineModule {
 
   stop(): void {
     this.#isStopped = true;
+    this.#remembered?.stop();
     this.loaded?.stop();
   }
 }
