@@ -27,17 +27,11 @@ test('signing in to an account by keyboard, from an action that lacks access, ma
   await chooseAction(page, 'Step down leader…');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('cannot reach the JetStream API of this account', { timeout: 15_000 });
-  await dialog.getByRole('link', { name: 'Set up access to ORDERS…' }).press('Enter');
-  const panel = page.getByTestId('account-access');
-  await expect(panel).toHaveAttribute('data-route', 'none');
-  await expect(panel).toContainText('ORDERS.$JS.API.INFO');
-  await expect(panel).toContainText('to: "ORDERS.$JS.API.>"');
-  await expectClean(page);
+  await expect(dialog.getByRole('link', { name: 'Import its API instead' })).toBeVisible();
 
   await pressEnter(page.getByRole('button', { name: 'Sign in to ORDERS…' }));
-  await expect(dialog).toBeVisible();
+  await expect(dialog.getByLabel('User', { exact: true })).toBeFocused();
   await expectClean(page);
-  await dialog.getByLabel('User', { exact: true }).focus();
   await page.keyboard.type(of.ORDERS.user);
   await page.keyboard.press('Tab');
   await page.keyboard.type(`not ${of.ORDERS.password}`);
@@ -46,17 +40,8 @@ test('signing in to an account by keyboard, from an action that lacks access, ma
   await dialog.getByLabel('Password').fill('');
   await page.keyboard.type(of.ORDERS.password);
   await page.keyboard.press('Enter');
-  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
-  await expect(panel).toHaveAttribute('data-route', 'connection');
-  await expect(page.locator('[data-testid="access-row"][data-account="ORDERS"]')).toHaveAttribute(
-    'data-route',
-    'connection',
-  );
-  await expectClean(page);
 
   const before = await holderOf(world.cluster, 'ORDERS', 'THREE');
-  await goTo(page, 'streams/ORDERS/THREE');
-  await chooseAction(page, 'Step down leader…');
   await expect(dialog).toContainText('over the connection of account ORDERS');
   await pressEnter(dialog.getByRole('button', { name: `Step down ${before}` }));
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
@@ -65,19 +50,31 @@ test('signing in to an account by keyboard, from an action that lacks access, ma
     JSON.stringify([Object.entries(localStorage), Object.entries(sessionStorage), location.href]),
   );
   expect(kept).not.toContain(of.ORDERS.password);
+
+  await page.keyboard.press('Escape');
+  await goTo(page, 'access?account=ORDERS');
+  await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'connection');
+  await expect(page.locator('[data-testid="access-row"][data-account="ORDERS"]')).toHaveAttribute(
+    'data-route',
+    'connection',
+  );
+  await expectClean(page);
 });
 
 test('a user of another account is rejected, and the input is kept for correction', async ({ page }) => {
   if (of.IMPORTED.kind !== 'password') throw new Error('this world has passwords');
   await logIn(page, world, system);
   await goTo(page, 'access?account=ORDERS');
+  const panel = page.getByTestId('account-access');
+  await expect(panel).toContainText('ORDERS.$JS.API.INFO');
+  await expect(panel).toContainText('to: "ORDERS.$JS.API.>"');
+  await expectClean(page);
   await page.getByRole('button', { name: 'Sign in to ORDERS…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('User', { exact: true }).fill(of.IMPORTED.user);
-  await dialog.getByLabel('Password').fill(of.IMPORTED.password);
-  await dialog.getByRole('button', { name: 'Connect' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('belongs to account IMPORTED', { timeout: 15_000 });
-  await expect(dialog.getByLabel('User', { exact: true })).toHaveValue(of.IMPORTED.user);
-  await page.keyboard.press('Escape');
+  await panel.getByLabel('User', { exact: true }).fill(of.IMPORTED.user);
+  await panel.getByLabel('Password').fill(of.IMPORTED.password);
+  await panel.getByRole('button', { name: 'Connect' }).click();
+  await expect(panel.getByRole('alert')).toContainText('belongs to account IMPORTED', { timeout: 15_000 });
+  await expect(panel.getByLabel('User', { exact: true })).toHaveValue(of.IMPORTED.user);
+  await panel.getByRole('button', { name: 'Cancel sign-in' }).click();
   await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'none');
 });

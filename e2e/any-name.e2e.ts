@@ -47,9 +47,7 @@ test(
     const press = (name: string) => page.getByRole('button', { name }).first().click();
     await openDemo(page, world);
     await goTo(page, `kv/APP/${long}`);
-    await page.getByTestId('needs-connection').click();
     await addConnection(page, 'APP', world.cluster.logins.app);
-    await goTo(page, `kv/APP/${long}`);
     await page.setViewportSize({ width: 390, height: 800 });
 
     await page.getByTestId('key-row').filter({ hasText: 'отчёт' }).click();

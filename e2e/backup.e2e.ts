@@ -1,3 +1,4 @@
+import { addConnection } from './support/login';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
@@ -36,17 +37,6 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-async function connectApp(page: Page) {
-  const { user, password } = world.cluster.logins.app;
-  await page.getByTestId('needs-connection').click();
-  await page.getByRole('button', { name: 'Sign in to APP…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('User', { exact: true }).fill(user);
-  await dialog.getByLabel('Password').fill(password);
-  await dialog.getByRole('button', { name: 'Connect' }).click();
-  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
-}
-
 test(
   'a stream is backed up to a file and restored; stopping either leaves nothing behind',
   { tag: '@verify' },
@@ -59,10 +49,8 @@ test(
     // Without an account connection, the dialog shows the nats CLI commands.
     await expect(dialog).toContainText('nats backup stream SHELF');
     await expectCleanAtRest(page);
-    await connectApp(page);
+    await addConnection(page, 'APP', world.cluster.logins.app);
 
-    await goTo(page, 'streams/APP/SHELF');
-    await chooseAction(page, 'Back up…');
     await expect(dialog).toContainText('49 messages', { timeout: 15_000 });
     await expectCleanAtRest(page);
 

@@ -52,15 +52,15 @@ async function connectApp(page: Page) {
   const { user, password } = world.cluster.logins.app;
   await goTo(page, 'access?account=APP');
   await page.getByRole('button', { name: 'Sign in to APP…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('User', { exact: true }).fill(user);
-  await dialog.getByLabel('Password').fill(password);
+  const form = page.getByRole('form', { name: 'Sign in to APP' });
+  await form.getByLabel('User', { exact: true }).fill(user);
+  await form.getByLabel('Password').fill(password);
   if (!isServiceMode()) {
-    await dialog.getByText('Advanced').click();
-    await dialog.getByLabel('Servers').fill(relay.url);
+    await form.getByText('Advanced').click();
+    await form.getByLabel('Servers').fill(relay.url);
   }
-  await dialog.getByRole('button', { name: 'Connect' }).click();
-  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
+  await form.getByRole('button', { name: 'Connect' }).click();
+  await expect(form).toHaveCount(0, { timeout: 15_000 });
 }
 
 /** A worker ends with its page. The service would clean up after a closed page, unless it is killed too. */

@@ -39,7 +39,6 @@ test('keys are found, written and purged, and writes by other clients appear', a
   await openDemo(page, world);
   await goTo(page, 'streams/APP/KV_settings');
   await page.getByRole('link', { name: 'Keys', exact: true }).click();
-  await page.getByTestId('needs-connection').click();
   await addConnection(page, 'APP', world.cluster.logins.app);
   await goTo(page, 'kv/APP/settings');
   const state = page.getByTestId('keys-state');
@@ -93,9 +92,7 @@ for (const [megabytes, tag] of [
     await writeFile(file, content);
     await openDemo(page, world);
     await goTo(page, 'objects/APP/files');
-    await page.getByTestId('needs-connection').click();
     await addConnection(page, 'APP', world.cluster.logins.app);
-    await goTo(page, 'objects/APP/files');
     await page.getByRole('button', { name: 'Upload file…' }).click();
     const dialog = page.getByRole('dialog');
     // A sparse file that is never read.
@@ -149,9 +146,7 @@ test('hostile data in an object store or bucket is shown as harmless text', asyn
   page.on('dialog', () => expect(false, 'no injected script runs').toBe(true));
   await openDemo(page, world);
   await goTo(page, 'objects/APP/files');
-  await page.getByTestId('needs-connection').click();
   await addConnection(page, 'APP', world.cluster.logins.app);
-  await goTo(page, 'objects/APP/files');
   await expect(page.getByTestId('objects-unreadable')).toHaveAttribute('data-count', '3', { timeout: 15_000 });
   const row = page.getByTestId('object-row');
   await expect(row).toHaveCount(1);

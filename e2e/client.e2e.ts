@@ -32,9 +32,7 @@ test('messages are published singly and in bulk, then fetched and acknowledged m
   await page.getByLabel('Body', { exact: true }).fill('typed before the connection');
   // Without an account connection, the page says so and links to the sign-in.
   await expect(page.getByTestId('publish-send')).toHaveAttribute('aria-disabled', 'true');
-  await page.getByTestId('needs-connection').click();
   await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
-  await goTo(page, 'streams/ORDERS/THREE/publish');
   await expect(page.getByLabel('Body', { exact: true })).toHaveValue('typed before the connection');
   await expect(page.getByTestId('needs-connection')).toHaveCount(0);
 
@@ -109,7 +107,6 @@ test('a rollup is confirmed as a purge, and the audit log shows it', { tag: '@ve
   await askAs(world.cluster, 'orders', `CONSUMER.DURABLE.CREATE.${name}.batcher`, reader);
   await logIn(page, world, system);
   await goTo(page, `streams/ORDERS/${name}/publish`);
-  await page.getByTestId('needs-connection').click();
   await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
   const app = await connectAs(world.cluster, 'orders');
   for (const to of ['ledger.other', subject, subject, subject]) await app.request(to);

@@ -49,7 +49,6 @@ test(
     await publish('$KV.keys.a', '1');
     await openDemo(page, world);
     await goTo(page, 'streams/APP/PLAIN/publish');
-    await page.getByTestId('needs-connection').click();
     await addConnection(page, 'APP', world.cluster.logins.app);
 
     await goTo(page, 'streams/APP/PLAIN/messages');

@@ -30,7 +30,6 @@ test(
     await publishAsApp(cluster, 'led', 'one', 'two', 'three');
     await openDemo(page, world);
     await goTo(page, 'streams/APP/LED/publish');
-    await page.getByTestId('needs-connection').click();
     await addConnection(page, 'APP', cluster.logins.app);
     await goTo(page, 'streams/APP/LED/messages');
     await expect(page.getByTestId('message-row')).toHaveCount(3, { timeout: 15_000 });

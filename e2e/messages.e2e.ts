@@ -173,6 +173,6 @@ test('a missing stream and an inaccessible account each show their own error', {
   await expect(page.getByText('The stream does not exist.')).toBeVisible();
   await goTo(page, 'streams/NOBODY/NONE/messages');
   await expect(page.getByText('Conclave has no access to this stream’s account.')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Set up access to NOBODY' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Sign in to NOBODY' })).toBeVisible();
   await expect(inGrid(page)).toHaveCount(0);
 });

@@ -262,10 +262,10 @@ test(
     await open(page, service);
     await goTo(page, 'access?account=APP');
     await page.getByRole('button', { name: 'Sign in to APP…' }).click();
-    const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('memory of the Conclave service');
-    await dialog.getByText('Advanced').click();
-    await expect(dialog.getByLabel('Inbox prefix')).toBeVisible();
-    await expect(dialog.getByLabel('Servers')).toHaveCount(0);
+    const form = page.getByRole('form', { name: 'Sign in to APP' });
+    await expect(form).toContainText('memory of the Conclave service');
+    await form.getByText('Advanced').click();
+    await expect(form.getByLabel('Inbox prefix')).toBeVisible();
+    await expect(form.getByLabel('Servers')).toHaveCount(0);
   },
 );

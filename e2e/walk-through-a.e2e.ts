@@ -130,10 +130,7 @@ async function expectAgreement(page: Page, world: World) {
 /** The default account needs no credentials. */
 async function connectAnonymously(page: Page) {
   await goTo(page, 'access?account=%24G');
-  await page.getByRole('button', { name: 'Sign in to $G…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Sign in with').selectOption({ label: 'No authentication' });
-  await dialog.getByRole('button', { name: 'Connect' }).click();
+  await page.getByRole('button', { name: 'Connect to $G without credentials' }).click();
   await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'connection', { timeout: 15_000 });
 }
 

@@ -58,7 +58,6 @@ async function change(): Promise<() => Promise<void>> {
 test('a bucket with 100,000 keys, idle and with 1,000 changes per second', async ({ browser, page }) => {
   await openDemo(page, world);
   await goTo(page, 'kv/APP/big');
-  await page.getByTestId('needs-connection').click();
   await addConnection(page, 'APP', world.cluster.logins.app);
   const before = await heap(page);
   const state = page.getByTestId('keys-state');

@@ -36,16 +36,16 @@ export async function logIn(page: Page, world: World, login: Credentials, { urls
   await waitForOverview(page);
 }
 
-/** Signs in to an account on the Account access page. */
+/** Signs in to an account wherever the page offers it. */
 export async function addConnection(
   page: Page,
   account: string,
   { user, password }: { readonly user: string; readonly password: string },
 ) {
   await page.getByRole('button', { name: `Sign in to ${account}…` }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('User', { exact: true }).fill(user);
-  await dialog.getByLabel('Password').fill(password);
-  await dialog.getByRole('button', { name: 'Connect' }).click();
-  await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'connection', { timeout: 15_000 });
+  const form = page.getByRole('form', { name: `Sign in to ${account}` });
+  await form.getByLabel('User', { exact: true }).fill(user);
+  await form.getByLabel('Password').fill(password);
+  await form.getByRole('button', { name: 'Connect' }).click();
+  await expect(form).toHaveCount(0);
 }

@@ -1,3 +1,5 @@
+import type { AccountQueryFailure } from '../domain/account/queries/queries';
+import type { OpError } from '../domain/session/access/errors';
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { CommandKind, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
@@ -14,6 +16,11 @@ const reviews: readonly CommandKind[] = [
 /** The action is possible, but not for Conclave: its plan is what a user needs to run it with the CLI. */
 export function lacksAccess(reason: RefusalReason): boolean {
   return reason === 'noAccess' || reason === 'accountNotLive' || reason === 'notPermitted';
+}
+
+/** Whether a sign-in to the account may help. */
+export function isAccessFailure(failure: AccountQueryFailure | OpError): boolean {
+  return 'kind' in failure && ['noAccess', 'needsConnection', 'notLive', 'denied'].includes(failure.kind);
 }
 
 /** Whether an action on a stream or consumer cannot happen now, so that its plan must promise nothing. */

@@ -1,3 +1,4 @@
+import { MissingAccess } from './access/missing-access';
 import type { LeaderLoad, LeaderPlan } from '../domain/actions/balance/leaders';
 import type { ServerName } from '../domain/base/ids';
 import { formatCount, formatRateParts, joinValueAndUnit } from '../text/format';
@@ -24,15 +25,18 @@ export interface LeadersDialogProps {
 /** Shows the whole plan, then runs the step-downs one at a time until the first problem. */
 export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const { t } = useTranslation();
-  const { loaded, plan, steps, metaLeads, unread, steers } = useLeaderPlan(away);
+  const { loaded, plan, steps, metaLeads, unread, steers, inaccessible } = useLeaderPlan(away);
   const { agreed, start, stop } = useLeaderRun();
   const shown = agreed ?? { plan, steps, states: [], ended: false };
+  const isTooOld = away === null && !steers;
+  const lacksAccess = !isTooOld && inaccessible.length > 0;
   const refused = describeRefusal();
 
   function describeRefusal(): string | null {
     if (!loaded) return t('actions:planning');
-    if (away === null && !steers) return t('leaders:tooOld');
-    return steps.length === 0 ? t('leaders:nothing') : null;
+    if (isTooOld) return t('leaders:tooOld');
+    if (steps.length > 0) return null;
+    return t(lacksAccess ? 'access:needed' : 'leaders:nothing');
   }
 
   return (
@@ -68,7 +72,8 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
           data-unread={unread}
         >
           <p>{t(away === null ? 'leaders:balanceLead' : 'leaders:awayLead')}</p>
-          {refused !== null && agreed === null && <Notice tone="ok" title={refused} />}
+          {lacksAccess && agreed === null && <MissingAccess accounts={inaccessible} />}
+          {refused !== null && !lacksAccess && agreed === null && <Notice tone="ok" title={refused} />}
           <RunNotice run={agreed} />
           {agreed?.ended === true && !agreed.trouble && <Ended agreed={agreed} />}
           <ul className="flex flex-col">

@@ -1,3 +1,5 @@
+import { MissingAccess } from './access/missing-access';
+import { useCluster } from '../state/cluster/use-rows';
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
@@ -12,7 +14,7 @@ import { CodeBlock } from '../ui/code-block';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
 import { Status } from '../widgets/status';
-import { AccessLink } from './access-link';
+import { AccountSignIn } from './access/account-sign-in';
 import { isBlocked, lacksAccess } from './blocked';
 import { ConsequenceTable } from './consequence-table';
 import { describeEffect } from './effect-text';
@@ -33,6 +35,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
         consequences={describeEffect(t, plan, nameOf)}
         lost={effect.kind === 'serverGoes' ? effect.lost : []}
       />
+      {effect.kind === 'serverGoes' && <UnreadAccounts names={effect.unknownAccounts} />}
       {permit.kind === 'allowed' && <Checked plan={plan} />}
       {(sent !== '' || plan.cli !== '') && (
         <details>
@@ -58,21 +61,31 @@ function cliLabel(t: Translate, effect: Plan['effect']): string {
   return effect.kind === 'quorumLowers' ? t('actions:cliQuorum', { need: effect.need }) : t('actions:cli');
 }
 
-/** Shows why the command is refused, with a link to account access where that would help. */
+/** Shows why the command is refused, with the sign-in to its account where that would help. */
 function Refused({ command, reason }: { readonly command: Command; readonly reason: RefusalReason }) {
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
   const account = accountOf(command);
+  // A restore needs the account's own connection.
+  const alternative = command.kind === 'streamRestore' ? undefined : 'import';
   const hasTenantWording = isTenant && (reason === 'noAccess' || reason === 'tooFewServers');
   return (
     <Notice
       tone="warn"
       title={t(hasTenantWording ? `rights:${reason}` : `actions:refused.${reason}`)}
-      {...(lacksAccess(reason) && account !== null ? { actions: <AccessLink account={account} /> } : {})}
+      {...(lacksAccess(reason) && account !== null
+        ? { actions: <AccountSignIn account={account} alternative={alternative} /> }
+        : {})}
     >
       {'stream' in command && causedByPeers.includes(reason) ? <MissingPeers stream={command.stream} /> : undefined}
     </Notice>
   );
+}
+
+/** With access, the plan can say what these accounts lose. */
+function UnreadAccounts({ names }: { readonly names: readonly string[] }) {
+  const unread = useCluster()?.accounts.filter(({ name, access }) => access === 'none' && names.includes(name)) ?? [];
+  return <MissingAccess accounts={unread.map(({ id }) => id)} />;
 }
 
 const causedByPeers: readonly RefusalReason[] = [

@@ -1,8 +1,9 @@
+import { leaderOf } from '../domain/actions/preconditions/group';
 import { useMemo } from 'react';
 import { planLeaderBalance, planLeadersOff, stepOf, type LeaderPlan } from '../domain/actions/balance/leaders';
 import type { SequenceStep } from '../domain/actions/balance/run-steps';
 import { preferredSince } from '../domain/actions/preconditions/min-versions';
-import type { ServerName } from '../domain/base/ids';
+import type { AccountId, ServerName } from '../domain/base/ids';
 import { allAtLeast } from '../domain/base/version';
 import { useIsAccountReachable } from '../state/account/use-access';
 import { useCluster, useServers } from '../state/cluster/use-rows';
@@ -18,6 +19,8 @@ export interface LeaderSteps {
   readonly metaLeads: boolean;
   /** Number of streams whose consumers are not loaded yet. Their consumer leaders may be missing from the plan. */
   readonly unread: number;
+  /** The accounts whose leaders are left out for lack of access. */
+  readonly inaccessible: readonly AccountId[];
   /**
    * Whether the servers accept a preferred leader (2.11+). Without that, leaders can be moved off a server but not
    * balanced.
@@ -48,6 +51,11 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
     ];
     const read = new Set(consumers.map(({ stream }) => stream));
     const unread = streams.filter((stream) => (stream.consumers?.count ?? 0) > 0 && !read.has(stream.key)).length;
-    return { loaded, plan, steps, metaLeads: metas.length > 0, unread, steers };
+    const concerned = [...streams, ...consumers].filter(
+      (one) => one.replicas.length > 1 && (away === null || leaderOf(one) === away),
+    );
+    const keys = new Set(concerned.map((one) => ('stream' in one ? one.stream : one.key)));
+    const inaccessible = streams.filter((one) => keys.has(one.key) && !isReached(one)).map(({ account }) => account);
+    return { loaded, inaccessible, plan, steps, metaLeads: metas.length > 0, unread, steers };
   }, [away, cluster, consumers, isReached, loaded, rateOf, servers, streams]);
 }

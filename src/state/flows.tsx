@@ -5,7 +5,7 @@ import type { FailedMessage } from '../domain/actions/audit/failed-message';
 import type { Command } from '../domain/actions/commands/command';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { BucketKind } from '../domain/base/bucket-names';
-import type { ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
+import type { AccountId, ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
 import type { Incident } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
@@ -38,6 +38,8 @@ export interface Flows {
     readonly consumer: ConsumerModel | null;
   }>;
   readonly AccountActions?: ComponentType<{ readonly reach: AccountReachability }>;
+  /** Signs in to an account in place, or says whom to ask. */
+  readonly AccountSignIn?: ComponentType<{ readonly account: AccountId }>;
   readonly ConsumerActions?: ComponentType<{ readonly consumer: ConsumerModel }>;
   /** All actions on a consumer, for its own page. */
   readonly ConsumerControls?: ComponentType<{ readonly consumer: ConsumerModel; readonly isPaused: boolean }>;
@@ -113,6 +115,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   MaintenanceScreen: asks('evacuate'),
   CancelMute: asks('triage'),
   AccountActions: asks('connectAccount'),
+  AccountSignIn: asks('query:consumerDetail'),
   TriageActions: asks('triage'),
   LossActions: asks('triage'),
   SaveExpected: asks('editExpected'),

@@ -62,6 +62,8 @@ export function Dialog(props: DialogProps) {
       aria-labelledby={heading}
       aria-description={subject ?? undefined}
       onCancel={(event) => {
+        // A file input reports a closed picker by the same event.
+        if (event.target !== dialog.current) return;
         event.preventDefault();
         onClose();
       }}

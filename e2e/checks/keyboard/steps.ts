@@ -52,10 +52,9 @@ export async function confirm(page: Page, keys: Keys, name: string | RegExp, typ
 
 /** Publishing, fetching and keys need a user of the account. */
 export async function signInToApp(page: Page, keys: Keys, { cluster }: World) {
-  await keys.activate(page.getByTestId('needs-connection'));
   await keys.activate(button(page, 'Sign in to APP…'));
-  await keys.fill(field(dialog(page), 'User'), cluster.logins.app.user);
-  await keys.fill(field(dialog(page), 'Password'), cluster.logins.app.password);
+  await keys.fill(field(page, 'User'), cluster.logins.app.user);
+  await keys.fill(field(page, 'Password'), cluster.logins.app.password);
   await keys.press('Enter');
-  await expect(page.getByTestId('account-access')).toHaveAttribute('data-route', 'connection');
+  await expect(page.getByTestId('needs-connection')).toHaveCount(0);
 }

@@ -1,3 +1,5 @@
+import { MissingAccess } from '../access/missing-access';
+import { lacksAccess } from '../blocked';
 import { useState } from 'react';
 import { bulkConfirmation, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
@@ -45,6 +47,11 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
   const isPlanned = planned.length === order.streams.length;
   const allowed = planned.flatMap(({ stream, answer }) =>
     answer.ok && answer.value.permit.kind === 'allowed' ? [{ stream, plan: answer.value }] : [],
+  );
+  const inaccessible = planned.flatMap(({ stream, answer }) =>
+    answer.ok && answer.value.permit.kind === 'refused' && lacksAccess(answer.value.permit.reason)
+      ? [stream.account]
+      : [],
   );
   const confirmed = allowed.map(({ stream, plan }) => ({ stream: stream.key, basis: plan.basis }));
   const count = allowed.length;
@@ -117,7 +124,10 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
           />
         )}
         {!isPlanned && <p role="status">{t('bulk:planning', { done: planned.length, of: order.streams.length })}</p>}
-        {isPlanned && count === 0 && <Notice tone="warn" title={t('bulk:nothing')} announce />}
+        {run === null && isPlanned && <MissingAccess accounts={inaccessible} onConnected={() => planAgain({})} />}
+        {isPlanned && count === 0 && inaccessible.length === 0 && (
+          <Notice tone="warn" title={t('bulk:nothing')} announce />
+        )}
         {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
         {isReady && wanted !== null && (
           <TextField

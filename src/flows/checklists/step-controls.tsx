@@ -4,7 +4,7 @@ import { useEngine } from '../../state/engine/engine-context';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
-import { AccessLink } from '../access-link';
+import { MissingAccess } from '../access/missing-access';
 import { CommandButton } from '../command-button';
 import { ServerEvacuation } from '../evacuation/evacuation-button';
 import { GuardedButton } from '../guard/guarded-button';
@@ -27,7 +27,6 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const task = { kind: 'leaders', server: current?.id === 'balance' ? null : (server?.name ?? null) } as const;
   const moving = useRuns().find((run) => phaseOfRun(run) === 'active' && isSameTask(run.task, task));
   const isBlocked = current?.state === 'blocked';
-  const [firstInaccessible] = inaccessible;
   const { isInProgress, carryOut } = useStepsInProgress(isBlocked ? null : (current?.id ?? null));
   const id = isInProgress || moving || current?.state === 'unknown' ? null : current?.id;
   const states = agreed?.states ?? [];
@@ -73,15 +72,13 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
           />
         </ul>
       )}
+      {(id === 'impact' || id === 'leaders') && <MissingAccess accounts={inaccessible} />}
       <div className="flex flex-wrap items-center gap-2 empty:hidden">
         {id === 'impact' &&
           button(t(stops > 0 ? 'checks:impact.accept' : 'checks:impact.start', { count }), away, prepare)}
         {id === 'leaders' &&
           !isBlocked &&
           button(t(failure ? 'checks:leaders.retry' : 'leaders:start', { count }), away, moveLeaders)}
-        {(id === 'impact' || id === 'leaders') && firstInaccessible !== undefined && (
-          <AccessLink account={firstInaccessible} />
-        )}
         {id === 'leaders' && isBlocked && (
           <Button onClick={() => state.passOver(inaccessible)}>{t('checks:leaders.passOver')}</Button>
         )}

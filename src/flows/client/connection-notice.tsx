@@ -1,11 +1,8 @@
 import type { AccountId } from '../../domain/base/ids';
 import type { OwnConnectionState } from '../../state/account/use-access';
-import { useMay } from '../../state/sign-in/use-person';
 import { useTenant } from '../../state/sign-in/use-tenant';
-import { useClusterKey } from '../../state/use-page-search';
 import { literal } from '../../text/literal';
-import { paths } from '../../text/paths';
-import { ButtonLink } from '../../ui/button';
+import { AccountSignIn } from '../access/account-sign-in';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 
@@ -18,12 +15,10 @@ export interface ConnectionNoticeProps {
 }
 
 /**
- * Explains that the account needs its own connection and links to where one is added. Renders nothing while connected.
+ * Explains that the account needs its own connection and offers the sign-in. Renders nothing while connected.
  */
 export function ConnectionNotice({ account, name, own, partial }: ConnectionNoticeProps) {
   const { t } = useTranslation();
-  const cluster = useClusterKey();
-  const mayConnect = useMay('connectAccount');
   const isTenant = useTenant() !== null;
   if (own === 'live' || own === 'unknown') return null;
   const values = { account: literal(name) };
@@ -35,19 +30,14 @@ export function ConnectionNotice({ account, name, own, partial }: ConnectionNoti
       </Notice>
     );
   return (
-    <Notice
-      tone={missing ? 'unknown' : 'warn'}
-      title={
-        missing?.title ??
-        t(own === 'none' && !mayConnect ? 'client:connection.ask' : `client:connection.${own}`, values)
-      }
-      actions={
-        <ButtonLink href={paths.access(cluster, { account })} data-testid="needs-connection">
-          {own === 'none' && mayConnect ? t('client:connection.open', values) : t('client:connection.view')}
-        </ButtonLink>
-      }
-    >
-      {missing?.body ?? t(own === 'none' ? 'client:connection.noneBody' : 'client:connection.downBody')}
-    </Notice>
+    <div data-testid="needs-connection">
+      <Notice
+        tone={missing ? 'unknown' : 'warn'}
+        title={missing?.title ?? t(`client:connection.${own}`, values)}
+        actions={<AccountSignIn account={account} />}
+      >
+        {missing?.body ?? t(own === 'none' ? 'client:connection.noneBody' : 'client:connection.downBody')}
+      </Notice>
+    </div>
   );
 }

@@ -10,19 +10,27 @@ import { Button, ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { describeServiceRefusal } from '../../widgets/service-refusal';
-import { AccessLink } from '../access-link';
+import { AccountSignIn } from '../access/account-sign-in';
+import { isAccessFailure } from '../blocked';
 
 interface AccountQueryErrorNoticeProps {
   readonly problem: AccountQueryFailure | OpError;
   readonly account: AccountId;
   readonly onRetry?: () => void;
+  /** Goes on after a sign-in. Defaults to `onRetry`. */
+  readonly onConnected?: () => void;
 }
 
 /** Shows why an account query failed and what to do next. */
-export function AccountQueryErrorNotice({ problem, account, onRetry }: AccountQueryErrorNoticeProps) {
+export function AccountQueryErrorNotice({
+  problem,
+  account,
+  onRetry,
+  onConnected = onRetry,
+}: AccountQueryErrorNoticeProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const isAccess = 'kind' in problem && ['noAccess', 'needsConnection', 'notLive', 'denied'].includes(problem.kind);
+  const isAccess = isAccessFailure(problem);
   const isGone = 'kind' in problem && problem.kind === 'refused' && problem.code === streamNotFound;
   return (
     <Notice
@@ -30,7 +38,7 @@ export function AccountQueryErrorNotice({ problem, account, onRetry }: AccountQu
       title={describeQueryError(t, problem)}
       actions={
         <>
-          {isAccess && <AccessLink account={account} />}
+          {isAccess && <AccountSignIn account={account} onConnected={onConnected} />}
           {isGone && <ButtonLink href={paths.streams(cluster)}>{t('streams:all')}</ButtonLink>}
           {onRetry !== undefined && !isAccess && <Button onClick={onRetry}>{t('ui:retry')}</Button>}
         </>

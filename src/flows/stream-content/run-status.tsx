@@ -63,7 +63,13 @@ export function RunStatus({ testId, range, run, title, notes, warnings, children
       {state !== 'done' && <Bar label={unread} used={covered} limit={sequencesBefore(add(range.to, 1), range.from)} />}
       <p className="type-small wrap-anywhere text-text-2">{joinSentences(facts)}</p>
       {missing.length > 0 && <p className="type-small text-warn-ink">{joinSentences(missing)}</p>}
-      {failure !== null && <AccountQueryErrorNotice problem={failure} account={streamPlace(range.stream).account} />}
+      {failure !== null && (
+        <AccountQueryErrorNotice
+          problem={failure}
+          account={streamPlace(range.stream).account}
+          onConnected={run.resume}
+        />
+      )}
     </div>
   );
 }

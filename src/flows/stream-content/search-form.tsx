@@ -50,56 +50,64 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
     return side === 'last' && isReversed ? t('messages:find.reversed') : undefined;
   };
   return (
-    <form
-      aria-label={t('messages:find.open')}
-      className="flex shrink-0 flex-col gap-2"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (canSearch) void start((latest) => onSearch({ range: latest, text, matchCase }));
-      }}
-    >
-      <div className="grid max-w-5xl grid-cols-2 items-start gap-2 @3xl:grid-cols-4">
-        <div className="col-span-2">
-          <TextField
-            mono
-            label={t('messages:find.text')}
-            value={text}
-            error={isTooLong ? t('messages:find.tooLong', { max: maxSearchTextLength }) : undefined}
-            onChange={(event) => setText(event.target.value)}
-          />
+    <div className="flex shrink-0 flex-col gap-2">
+      <form
+        aria-label={t('messages:find.open')}
+        className="flex flex-col gap-2"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (canSearch) void start((latest) => onSearch({ range: latest, text, matchCase }));
+        }}
+      >
+        <div className="grid max-w-5xl grid-cols-2 items-start gap-2 @3xl:grid-cols-4">
+          <div className="col-span-2">
+            <TextField
+              mono
+              label={t('messages:find.text')}
+              value={text}
+              error={isTooLong ? t('messages:find.tooLong', { max: maxSearchTextLength }) : undefined}
+              onChange={(event) => setText(event.target.value)}
+            />
+          </div>
+          {(['first', 'last'] as const).map((side) => (
+            <TextField
+              key={side}
+              label={t(`messages:find.${side}`)}
+              placeholder={t('messages:goToHint')}
+              value={ends[side].text}
+              error={errorOf(side)}
+              onChange={(event) => ends[side].type(event.target.value)}
+            />
+          ))}
         </div>
-        {(['first', 'last'] as const).map((side) => (
-          <TextField
-            key={side}
-            label={t(`messages:find.${side}`)}
-            placeholder={t('messages:goToHint')}
-            value={ends[side].text}
-            error={errorOf(side)}
-            onChange={(event) => ends[side].type(event.target.value)}
-          />
-        ))}
-      </div>
-      <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
-        <Button type="submit" look="primary" disabled={!canSearch}>
-          {t('messages:find.start')}
-        </Button>
-        <CheckField label={t('messages:find.matchCase')} checked={matchCase} onChecked={setMatchCase} />
-        <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
-          {t('messages:save.range')}
-        </Button>
-        <p className="type-small text-text-2" data-testid="range-cost">
-          {starting === 'asking'
-            ? t('messages:find.starting')
-            : preview?.ok === true && describeCost(t, state, preview.value)}
-        </p>
-      </div>
-      {isStale && (
-        <p className="type-small text-warn-ink">
-          <Message id="messages:find.stale" elements={{ age: <Age at={state.asOf} ago /> }} />
-        </p>
+        <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
+          <Button type="submit" look="primary" disabled={!canSearch}>
+            {t('messages:find.start')}
+          </Button>
+          <CheckField label={t('messages:find.matchCase')} checked={matchCase} onChecked={setMatchCase} />
+          <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
+            {t('messages:save.range')}
+          </Button>
+          <p className="type-small text-text-2" data-testid="range-cost">
+            {starting === 'asking'
+              ? t('messages:find.starting')
+              : preview?.ok === true && describeCost(t, state, preview.value)}
+          </p>
+        </div>
+        {isStale && (
+          <p className="type-small text-warn-ink">
+            <Message id="messages:find.stale" elements={{ age: <Age at={state.asOf} ago /> }} />
+          </p>
+        )}
+      </form>
+      {problem !== null && (
+        <AccountQueryErrorNotice
+          problem={problem}
+          account={streamPlace(stream).account}
+          onConnected={() => setStarting(null)}
+        />
       )}
-      {problem !== null && <AccountQueryErrorNotice problem={problem} account={streamPlace(stream).account} />}
-    </form>
+    </div>
   );
 }
 

@@ -63,7 +63,7 @@ describe('the plan', () => {
   it('offers to sign in to an account that has no connection', async () => {
     await openMove({ isConnected: false });
     await userEvent.selectOptions(screen.getByLabelText('Account'), 'APP');
-    expect((await screen.findByTestId('needs-connection')).getAttribute('href')).toContain('APP');
+    expect(await screen.findByRole('button', { name: /Sign in to .?APP/ })).toBeDefined();
     expect(screen.queryByTestId('move-start')).toBeNull();
   });
 

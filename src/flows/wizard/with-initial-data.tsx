@@ -2,12 +2,10 @@ import { useEffect, useState, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../contract/contract';
 import type { AccountId } from '../../domain/base/ids';
 import { useAccountQuery } from '../../state/account/use-account-query';
-import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { AccessLink } from '../access-link';
-import { failureReasonText } from './failure-reason';
+import { UnreadNotice } from './unread-notice';
 
 interface WithInitialDataProps<Name extends AccountQueryName> extends Omit<AskProps<Name>, 'onFound'> {
   readonly title: string;
@@ -46,9 +44,5 @@ function Ask<Name extends AccountQueryName>({ ask, args, account, onFound }: Ask
     if (result?.ok === true) onFound(result.value);
   }, [result, onFound]);
   if (result === null || result.ok) return <Skeleton label={t('wizard:loading')} lines={8} />;
-  return (
-    <Notice tone="unknown" title={t('wizard:unread')} actions={<AccessLink account={account} />}>
-      {failureReasonText(t, result.error)}
-    </Notice>
-  );
+  return <UnreadNotice failure={result.error} account={account} />;
 }

@@ -58,7 +58,7 @@ export function WizardPage(props: WizardPageProps) {
     if (wanted.current !== null && focusField(wanted.current)) wanted.current = null;
   }, [step, search]);
   const [slot, setSlot] = useState<HTMLElement | null>(null);
-  const form = useRef<HTMLFormElement>(null);
+  const form = useRef<HTMLDivElement>(null);
   // A new asset starts with its name.
   useEffect(() => {
     const first = form.current?.querySelector<HTMLInputElement>('[data-step="essentials"] [data-field]');
@@ -95,11 +95,9 @@ export function WizardPage(props: WizardPageProps) {
             <div
               className={step === 'start' ? 'max-w-5xl' : 'grid items-start gap-4 @4xl:grid-cols-[minmax(0,1fr)_22rem]'}
             >
-              <form
+              <div
                 ref={form}
-                noValidate
                 className="flex min-w-0 flex-col gap-4"
-                onSubmit={(event) => event.preventDefault()}
                 onKeyDown={(event) => {
                   if (!isEnterInField(event)) return;
                   event.preventDefault();
@@ -119,7 +117,7 @@ export function WizardPage(props: WizardPageProps) {
                 )}
                 {step === 'more' && <GroupList elsewhere={new Set(essentials)} search={search} onSearch={setSearch} />}
                 {step === 'review' && <FooterSlot value={slot}>{review}</FooterSlot>}
-              </form>
+              </div>
               {step !== 'start' && (
                 <div className="flex min-w-0 flex-col gap-4 @4xl:sticky @4xl:top-4">
                   <ProblemSummary problems={frame.problems} isTouched={frame.isTouched} gaps={gaps} onGo={go} />

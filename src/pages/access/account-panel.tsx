@@ -63,7 +63,9 @@ export function AccountPanel({ reach, pattern, prefix }: AccountPanelProps) {
         {own !== null && <OwnConnectionDetails own={own} />}
         {route.kind === 'none' && <p className="text-text-2">{t('access:without')}</p>}
         {AccountActions !== undefined && role === null && <AccountActions reach={reach} />}
-        {role !== null && own === null && <p className="text-text-2">{t('access:askAdministrator')}</p>}
+        {role !== null && own === null && (
+          <p className="text-text-2">{t('access:askAdministrator', { name: literal(name) })}</p>
+        )}
         {parts.length > 0 && <GrantAccess reach={reach} pattern={pattern} prefix={prefix} parts={parts} />}
       </div>
     </Panel>
@@ -100,7 +102,11 @@ function Advisories({ coverage }: { readonly coverage: AdvisoryCoverage }) {
     <div className="flex flex-col gap-1" data-testid="advisories" data-state={coverage.state}>
       <h3 className="type-label text-text-3">{t('activity:coverage.title')}</h3>
       <Status mark={coverageMarks[coverage.state]} word={word} />
-      {coverage.state === 'missing' && <p className="text-text-2">{t('access:giveAdvisories')}</p>}
+      {coverage.state === 'missing' && (
+        <p className="text-text-2">
+          {t(isDefaultAccount(coverage.account) ? 'access:giveAdvisoriesDefault' : 'access:giveAdvisories')}
+        </p>
+      )}
     </div>
   );
 }

@@ -6,11 +6,10 @@ import type { ConsumerConfig } from '../../domain/config/consumer/fields';
 import { consumerSettings } from '../../domain/config/consumer/wire';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { OpError } from '../../domain/session/access/errors';
-import { useAccessHref } from '../../state/account/use-access-href';
+import { useFlows } from '../../state/flows';
 import { formatCount, formatDuration, unknownText } from '../../text/format';
 import { literal, shorten } from '../../text/literal';
 import { formatExact, formatList } from '../../text/locale';
-import { ButtonLink } from '../../ui/button';
 import { KeyValues, type KeyValue } from '../../ui/key-values';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
@@ -189,14 +188,12 @@ function ConfigUnavailable({
   const kind = 'kind' in failure ? failure.kind : null;
   const why = kind === 'noAccess' || kind === 'denied' ? 'access' : kind === 'silent' ? 'silent' : 'other';
   const { account } = streamPlace(consumerPlace(consumer.key).stream);
-  const href = useAccessHref()(account);
+  const { AccountSignIn } = useFlows();
   return (
     <Notice
       tone="unknown"
       title={t('consumer:noDetail')}
-      {...(why === 'access' && href !== null
-        ? { actions: <ButtonLink href={href}>{t('consumer:giveAccess')}</ButtonLink> }
-        : {})}
+      actions={why === 'access' && AccountSignIn !== undefined && <AccountSignIn account={account} />}
     >
       {t(`consumer:noDetailWhy.${why}`)}
     </Notice>

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { AccountId } from '../../domain/base/ids';
-import type { AccessReport, AccountConnectionInfo } from '../../domain/session/access/account-route';
+import type { AccountAccessReport } from '../../contract/features/account-access';
+import type { AccountConnectionInfo } from '../../domain/session/access/account-route';
 import type { OpError } from '../../domain/session/access/errors';
 import type { AccountSignIn } from '../../domain/session/access/identity';
 import { err, type Result } from '../../lib/result';
@@ -10,7 +11,7 @@ import { useEngine } from '../engine/engine-context';
 import { queries, useRequest } from '../engine/queries';
 
 /** How each account's API is reached, refreshed every two seconds while shown. `null` until known. */
-export function useAccountAccess(): AccessReport | null {
+export function useAccountAccess(): AccountAccessReport | null {
   const { data } = useRequest('accountAccess', null, { refetchInterval: 2000 });
   return data?.ok === true ? data.value : null;
 }
@@ -53,14 +54,17 @@ export interface AccountCalls {
 /** Manages account connections. A new one replaces the account's previous one, and ends the work that uses it. */
 export function useAccountCalls(): AccountCalls {
   const engine = useEngine();
-  const renew = () => queries.invalidateQueries({ queryKey: ['accountAccess'] });
+  const renew = () => {
+    for (const op of ['planCommand', 'accountQuery']) void queries.invalidateQueries({ queryKey: [op] });
+    return queries.invalidateQueries({ queryKey: ['accountAccess'] });
+  };
   const mayLeave = (account: AccountId | null) =>
     confirmInterrupt((work) => account !== null && work.account === account);
   return {
     connect: async (signIn) => {
       if (!(await mayLeave(signIn.account))) return err({ code: 'aborted' });
       const answer = await engine.request('connectAccount', signIn);
-      await renew();
+      if (answer.ok) await renew();
       return answer;
     },
     disconnect: async (account) => {

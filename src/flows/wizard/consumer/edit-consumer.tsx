@@ -70,7 +70,12 @@ function EditConsumerForm({ consumer, streamConfig, detail, keys, title }: EditC
       edited={present.config}
       notice={<OldDraft fields={consumerFields} texts={texts} keys={keys} wizard={wizard} />}
       around={(review) => (
-        <RefetchConfig ask="consumerDetail" args={{ consumer }} onFetched={wizard.follow}>
+        <RefetchConfig
+          ask="consumerDetail"
+          args={{ consumer }}
+          account={streamPlace(stream).account}
+          onFetched={wizard.follow}
+        >
           <Merge fields={consumerFields} texts={texts} wizard={wizard}>
             {review}
           </Merge>

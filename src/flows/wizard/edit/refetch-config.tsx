@@ -1,3 +1,5 @@
+import type { AccountId } from '../../../domain/base/ids';
+import { UnreadNotice } from '../unread-notice';
 import { useLayoutEffect, type ReactNode } from 'react';
 import type { AccountQueries, AccountQueryName } from '../../../contract/contract';
 import { useAccountQueryWithLast } from '../../../state/account/use-account-query';
@@ -10,6 +12,7 @@ import { failureReasonText } from '../failure-reason';
 interface RefetchConfigProps<Name extends AccountQueryName> {
   readonly ask: Name;
   readonly args: AccountQueries[Name]['args'];
+  readonly account: AccountId;
   /** May be called on every render, so it must be idempotent. */
   readonly onFetched: (found: AccountQueries[Name]['value']) => void;
   readonly children: ReactNode;
@@ -25,6 +28,7 @@ const refreshIntervalMs = 2_000;
 export function RefetchConfig<Name extends AccountQueryName>({
   ask,
   args,
+  account,
   onFetched,
   children,
 }: RefetchConfigProps<Name>) {
@@ -35,12 +39,10 @@ export function RefetchConfig<Name extends AccountQueryName>({
   }, [lastResult, onFetched]);
   const reason = answer === null || answer.ok ? null : failureReasonText(t, answer.error);
   if (lastResult === null)
-    return reason === null ? (
+    return answer === null || answer.ok ? (
       <Skeleton label={t('wizard:loading')} lines={8} />
     ) : (
-      <Notice tone="unknown" title={t('wizard:unread')}>
-        {reason}
-      </Notice>
+      <UnreadNotice failure={answer.error} account={account} />
     );
   return (
     <>

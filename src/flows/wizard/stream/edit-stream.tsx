@@ -96,6 +96,7 @@ function EditStreamForm({ stream, detail, keys, title }: EditStreamFormProps) {
         <RefetchConfig
           ask="streamConfig"
           args={{ stream }}
+          account={place.account}
           onFetched={(reported) => {
             setStored(reported.stored);
             wizard.follow(reported);

@@ -1,4 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import type { ClusterRow } from '../../../contract/features/cluster';
 import { accountId, domainName } from '../../../domain/base/ids';
 import { useCluster } from '../../../state/cluster/use-rows';
 import { useStreams } from '../../../state/cluster/use-streams';
@@ -64,7 +65,7 @@ export function InAccount({ title, account, domain, onChoose, children }: InAcco
   );
 }
 
-/** Starts in the account that has the most streams. Without any stream, the user chooses. */
+/** Starts in the account that has the most streams. Without any stream, the user chooses, if there is a choice. */
 function FirstAccount({
   title,
   onChoose,
@@ -72,8 +73,9 @@ function FirstAccount({
 }: Pick<InAccountProps, 'title' | 'onChoose'> & { readonly children: ReactNode }) {
   const { t } = useTranslation();
   const { rows, loaded } = useStreams();
-  const busiest = mostFrequent(rows);
-  const [account, domain = ''] = [busiest?.account, busiest?.domain];
+  const cluster = useCluster();
+  const first = mostFrequent(rows) ?? (cluster && onlyPlace(cluster));
+  const [account, domain = ''] = [first?.account, first?.domain];
   useEffect(() => {
     if (account !== undefined) onChoose({ account, domain });
   }, [account, domain, onChoose]);
@@ -83,6 +85,11 @@ function FirstAccount({
       <Panel title={t('wizard:account')}>{children}</Panel>
     </Page>
   );
+}
+
+function onlyPlace({ accounts, metas }: ClusterRow): Place | undefined {
+  const [only, ...others] = accounts.flatMap(({ id }) => metas.map(({ domain }) => ({ account: id, domain })));
+  return others.length === 0 ? only : undefined;
 }
 
 function mostFrequent(places: readonly Place[]): Place | undefined {

@@ -67,7 +67,15 @@ export default {
   giveConfiguration: 'Add this to every server’s configuration, then reload it (nats-server 2.10.10 or later):',
   giveNsc:
     'In operator mode, re-sign both accounts and push them to the servers. Servers with resolver: MEMORY read accounts from their configuration instead: run nsc generate config --mem-resolver.',
-  askAdministrator: 'Only an administrator of the Conclave service can add a connection to this account.',
+  askAdministrator: 'Ask an administrator of the Conclave service to sign it in to account {{name}}.',
+  askHost:
+    'You cannot sign in to an account in a frame. Ask whoever runs Conclave to give it access to account {{name}}.',
+  missing: 'Conclave has no access to account {{name}}.',
+  missingSeveral: 'Conclave has no access to several accounts.',
+  needed: 'Requires account access',
+  importInstead: 'Import its API instead',
+  giveAdvisoriesDefault:
+    'This account’s advisories do not reach Conclave, so Activity cannot show who did what here. It takes a connection to the account that may subscribe to $JS.EVENT.ADVISORY.>.',
   giveConnection: 'To get access without changing the servers, sign in as a user of this account.',
   giveAdvisories:
     'This account’s advisories do not reach Conclave, so Activity cannot show who did what here. It takes an export, or a user of the account that may subscribe to $JS.EVENT.ADVISORY.>.',
@@ -82,10 +90,19 @@ export default {
   anonymousHint: 'The server signs you in as its no_auth_user or, if there is none, often to the default account.',
   urlsHint: 'Leave empty to use the same servers as the current connection.',
   inboxPrefixHint: 'For users that can receive replies under only one prefix.',
-  memory: 'Credentials stay in memory until you disconnect or close this tab.',
+  addAnonymous: 'Connect to {{name}} without credentials',
+  cancel: 'Cancel sign-in',
+  anonymousLasts: 'The connection lasts until you disconnect, or reload or close this tab.',
+  anonymousLasts_service:
+    'The service uses this connection for everyone, also after a restart, until it is disconnected under Account access.',
+  restoring:
+    'The service has not yet restored its connection without credentials. It keeps trying until you disconnect or sign in.',
+  memory: 'Credentials stay in memory until you disconnect, or reload or close this tab.',
   memory_service:
     'Credentials stay in the memory of the Conclave service, for all its pages, until you disconnect the account or the service stops. To sign in permanently, start it with --account-context.',
   problem: {
+    needsCredentials: 'The server refused the connection without credentials.',
+    anonymousElsewhere: 'Without credentials, the server uses account {{account}}. The connection was not added.',
     wrongAccount: 'This user belongs to account {{account}}. The connection was not added.',
     accountUnknown:
       'The server does not report this user’s account (requires nats-server 2.10). The connection was not added.',

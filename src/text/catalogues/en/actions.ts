@@ -116,7 +116,6 @@ export default {
   },
   request: 'API request (sent once)',
   requestOver: 'API request (sent once, over the connection of account {{account}})',
-  giveAccess: 'Set up access to {{account}}…',
   cli: 'nats CLI',
   cliQuorum: 'nats CLI (enter {{need}} when it asks for the quorum)',
   requestAndCli: 'Request and CLI command',
@@ -221,8 +220,7 @@ export default {
     leaderSilent: 'The leader is not responding.',
     noOtherMember: 'No peer can take over: a successor must be responding, seen by the leader and have the data.',
     versionTooOld: 'At least one server runs a version that does not support this action.',
-    noAccess:
-      'Conclave cannot reach the JetStream API of this account. Import the API into the current user’s account (nats-server 2.10.10 or later), or sign in to this account.',
+    noAccess: 'Conclave cannot reach the JetStream API of this account.',
     notReported: 'No responding server reports this stream or consumer.',
     oneCopy: 'There is only one replica.',
     preferredUnfit: 'The selected server is not responding or not in sync.',

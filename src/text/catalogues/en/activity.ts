@@ -131,7 +131,7 @@ export default {
     askProvider:
       'Changes, purges and failed messages are not reported here. Whoever runs the cluster can turn that on.',
     lackingBody:
-      'Servers report changes, purges and failed messages only to the account itself. Sign in to it, or export its advisories.',
+      'Servers report changes, purges and failed messages only to the account itself. Sign in to it. Any account but $G can export its advisories instead.',
     setUp: 'Set up {{account}}…',
     observer: 'Refused sign-ins are reported only to users of the system account.',
   },

@@ -1,14 +1,11 @@
 /** Acting as a client of an account: publishing, fetching and their errors. */
 export default {
   connection: {
-    none: 'Sign in to account {{account}} to use this feature.',
-    ask: 'Ask an administrator to sign the Conclave service in to account {{account}}.',
+    none: 'This needs a connection to account {{account}}.',
     noneBody:
-      'Publishing, acknowledgements, keys, objects and backups use a separate connection to the account, with the permissions of its user. Nothing else uses that connection.',
+      'Publishing, acknowledgements, keys, objects and backups use a separate connection to the account, with the permissions of its user.',
     down: 'The connection to account {{account}} is down.',
     downBody: 'Your input is kept. You can continue as soon as the connection is restored.',
-    open: 'Sign in to {{account}}…',
-    view: 'View connection',
     refused: 'Requires a connection to the account',
   },
   failure: {

@@ -93,5 +93,4 @@ export default {
     silent: 'The consumer’s leader is not responding. Showing what the other servers report.',
     other: 'The JetStream API did not return the settings. Showing what the system account can see.',
   },
-  giveAccess: 'Account access…',
 } as const;

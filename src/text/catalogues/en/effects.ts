@@ -54,7 +54,7 @@ export default {
     '{{count}} streams have no complete replica on a responding server. They restart empty or with what remains, at the latest when their last failed server is removed.',
   unplaced: 'placement not reported',
   unknownAccounts:
-    'The streams of these accounts are unknown, and some may have their only replica on this server: {{accounts}}. Give the system account access to these accounts, or type their names below to accept the loss.',
+    'The streams of these accounts are unknown, and some may have their only replica on this server: {{accounts}}. Sign in to these accounts, or type their names below to accept the loss.',
   notLoaded:
     'Accounts that no server has loaded are not visible here, and some of their streams may have their only replica on this server. In operator mode, this can apply to accounts without clients: connect a client to each one to see its streams. To accept the loss for the rest, add {{all}} to the account names below.',
   scaleUp_one: 'Adds {{count}} replica. Eligible servers: {{candidates}}. The stream stays available.',

@@ -63,7 +63,14 @@ export default {
   giveConfiguration: '将以下内容添加到每台服务器的配置中，然后重新加载（nats-server 2.10.10 或更高版本）：',
   giveNsc:
     '在 Operator 模式下，请重新签名两个账户并推送到服务器。使用 resolver: MEMORY 的服务器从配置中读取账户，请改为运行 nsc generate config --mem-resolver。',
-  askAdministrator: '只有 Conclave 服务的管理员才能添加到此账户的连接。',
+  askAdministrator: '请让 Conclave 服务的管理员将其登录到账户 {{name}}。',
+  askHost: '无法在嵌入框架中登录账户。请联系 Conclave 的运维人员，为其授予账户 {{name}} 的访问权限。',
+  missing: 'Conclave 无法访问账户 {{name}}。',
+  missingSeveral: 'Conclave 无法访问多个账户。',
+  needed: '需要账户访问权限',
+  importInstead: '改为导入其 API',
+  giveAdvisoriesDefault:
+    '此账户的通告无法到达 Conclave，因此“活动”无法显示这里谁做了什么。需要一个可以订阅 $JS.EVENT.ADVISORY.> 的账户连接。',
   giveConnection: '如果不想修改服务器，可以用此账户的用户登录。',
   giveAdvisories:
     '此账户的通告无法到达 Conclave，因此“活动”无法显示这里谁做了什么。需要导出通告，或该账户中可以订阅 $JS.EVENT.ADVISORY.> 的用户。',
@@ -77,10 +84,17 @@ export default {
   anonymousHint: '将以服务器的 no_auth_user 身份登录；若未配置，通常会登录到默认账户。',
   urlsHint: '留空则使用当前连接的服务器。',
   inboxPrefixHint: '适用于只能在特定前缀下接收回复的用户。',
-  memory: '凭据仅保留在内存中，断开连接或关闭此标签页即清除。',
+  addAnonymous: '不使用凭据连接到 {{name}}',
+  cancel: '取消登录',
+  anonymousLasts: '连接将保持到你断开连接、重新加载或关闭此标签页为止。',
+  anonymousLasts_service: '服务会为所有人使用此连接，重启后依然有效，直到在“账户访问”中断开为止。',
+  restoring: '服务尚未恢复其无凭据连接。它会持续重试，直到你断开连接或登录。',
+  memory: '凭据仅保留在内存中，断开连接、重新加载或关闭此标签页即清除。',
   memory_service:
     '凭据保留在 Conclave 服务的内存中，供其所有页面使用，直到断开该账户或服务停止。如需永久登录，请在启动服务时加上 --account-context。',
   problem: {
+    needsCredentials: '服务器拒绝了无凭据的连接。',
+    anonymousElsewhere: '不使用凭据时，服务器会使用账户 {{account}}。未添加连接。',
     wrongAccount: '此用户属于账户 {{account}}。未添加连接。',
     accountUnknown: '服务器未报告此用户所属的账户（需要 nats-server 2.10）。未添加连接。',
     lost: '后台工作线程未接受请求。未添加连接。',

@@ -112,7 +112,6 @@ export default {
   },
   request: 'API 请求（仅发送一次）',
   requestOver: 'API 请求（通过账户 {{account}} 的连接，仅发送一次）',
-  giveAccess: '设置对 {{account}} 的访问…',
   cli: 'nats CLI',
   cliQuorum: 'nats CLI（询问法定人数时输入 {{need}}）',
   requestAndCli: '请求和 CLI 命令',
@@ -212,8 +211,7 @@ export default {
     leaderSilent: '领导者无响应。',
     noOtherMember: '没有其他对等节点可以接任。接任者必须有响应、与领导者保持联系且持有数据。',
     versionTooOld: '至少有一台服务器的版本不支持此操作。',
-    noAccess:
-      'Conclave 无法访问此账户的 JetStream API。请将该 API 导入当前用户的账户（需 nats-server 2.10.10 或更高版本），或登录此账户。',
+    noAccess: 'Conclave 无法访问此账户的 JetStream API。',
     notReported: '有响应的服务器均未报告此流或消费者。',
     oneCopy: '只有一个副本。',
     preferredUnfit: '所选服务器无响应或未同步。',

@@ -124,7 +124,7 @@ export default {
     unknown: '未知',
     lacking: '无法得知 {{accounts}} 中谁做了什么。',
     askProvider: '变更、清除和失败消息不会在此显示。集群的运维人员可以开启此功能。',
-    lackingBody: '变更、清除和失败消息只会通告给账户自身。请登录该账户，或导出它的通告。',
+    lackingBody: '变更、清除和失败消息只会通告给账户自身。请登录该账户。$G 以外的账户也可以改为导出通告。',
     setUp: '设置 {{account}}…',
     observer: '被拒绝的登录只会报告给系统账户的用户。',
   },

@@ -1,12 +1,9 @@
 export default {
   connection: {
-    none: '登录账户 {{account}} 后才能使用此功能。',
-    ask: '请让管理员将 Conclave 服务登录到账户 {{account}}。',
-    noneBody: '发布、确认、键、对象和备份通过与该账户的单独连接进行，并使用其用户的权限。其他功能不使用该连接。',
+    none: '此功能需要到账户 {{account}} 的连接。',
+    noneBody: '发布、确认、键、对象和备份通过与该账户的单独连接进行，并使用其用户的权限。',
     down: '与账户 {{account}} 的连接已断开。',
     downBody: '已输入的内容会保留，连接恢复后即可继续。',
-    open: '登录 {{account}}…',
-    view: '查看连接',
     refused: '需要连接到该账户',
   },
   failure: {

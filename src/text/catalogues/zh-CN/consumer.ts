@@ -87,5 +87,4 @@ export default {
     silent: '此消费者的领导者无响应，当前显示其他服务器报告的内容。',
     other: 'JetStream API 未返回这些设置，当前仅显示系统账户可见的内容。',
   },
-  giveAccess: '账户访问…',
 } as const;
