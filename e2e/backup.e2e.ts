@@ -1,6 +1,5 @@
 import { addConnection } from './support/login';
 import { readFile } from 'node:fs/promises';
-import type { Page } from '@playwright/test';
 import { connectAs } from '../scripts/demo/client.mjs';
 import { askApp, createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';

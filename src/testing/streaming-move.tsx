@@ -116,7 +116,9 @@ function engineOf(fake: FakeMove): EngineClient {
     return null;
   };
   const ops: Readonly<Record<string, (args: never) => unknown>> = {
-    accountAccess: () => ({ accounts: [{ id: 'APP', name: 'APP', own: fake.isConnected ? { state: 'live' } : null }] }),
+    accountAccess: () => ({
+      accounts: [{ id: 'APP', name: 'APP', probes: [], own: fake.isConnected ? { state: 'live' } : null }],
+    }),
     planMove: (made: MoveChoices) => (fake.planRefusal === null ? ok(plan(made)) : err(fake.planRefusal)),
     controlMove: control,
   };

@@ -23,7 +23,7 @@ describe('the ticks of a maintenance', () => {
     await press('Continue');
     await reach('wait');
     expect(verdict().textContent).toContain('Leaders cannot be moved: no access to APP.');
-    expect(within(verdict()).getByRole('link').getAttribute('href')).toBe('#/c/C1/access?account=APP');
+    await until(() => within(verdict()).getByText('Sign in to APP…'));
     await press('Continue anyway');
     await reach('safe');
     expect(verdict().textContent).toContain('1 leader stays');
