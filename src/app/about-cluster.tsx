@@ -1,5 +1,6 @@
 import type { ComponentType, ReactNode } from 'react';
-import { useHasProvider, useTenant } from '../state/sign-in/use-tenant';
+import { useMoreAccessHref } from '../state/sign-in/use-more-access';
+import { useTenant } from '../state/sign-in/use-tenant';
 import { EmptyState } from '../ui/empty-state';
 import { useTranslation } from '../ui/translate';
 import { MoreAccessLink } from '../widgets/coverage';
@@ -8,12 +9,13 @@ import { MoreAccessLink } from '../widgets/coverage';
 export function aboutCluster(Screen: ComponentType, { isForAccount = false } = {}): () => ReactNode {
   return function ClusterScreen() {
     const { t } = useTranslation();
-    const hasProvider = useHasProvider();
+    const moreAccess = useMoreAccessHref();
+    const hasProvider = moreAccess === null;
     if (useTenant() === null || (isForAccount && !hasProvider)) return <Screen />;
     return (
       <EmptyState
         title={t('shell:notForTenant.title')}
-        action={hasProvider ? <a href="#/">{t('shell:notFound.action')}</a> : <MoreAccessLink />}
+        action={hasProvider ? <a href="#/">{t('shell:notFound.action')}</a> : <MoreAccessLink href={moreAccess} />}
       >
         {t('shell:notForTenant.body')}
       </EmptyState>

@@ -1,20 +1,21 @@
-import { MissingAccess } from './access/missing-access';
-import { useCluster } from '../state/cluster/use-rows';
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { StreamKey } from '../domain/base/ids';
 import { isNotResponding } from '../domain/cluster/model/presence';
 import { useAccountNames } from '../state/account/use-account-names';
+import { useCluster } from '../state/cluster/use-rows';
 import { useStream } from '../state/cluster/use-streams';
-import { useTenant } from '../state/sign-in/use-tenant';
+import { useMoreAccessHref } from '../state/sign-in/use-more-access';
 import { literal } from '../text/literal';
 import { formatList } from '../text/locale';
 import { CodeBlock } from '../ui/code-block';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
+import { MoreAccessLink } from '../widgets/coverage';
 import { Status } from '../widgets/status';
 import { AccountSignIn } from './access/account-sign-in';
+import { MissingAccess } from './access/missing-access';
 import { isBlocked, lacksAccess } from './blocked';
 import { ConsequenceTable } from './consequence-table';
 import { describeEffect } from './effect-text';
@@ -64,11 +65,13 @@ function cliLabel(t: Translate, effect: Plan['effect']): string {
 /** Shows why the command is refused, with the sign-in to its account where that would help. */
 function Refused({ command, reason }: { readonly command: Command; readonly reason: RefusalReason }) {
   const { t } = useTranslation();
-  const isTenant = useTenant() !== null;
+  const moreAccess = useMoreAccessHref();
   const account = accountOf(command);
   // A restore needs the account's own connection.
   const alternative = command.kind === 'streamRestore' ? undefined : 'import';
-  const hasTenantWording = isTenant && (reason === 'noAccess' || reason === 'tooFewServers');
+  const hasTenantWording = moreAccess === null && (reason === 'noAccess' || reason === 'tooFewServers');
+  if (reason === 'needsSystemUser' || reason === 'serversUnknown')
+    return <Notice tone="warn" title={t(`actions:refused.${reason}`)} actions={<MoreAccessLink href={moreAccess} />} />;
   return (
     <Notice
       tone="warn"
@@ -118,6 +121,7 @@ function Checked({ plan }: { readonly plan: Plan }) {
       {texts.map((word) => (
         <Status key={word} mark="ok" word={word} />
       ))}
+      {plan.isByLeader && <Status mark="unknown" word={t('model:coverage.unchecked')} />}
     </div>
   );
 }

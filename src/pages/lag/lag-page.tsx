@@ -6,6 +6,7 @@ import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
 import { useLagBoard, useLagHistory } from '../../state/cluster/use-lag';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useStreams } from '../../state/cluster/use-streams';
+import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
 import { useTenant } from '../../state/sign-in/use-tenant';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { formatCount } from '../../text/format';
@@ -22,7 +23,7 @@ import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
-import { LagSourceNote } from '../../widgets/coverage';
+import { CoverageNote } from '../../widgets/coverage';
 import { BoardTable } from '../../widgets/lag/board-table';
 import { describeLagBoard, historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
@@ -49,6 +50,7 @@ export function LagPage() {
   const throttled = useThrottled(latestBoard, (latestBoard?.rows.length ?? 0) > throttleAboveRows ? throttleMs : 0);
   const { rows: streams, isReading } = useStreams();
   const summary = useCluster()?.summary;
+  const moreAccess = useMoreAccessHref();
   const isPending = throttled?.replicaCount === 0 && (isReading || summary?.replicated !== 0);
   const board = isPending ? null : throttled;
   const headline = board && describeLagBoard(t, board);
@@ -75,7 +77,7 @@ export function LagPage() {
         )
       }
     >
-      <LagSourceNote />
+      {summary?.listing && <CoverageNote text={t('model:coverage.lag')} href={moreAccess} />}
       {board === null ? (
         <Skeleton label={t('model:loading')} lines={10} />
       ) : (

@@ -1,13 +1,17 @@
 import { useState } from 'react';
 import type { ClusterRow } from '../../contract/features/cluster';
 import { localMs } from '../../domain/base/time';
+import { useAccountNames } from '../../state/account/use-account-names';
 import { useStaleness } from '../../state/engine/use-engine-state';
+import { useLevel } from '../../state/sign-in/use-level';
+import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
 import { useClusterKey } from '../../state/use-page-search';
+import { literal } from '../../text/literal';
 import { paths } from '../../text/paths';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { MoreAccessLink, useCoverage } from '../../widgets/coverage';
+import { CoverageNote } from '../../widgets/coverage';
 import { overviewHeadline, type OverviewHeadline } from '../../widgets/overview-headline';
 
 function useHeadline(cluster: ClusterRow): OverviewHeadline {
@@ -40,7 +44,6 @@ export function Reasons({ cluster }: { readonly cluster: ClusterRow }) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const [isOpen, setOpen] = useState(false);
-  const coverage = useCoverage();
   const { reason, rest } = useHeadline(cluster);
   return (
     <span data-testid="overview-reasons" className="block pl-7 text-pretty @3xl:max-w-[calc(100cqw-16rem)]">
@@ -58,11 +61,17 @@ export function Reasons({ cluster }: { readonly cluster: ClusterRow }) {
           </a>
         )}
       </span>
-      {coverage !== null && (
-        <span data-testid="coverage" className="type-small block wrap-anywhere">
-          {coverage} <MoreAccessLink />
-        </span>
-      )}
+      <Coverage cluster={cluster} />
     </span>
   );
+}
+
+/** What the verdict covers, if that is less than a system user sees. */
+function Coverage({ cluster: { tenant } }: { readonly cluster: ClusterRow }) {
+  const { t } = useTranslation();
+  const level = useLevel();
+  const href = useMoreAccessHref();
+  const nameOf = useAccountNames();
+  if (level === 'system' || href === null) return null;
+  return <CoverageNote text={t(`model:coverage.${level}`, { account: literal(nameOf(tenant ?? '')) })} href={href} />;
 }

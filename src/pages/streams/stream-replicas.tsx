@@ -1,10 +1,11 @@
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useLevel } from '../../state/sign-in/use-level';
+import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
 import { useMay } from '../../state/sign-in/use-person';
 import { Deferred } from '../../ui/deferred';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { LagSourceNote } from '../../widgets/coverage';
+import { CoverageNote } from '../../widgets/coverage';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
 import { LagHistoryPanel } from './lag-history-panel';
@@ -15,6 +16,7 @@ import { ReplicasTable } from './replicas-table';
 export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const level = useLevel();
+  const moreAccess = useMoreAccessHref();
   const hasRaftLog = useMay('watch:raftLog') && level !== 'account';
   return (
     <>
@@ -28,7 +30,9 @@ export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
       </Panel>
       {stream.replicas.length > 1 && (
         <Deferred>
-          <LagSourceNote />
+          {stream.replicas.some(({ byLeader }) => byLeader) && (
+            <CoverageNote text={t('model:coverage.lag')} href={moreAccess} />
+          )}
           {hasRaftLog && <RaftLogPanel stream={stream} />}
           <LagHistoryPanel stream={stream} />
         </Deferred>

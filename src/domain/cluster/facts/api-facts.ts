@@ -6,7 +6,6 @@ import type { ApiReport, ListedAccount, ListedItem, ListingTimes } from '../../r
 import type { ConnectionState } from '../../replies/observation';
 import type { GroupFacts } from '../../replies/raft';
 import type { ServerInfo } from '../../replies/server';
-import { maxReplySpread } from '../raft/replica-status';
 import { withSightings, type PeerSightings } from './peer-sightings';
 import { unknownProcess, type Stamp } from './stamp';
 
@@ -128,7 +127,7 @@ function nextAsset<Detail extends { readonly group: GroupFacts | null }>(
   const leader = detail.group?.leader;
   const id = (leader && servers.get(leader)?.info?.id) ?? unknownProcess;
   // Leaders answer at once. It is the list that waits for those that do not.
-  const sentAt = at - askedAt > maxReplySpread ? askedAt : at;
+  const sentAt = at - askedAt > 1000 ? askedAt : at;
   const stamp = { id, time: time ?? serverMs(sentAt), seq: 0, at: sentAt };
   return { askedAt, report: { detail, stamp }, missing: null };
 }

@@ -2,7 +2,6 @@ import type { ClusterName, ServerName } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import type { ReportedStream } from '../../replies/jsz';
 import type { ListedItem } from '../../replies/listed';
-import { contactStatus } from '../raft/replica-status';
 
 /** What the leaders of an account's streams say of each server. */
 export type PeerSightings = ReadonlyMap<ServerName, PeerSighting>;
@@ -15,8 +14,8 @@ export interface PeerSighting {
   readonly missedAt: LocalMs | null;
 }
 
-/** A new leader has seen all its living followers by then (ms). */
-const greetingTime: DurationMs = 3000;
+/** A leader, even a new one, sees each living follower within this time (ms). */
+const contactTime: DurationMs = 3000;
 
 export function withSightings(
   known: PeerSightings,
@@ -37,11 +36,11 @@ export function withSightings(
       for (const name of item.holders) note(name, { cluster: null, seenAt: null, missedAt: askedAt });
     if (item.kind !== 'reported' || item.detail.group?.leader == null) continue;
     const { cluster, leader, leaderSince, replicas } = item.detail.group;
-    const isNew = (item.time ?? askedAt) - (leaderSince ?? item.detail.created ?? 0) < greetingTime;
+    const isNew = (item.time ?? askedAt) - (leaderSince ?? item.detail.created ?? 0) < contactTime;
     note(leader, { cluster, seenAt: askedAt, missedAt: null });
     for (const row of replicas) {
       if (row.name === null) continue;
-      const isMissed = !isNew && !row.pending && contactStatus(row).kind !== 'fresh';
+      const isMissed = !isNew && !row.pending && (row.active ?? Infinity) > contactTime;
       const seenAt = row.active === null ? null : localMs(askedAt - row.active);
       note(row.name, { cluster, seenAt, missedAt: isMissed ? askedAt : null });
     }

@@ -63,7 +63,7 @@ export default {
     more: 'Get more access',
     lag: 'Lag is as each leader reports it, in operations. The replicas’ own positions are unknown.',
     unchecked:
-      'Not checked: the replicas’ own positions and the servers’ free space. This rests on the leader’s report.',
+      'Not checked: the replicas’ own positions and the servers’ health. These checks rest on the leader’s report.',
     complete: 'in sync, says its leader',
     behind_one: '{{count}} operation behind, says its leader',
     behind_other: '{{count}} operations behind, says its leader',

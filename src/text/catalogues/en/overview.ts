@@ -58,8 +58,8 @@ export default {
     electing_other: '{{count}} streams are electing leaders; writes are paused.',
     apiFailing: 'The JetStream API does not list streams; the meta group may have no leader.',
     streamsUp: '{{streams}}/{{streams}} streams available.',
-    silentConsumers_one: '{{count}} consumer exists, but no server answers for it.',
-    silentConsumers_other: '{{count}} consumers exist, but no server answers for them.',
+    silentConsumers_one: '{{count}} consumer exists, but no server reports it.',
+    silentConsumers_other: '{{count}} consumers exist, but no server reports them.',
     metaNone: 'No responding server is in a meta group.',
     /** `only`: there is one meta group. `plain` and `domain`: one of several, without or with a domain. */
     meta: {
