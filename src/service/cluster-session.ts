@@ -12,6 +12,7 @@ import { err, ok, type Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import type { ClusterSetup } from './clusters/read-clusters';
 import type { StartFailure } from './failure';
+import type { Monitoring } from './monitoring/monitoring';
 import { explainProblem } from './nats/explain-problem';
 import type { NatsTarget } from './nats/target';
 import type { Terminal } from './terminal';
@@ -24,7 +25,8 @@ const accountPause: DurationMs = 10_000;
 const clockSetBack =
   "This machine's clock was set back, so Conclave signs in again. An evacuation starts no further moves, and account users that were entered on a page must be entered again.";
 
-export interface ClusterSessionOptions extends Pick<ClusterSetup, 'target' | 'accounts' | 'settings'> {
+export interface ClusterSessionOptions extends Pick<ClusterSetup, 'target' | 'hasUser' | 'accounts' | 'settings'> {
+  readonly monitoring: Monitoring | null;
   readonly terminal: Terminal;
   readonly onConnected: () => Promise<void>;
 }
@@ -52,8 +54,13 @@ export class ClusterSession {
     const findings = session?.modules?.get(DiagnosisModule) ?? null;
     return {
       view: view && { ...view, incidents: view.rows('incidents'), findings },
-      failure: problem && explainProblem(problem, this.#options.target),
+      failure: problem && this.explain(problem),
     };
+  }
+
+  explain(problem: ConnectProblem): StartFailure {
+    const { monitoring, target } = this.#options;
+    return monitoring?.explain(problem) ?? explainProblem(problem, target);
   }
 
   /** Resolves with the result of the first attempt. After a failure, attempts continue until {@link stop}. */
@@ -74,26 +81,30 @@ export class ClusterSession {
   }
 
   #signIn(): void {
-    const { target, settings } = this.#options;
-    if (!this.#isStopped) this.holder.signIn({ ...target.signIn, ...settings });
+    const { target, hasUser, monitoring, settings } = this.#options;
+    const { signIn } = monitoring ?? target;
+    if (!this.#isStopped) this.holder.signIn({ ...signIn, ...settings, ...(!hasUser && { readOnly: true }) });
   }
 
   async #signedIn(result: Result<Identity, OpError>): Promise<void> {
-    const { target, accounts, terminal } = this.#options;
+    const { target, hasUser, accounts, terminal } = this.#options;
     const { session, status, engine } = this.holder;
     const onFirst = this.#onFirst;
     this.#onFirst = null;
     if (result.ok && session !== null) {
       this.#lastProblem = null;
       const user = result.value.userName ?? result.value.user;
-      terminal.say(`Connected to ${status.connectedTo ?? target.name}${user === null ? '' : ` as ${user}`}.`);
+      if (hasUser)
+        terminal.say(`Connected to ${status.connectedTo ?? target.name}${user === null ? '' : ` as ${user}`}.`);
       this.#checkDomain();
       await this.#options.onConnected();
+      // First, so that an account context for the same account replaces it.
+      if (hasUser && result.value.role === 'monitor') await this.#signInToAccount(session, target, null);
       await Promise.all(accounts.map((account) => this.#signInToAccount(session, account, null)));
       onFirst?.(ok(null));
     } else if (!result.ok && result.error.code === 'connect') {
       const { problem } = result.error;
-      if (onFirst === null && problem.code !== this.#lastProblem) terminal.explain(explainProblem(problem, target));
+      if (onFirst === null && problem.code !== this.#lastProblem) terminal.explain(this.explain(problem));
       this.#lastProblem = problem.code;
       engine.clock.after(signInPause, () => this.#signIn());
       onFirst?.(err(problem));
@@ -115,11 +126,13 @@ export class ClusterSession {
 
   /** A failure is no reason to withhold the rest of the cluster, so it is tried again, and reported when its kind changes. */
   async #signInToAccount(session: EngineSession, account: NatsTarget, reported: string | null): Promise<void> {
-    const { terminal } = this.#options;
+    const { target, monitoring, terminal } = this.#options;
     const commands = await session.modules?.get(ActionsModule).commands();
     const check = { isForeign: false };
+    const isKnown = (id: string) =>
+      this.#servers.some((server) => server.id === id) || monitoring?.isMember(id) === true;
     const accepts = async (transport: Transport) => {
-      check.isForeign = !(await leadsToCluster(transport, (id) => this.#servers.some((server) => server.id === id)));
+      check.isForeign = account !== target && !(await leadsToCluster(transport, isKnown));
       return !check.isForeign;
     };
     const signIn = { ...account.signIn, account: null };
@@ -139,10 +152,15 @@ export class ClusterSession {
         problem: `The account context ${account.name} is not used, because its server does not belong to this cluster.`,
         next: "Check its URL. For a leaf node, check that it is connected and binds the user's account. Trying again.",
       });
+    } else if (account === target) {
+      terminal.explain({
+        problem: 'Nothing can be changed, because the server does not say which account this user belongs to.',
+        next: 'It needs nats-server 2.10 or newer, and the permission to publish to $SYS.REQ.USER.INFO.',
+      });
     } else {
       terminal.explain({
         problem: `The account context ${account.name} is not used.`,
-        next: 'It needs a user outside the system account, a main context with a system account user, and nats-server 2.10 or newer.',
+        next: 'It needs a user outside the system account, a main context with a system account user or --monitor, and nats-server 2.10 or newer.',
       });
     }
   }

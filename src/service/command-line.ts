@@ -14,11 +14,12 @@ export const usage = `Serves the Conclave console for NATS clusters, by default 
   conclave --context prod
   conclave --context prod --context staging     several clusters, with a switch
   conclave --server nats://n1:4222 --creds sys.creds
+  conclave --server n1 --monitor n1,n2,n3       the whole cluster without a system user
   conclave open --context prod                  print another one-time address
   conclave state [adopt ID] --context prod      find the state from before a rebuild; stop the service first
   conclave headers nginx|caddy --config FILE    print the security headers for static hosting
 
-Connection, as a user of the system account:
+Connection. Any user will do, or none; a user of the system account shows the most:
   --context NAME          a nats context, or the path of its file; repeatable
   -s, --server URLS       nats://, tls://, ws:// or wss://, separated by commas
   --creds FILE            a credentials file
@@ -30,10 +31,13 @@ Connection, as a user of the system account:
   --tlsfirst              for servers with handshake_first
   --inbox-prefix PREFIX   for replies, instead of _INBOX
   --account-context NAME  also sign in to an account, to publish and back up; repeatable
+  --monitor URLS          the monitoring port of every server, such as n1:8222, separated by commas; repeatable.
+                          Alone, it is read-only (docs/operate/monitoring-ports.md)
 
 With several clusters, each is described by its context alone (docs/operate/service.md):
   --context LABEL=NAME          calls the cluster LABEL instead of NAME
   --account-context LABEL=NAME  an account of that cluster
+  --monitor LABEL=URLS          its monitoring ports
   --config LABEL=FILE           a config.json for that cluster only
 
 NATS Streaming, to watch it and move it to JetStream (docs/operate/service.md):
@@ -77,6 +81,7 @@ const options = {
   tlsfirst: { type: 'boolean' },
   'inbox-prefix': text,
   'account-context': { ...text, multiple: true },
+  monitor: { ...text, multiple: true },
   'streaming-context': { ...text, multiple: true },
   'streaming-monitor': { ...text, multiple: true },
   'streaming-cluster': { ...text, multiple: true },

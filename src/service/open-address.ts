@@ -8,6 +8,7 @@ import { splitLabel } from './clusters/labels';
 import type { StateLocation } from './clusters/service-state';
 import type { ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
+import { namingServer } from './monitoring/read-monitors';
 import { targetName } from './nats/target';
 import { unusable } from './state/failures';
 import { isDiskFault } from './state/files';
@@ -83,7 +84,9 @@ export function stateFolderOf(flags: ServiceFlags, env: NodeJS.ProcessEnv): Resu
   const location = stateLocation(flags, env);
   if ('given' in location) return ok(location.given);
   const { label, context } = splitLabel(flags.context?.[0], env);
-  const name = label === null ? targetName({ ...flags, context }, env) : ok(label);
+  const server = namingServer(flags, env);
+  if (!server.ok) return server;
+  const name = label === null ? targetName({ ...flags, context, server: server.value }, env) : ok(label);
   return name.ok ? ok(location.folderOf(name.value)) : name;
 }
 

@@ -8,6 +8,8 @@ import type { Subject } from './subject';
 
 /** One connection to the cluster, over whichever of its URLs responds. Survives the loss of sockets and servers. */
 export interface Transport {
+  /** The servers' monitoring ports stand in for the system account: they answer its reads, and send no events. */
+  readonly isMonitoring?: true;
   /** Only `live` means that the server responds. An open socket is not enough. */
   readonly state: ConnectionState;
   /** The current socket's server, from its INFO. `null` while there is no socket. */

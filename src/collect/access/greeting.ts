@@ -8,7 +8,7 @@ import type { StreamRounds } from '../polls/stream-rounds';
 import type { AccountAccessProbe } from './account-access-probe';
 import type { AccountIndex } from './account-index';
 import { discover, type DiscoverDeps } from './discover';
-import { requestSelfInfo, toIdentity, type DiscoveryProblem } from './identity';
+import { requestSelfInfo, toIdentity, toMonitorIdentity, type DiscoveryProblem } from './identity';
 
 export interface GreetingDeps extends Omit<DiscoverDeps, 'onStatsz'> {
   readonly transport: Transport;
@@ -37,6 +37,7 @@ export const greetCluster: Greeter = async (deps) => {
     discover({ ...deps, onStatsz: (answered) => (answered ? missing.delete('STATSZ') : missing.add('STATSZ')) }),
   ]);
   if (!found.ok) return found;
+  if (transport.isMonitoring) return ok(toMonitorIdentity(self));
   self.missing.forEach((what) => missing.add(what));
   return ok(toIdentity({ ...self, missing: [...missing] }));
 };

@@ -12,7 +12,7 @@ import { Downloads } from '../files/downloads';
 import { TenantGuard } from '../guard/tenant-guard';
 import { knownServers } from '../known-servers';
 import type { MetricsInput } from '../metrics';
-import { explainProblem } from '../nats/explain-problem';
+import { Monitoring } from '../monitoring/monitoring';
 import { serviceTransport } from '../nats/service-transport';
 import type { ServedCluster } from '../served-cluster';
 import { fileHistoryStore } from '../state/history-store';
@@ -47,9 +47,20 @@ const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noRep
 
 /** Creates everything that belongs to one cluster. Connects to nothing yet. */
 export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promise<OpenCluster> {
-  const { id, target, accounts, streaming, settings, frameOrigins } = setup;
+  const { id, target, monitors, accounts, streaming, settings, frameOrigins } = setup;
   const { state, label, build, terminal } = deps;
-  const servers = await knownServers(state.path, target.signIn.urls, terminal.warn);
+  const urls = [...target.signIn.urls, ...monitors.map(({ url }) => url)];
+  const servers = await knownServers(state.path, urls, terminal.warn);
+  const connectNats = serviceTransport(
+    target,
+    accounts,
+    servers,
+    streaming.map((system) => system.target),
+  );
+  const monitoring =
+    monitors.length === 0
+      ? null
+      : new Monitoring({ ...setup, wereReached: servers.wereReached, connectNats, terminal });
   const clock = { ...systemClock(), processorTime };
   const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
   const history = fileHistoryStore(state.path, terminal.warn);
@@ -59,12 +70,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     entry: 'full',
     build,
     clock,
-    connectTransport: serviceTransport(
-      target,
-      accounts,
-      servers,
-      streaming.map((system) => system.target),
-    ),
+    connectTransport: monitoring?.connect ?? connectNats,
     streaming: streaming.map(({ signIn }) => signIn),
     history,
     stateFault: state.fault,
@@ -74,7 +80,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     locks: null,
     commands: () => Promise.resolve(createCommands),
   };
-  const session = new ClusterSession(engine, { ...setup, terminal, onConnected: () => servers.reached() });
+  const session = new ClusterSession(engine, { ...setup, monitoring, terminal, onConnected: () => servers.reached() });
   const { holder } = session;
   const webhook =
     deps.webhook &&
@@ -108,7 +114,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     async start() {
       const signedIn = await session.start();
       if (!signedIn.ok) {
-        const failure = explainProblem(signedIn.error, target);
+        const failure = session.explain(signedIn.error);
         if (servers.wereReached && outageProblems.includes(signedIn.error.code))
           terminal.warn(`${failure.problem} Trying again until the cluster responds.`);
         else if (label === null) return err(failure);

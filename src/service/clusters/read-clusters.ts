@@ -2,6 +2,7 @@ import { invariant } from '../../lib/invariant';
 import { err, ok, type Result } from '../../lib/result';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
+import { isMonitorAlone, namingServer, readMonitors, type MonitorAddress } from '../monitoring/read-monitors';
 import { resolveAccountTarget, resolveTarget, type NatsTarget } from '../nats/target';
 import { readSettings, type ClusterConfig } from '../settings';
 import { safeName } from '../state/safe-name';
@@ -17,6 +18,9 @@ export interface ClusterSetup extends ClusterConfig {
   /** As given, or else the target's name. */
   readonly label: string;
   readonly target: NatsTarget;
+  /** Otherwise there are only monitoring ports, and the target has just their name and their CA. */
+  readonly hasUser: boolean;
+  readonly monitors: readonly MonitorAddress[];
   /** Users of accounts, for publishing, keys, objects and backups. */
   readonly accounts: readonly NatsTarget[];
   readonly streaming: readonly StreamingSetup[];
@@ -65,7 +69,10 @@ export function readClusters(
     const config = configs.findLast((one) => one.label === label) ?? configs.findLast((one) => one.label === null);
     const settings = readSettings(config?.value, warn);
     if (!settings.ok) return settings;
-    clusters.push({ id: safeName(label), label, target, accounts: users, streaming, ...settings.value });
+    const monitors = readMonitors(flags, labels, label);
+    if (!monitors.ok) return monitors;
+    const sources = { target, hasUser: !isMonitorAlone(flags, env), monitors: monitors.value };
+    clusters.push({ id: safeName(label), label, ...sources, accounts: users, streaming, ...settings.value });
   }
   const [first, ...rest] = clusters;
   invariant(first !== undefined, 'there is a target even without --context');
@@ -76,9 +83,16 @@ function readTargets(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<readon
   const words = flags.context ?? [undefined];
   const refusal = words.length > 1 ? ambiguousOptions(flags, env) : null;
   if (refusal !== null) return err(refusal);
+  if (isMonitorAlone(flags, env) && flags['account-context'] !== undefined)
+    return err({
+      problem: '--account-context cannot be used with --monitor alone, which is read-only.',
+      next: 'Give the first user with --context instead.',
+    });
+  const server = namingServer(flags, env);
+  if (!server.ok) return server;
   const named: LabelledTarget[] = [];
   for (const { label, context } of words.map((word) => splitLabel(word, env))) {
-    const target = resolveTarget({ ...flags, context }, env);
+    const target = resolveTarget({ ...flags, context, server: server.value }, env);
     if (!target.ok) return target;
     named.push({ label: label ?? target.value.name, target: target.value });
   }

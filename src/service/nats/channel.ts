@@ -38,7 +38,7 @@ export function tcpOptions({ address: { host, port } }: ChannelRoute) {
   return { host, port, noDelay: true, autoSelectFamilyAttemptTimeout: 1500 };
 }
 
-export function tlsOptions({ tls, names }: ChannelRoute): ConnectionOptions {
+export function tlsOptions({ tls, names }: Pick<ChannelRoute, 'tls' | 'names'>): ConnectionOptions {
   const servername = names.find((name) => isIP(name) === 0);
   return {
     secureContext: tls.secureContext(),
