@@ -25,9 +25,11 @@ export function gatherReplies(
   let isOver = false;
   return new Promise((resolve, reject) => {
     const cleanUps: Cancel[] = [];
+    const cleanUp = () => cleanUps.splice(0).forEach((cancel) => cancel());
     const end = (complete: boolean) => {
       if (isOver) return;
       isOver = true;
+      cleanUp();
       resolve({ replies, damaged, complete, startedAt, endedAt: clock.now() });
       if (signal?.aborted !== true && late?.isPossible() === true) cleanUps.push(clock.after(lateWindow, drop));
       else drop();
@@ -47,7 +49,7 @@ export function gatherReplies(
     void Promise.all(settled)
       .then(() => end(false))
       .catch(reject)
-      .finally(() => cleanUps.forEach((cleanUp) => cleanUp()));
+      .finally(cleanUp);
   });
 }
 
