@@ -79,7 +79,7 @@ export function toIdentity({ user, at, systemAccount, missing }: SelfInfo): Iden
 /** A user only lends its name. Its account and its permissions are those of its account connection. */
 export function toMonitorIdentity(self: SelfInfo): Identity {
   const { user, userName, expires } = toIdentity(self);
-  const names = { user, ...(userName !== undefined && { userName }) };
+  const names = { user: user === '' ? null : user, ...(userName !== undefined && { userName }) };
   return { ...names, account: null, role: 'monitor', missing: [], expires, permissions: null };
 }
 

@@ -32,7 +32,7 @@ describeLines('2.10')('the monitoring ports of %s', (line) => {
   it('follow servers that are killed, restarted and frozen', async () => {
     const cluster = await byFlags(3);
     const served = await serveCluster({ server: cluster.server, monitor: cluster.monitors });
-    expect(served.holder.status.identity).toMatchObject({ role: 'monitor', missing: [], readOnly: false });
+    expect(served.holder.status.identity).toMatchObject({ role: 'monitor', user: null, missing: [], readOnly: false });
     expect((await commandsOf(served))?.accounts.connections()).toMatchObject([{ name: '$G' }]);
     await presences(served).toEqual(allAnswer);
     const before = served.servers()[0]?.id;
@@ -81,7 +81,7 @@ describeLines('2.10')('the monitoring ports of %s', (line) => {
     );
     await ask('A', {}).toHaveProperty('seq');
     const { env, context } = natsHome();
-    const monitor = cluster.servers.map(({ httpPort }) => `localhost:${httpPort}`);
+    const monitor = cluster.servers.map(({ monitorUrl }) => monitorUrl.replace('127.0.0.1', 'localhost'));
     const serveAs = (name: 'admin' | 'app') => {
       context(name, { url: `127.0.0.1:${clientPort}`, ...cluster.logins[name] });
       return serveCluster({ context: [name], monitor }, env);

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { DurationMs } from '../../domain/base/time';
 import { sleep, withTimeout } from '../../lib/waiting';
 import { Listeners } from '../../transport/listeners';
@@ -38,7 +37,6 @@ export class Ports {
   constructor(private readonly options: PortsOptions) {
     this.#byAddress = new Map(options.addresses.map((address) => [address, []]));
     this.#membership = new Membership(options.user);
-    setMaxListeners(0, this.#closing.signal);
   }
 
   /** One for each member that responds, however many addresses it has. */
