@@ -28,7 +28,7 @@ export async function startByFlags(binary: string, count: number) {
     const own = `-js -n n${n} -a 127.0.0.${n} -p ${client} -m ${monitor}`;
     const shared = count === 1 ? '' : ` --cluster_name C --cluster nats://${at(n, route)} --routes ${routes}`;
     children.set(n, spawn(binary, [...(own + shared).split(' '), '-sd', join(folder, `n${n}`)], { stdio: 'ignore' }));
-    guardian.watch([...children.values()].flatMap(({ pid = 0 }) => identify(pid) ?? []));
+    guardian.watch([...children.values()].flatMap(({ pid }) => (pid === undefined ? [] : identify(pid))));
     await waitFor(async () => (await fetch(`http://${at(n, monitor)}/healthz`)).ok, { what: `n${n} is healthy` });
   };
   await Promise.all(numbers.map(start));
