@@ -66,7 +66,8 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
     forgetAbort();
     if (typeof outcome === 'object' && 'connection' in outcome) {
       policy.stop();
-      return ok(new NatsLink(url, outcome.connection, socket, acceptGzip(nats), classify));
+      const dialled = { url, ...(prepared.value.credentials.kind === 'token' && { gotToken: true as const }) };
+      return ok(new NatsLink(dialled, outcome.connection, socket, acceptGzip(nats), classify));
     }
     // The CSP violation event, and the close event with its reason, may arrive just after the failure.
     const late = typeof outcome === 'string' ? null : await withTimeout(clock, connecting, 20);
@@ -161,7 +162,7 @@ class NatsLink implements ServerLink {
   #ended: { readonly problem: LinkProblem | null } | null = null;
 
   constructor(
-    url: string,
+    dialled: Pick<ServerLink['server'], 'url' | 'gotToken'>,
     native: NatsConnection,
     private readonly socket: DialledSocket,
     private readonly acceptGzip: MsgHdrs,
@@ -170,7 +171,7 @@ class NatsLink implements ServerLink {
     this.#native = native;
     const { info } = this.native;
     this.server = {
-      url,
+      ...dialled,
       name: info?.server_name ?? '',
       id: info?.server_id ?? '',
       version: info?.version ?? '',

@@ -66,6 +66,8 @@ export interface ConnectedServer {
   readonly cluster?: string;
   /** Its JetStream domain, which may be empty. Omitted if it has no JetStream. */
   readonly domain?: string;
+  /** This connection signed in with a token. */
+  readonly gotToken?: true;
 }
 
 export interface RequestOptions {

@@ -1,9 +1,8 @@
 import { defaultAccount, type AccountId } from '../domain/base/ids';
 import { isAtLeast } from '../domain/base/version';
+import { redactedUser } from '../domain/replies/servers';
 import { isSeed } from '../domain/session/access/user-keys';
 
-/** What newer servers report in place of a token. */
-const redacted = '[REDACTED]';
 const publicUserKey = /^U[A-Z2-7]{55}$/;
 /** A JWT or an NKey seed, which a client may have sent as its user name by mistake. */
 const isSecret = (user: string) => /eyJ[\w-]+\.[\w-]+\./.test(user) || isSeed(user);
@@ -13,7 +12,7 @@ const isSecret = (user: string) => /eyJ[\w-]+\.[\w-]+\./.test(user) || isSeed(us
  * sent one, and nothing tells the two apart. Tokens lead to the default account, or with auth callout (2.10+) to any.
  */
 export function isUserName(user: string, account: AccountId | null, version: string): boolean {
-  if (user === redacted || isSecret(user)) return false;
+  if (user === redactedUser || isSecret(user)) return false;
   const since = (minor: number, patch: number) => isAtLeast(version, { major: 2, minor, patch, pre: '0' });
   if (publicUserKey.test(user) || since(11, 2) || (since(10, 28) && !since(11, 0))) return true;
   return since(0, 0) && !since(10, 0) && account !== null && account !== defaultAccount;

@@ -1,5 +1,11 @@
 import { accountId } from '../domain/base/ids';
-import type { SubjectPermissions, UserInfoReply, UserPermissions } from '../domain/replies/servers';
+import {
+  redactedUser,
+  type SubjectPermissions,
+  type UserInfoReply,
+  type UserPermissions,
+} from '../domain/replies/servers';
+import { isUserName } from './authorized-user';
 import { field, fields, list, named, nanoseconds, optional, rows, text, textOrNull, type Decoder } from './decode';
 import { refusable } from './family';
 import { serverInfo } from './server';
@@ -24,6 +30,11 @@ export const userInfoReply = refusable<UserInfoReply>('USER.INFO', (reply) => {
     };
   });
 });
+
+/** For a client that sent a token, which older servers report as its user. `version`: of the connected server. */
+export function withoutToken(reply: UserInfoReply, version: string): UserInfoReply {
+  return isUserName(reply.user, reply.account, version) ? reply : { ...reply, user: redactedUser };
+}
 
 const everything: SubjectPermissions = { allow: null, deny: [] };
 

@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../lib/result';
 import { retryOnTimeout } from '../../transport/retry-on-timeout';
 import { subject } from '../../transport/subject';
 import type { Reply, Transport, TransportError } from '../../transport/transport';
-import { userInfoReply } from '../../wire/user-info';
+import { userInfoReply, withoutToken } from '../../wire/user-info';
 
 export interface OwnUser {
   readonly user: UserInfoReply;
@@ -26,9 +26,13 @@ export async function requestOwnUser(
   transport: Pick<Transport, 'gather' | 'server'>,
   signal: AbortSignal,
 ): Promise<Result<OwnUser, TransportError>> {
+  const first = transport.server;
   const read = ({ payload, receivedAt }: Reply) => {
     const decoded = userInfoReply.read(payload);
-    return decoded.ok ? [{ user: decoded.value, at: receivedAt }] : [];
+    if (!decoded.ok) return [];
+    // The socket may have closed since the reply.
+    const server = transport.server ?? first;
+    return [{ user: server?.gotToken ? withoutToken(decoded.value, server.version) : decoded.value, at: receivedAt }];
   };
   const isOwn = ({ user }: OwnUser) => user.server?.id === transport.server?.id;
   const expect = (reply: Reply) => read(reply).some(isOwn);

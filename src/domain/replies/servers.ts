@@ -174,6 +174,9 @@ export interface ConnectionFacts {
   readonly subscriptions: number;
 }
 
+/** What newer servers report as the user of a client that sent a token. */
+export const redactedUser = '[REDACTED]';
+
 /** `$SYS.REQ.USER.INFO` (2.10+): the current user, according to the connected server. */
 export interface UserInfoReply {
   readonly server: ServerInfo | null;
