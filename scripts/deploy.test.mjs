@@ -66,7 +66,7 @@ test("observers get the same subjects as the demo's", () => {
   const subjects = found(demoAccounts('2.15.0').text, exported);
   expect(subjects).not.toEqual([]);
   expect(found(example('accounts.conf'), exported)).toEqual(subjects);
-  expect(found(example('accounts.conf'), /^ +\{ \w+: \{ account: SYS, subject: "(\S+)"/gm)).toEqual(subjects);
+  expect(found(example('accounts.conf'), /^ +\{ \w+: \{ account: "\$SYS", subject: "(\S+)"/gm)).toEqual(subjects);
   const loops = found(example('accounts.sh'), /^ +for \w+ in ([^;]+); do$/gm).join(' ');
   expect(found(loops, /'(\S+)'/g)).toEqual(subjects);
 });
@@ -76,7 +76,7 @@ test("a tenant gets the same subject as the demo's", () => {
   const subjects = ['$SYS.REQ.ACCOUNT.ORDERS.JSZ'];
   expect(found(demoAccounts('2.15.0').text, exported)).toEqual(subjects);
   expect(found(example('accounts.conf'), exported)).toEqual(subjects);
-  expect(found(example('accounts.conf'), /imports: \[\{ service: \{ account: SYS, subject: "(\S+)"/g)).toEqual(
+  expect(found(example('accounts.conf'), /imports: \[\{ service: \{ account: "\$SYS", subject: "(\S+)"/g)).toEqual(
     subjects,
   );
 });

@@ -2,7 +2,7 @@ import { Button } from './button';
 
 interface SegmentedProps<Id extends string> {
   readonly label: string;
-  readonly current: Id;
+  readonly current: Id | null;
   readonly options: readonly { readonly id: Id; readonly label: string }[];
   readonly onChoose: (id: Id) => void;
 }

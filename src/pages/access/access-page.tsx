@@ -2,8 +2,9 @@ import { useMemo } from 'react';
 import * as v from 'valibot';
 import { prefixAmong } from '../../domain/session/access/account-prefix';
 import { routeOf, type AccountReachability } from '../../domain/session/access/account-route';
+import { levelOf } from '../../domain/session/access/levels';
 import { useAccountAccess } from '../../state/account/use-access';
-import { useStaleness } from '../../state/engine/use-engine-state';
+import { useStaleness, useStatus } from '../../state/engine/use-engine-state';
 import { searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { formatNumber } from '../../text/locale';
 import { accountHrefs, paths } from '../../text/paths';
@@ -18,6 +19,7 @@ import { useTranslation, type Translate } from '../../ui/translate';
 import { AccountTabs } from '../../widgets/account-tabs';
 import { nameCell } from '../../widgets/name-cell';
 import { AccountPanel } from './account-panel';
+import { NextLevelPanel } from './next-level-panel';
 import { RouteStatus } from './route-status';
 import { UserPanel } from './user-panel';
 
@@ -37,6 +39,7 @@ export function AccessPage() {
   return (
     <Page title={t('accounts:title')} lead={t('access:lead')}>
       <AccountTabs current="access" hrefs={accountHrefs(key)} />
+      <NextLevel accounts={rows} />
       <UserPanel />
       {isEngineLost ? (
         <Notice tone="unknown" title={t('accounts:accessUnknown')} />
@@ -68,6 +71,15 @@ export function AccessPage() {
       )}
     </Page>
   );
+}
+
+function NextLevel({ accounts }: { readonly accounts: readonly AccountReachability[] }) {
+  const identity = useStatus()?.identity ?? null;
+  if (identity === null) return null;
+  const level = levelOf(identity);
+  if (level === 'system') return null;
+  const [connection] = accounts.flatMap(({ own }) => own ?? []);
+  return <NextLevelPanel level={level} login={level === 'account' ? identity : connection} />;
 }
 
 function byName(a: AccountReachability, b: AccountReachability): number {

@@ -27,12 +27,14 @@ describe('the suggested configuration fix', () => {
     expect(JSON.parse(problemConfig('blockedByPolicy', page)!)).toMatchObject({ servers: [{ urls: [page.url] }] });
   });
 
-  it('has no accounts block in operator mode, where a server would not start with one', () => {
+  it('defines no account, because no one way to do so is safe on every server', () => {
+    const codes = Object.keys(problems) as ConnectProblemCode[];
+    expect(codes.map((code) => problemConfig(code, page)).join('\n')).not.toMatch(/accounts \{|system_account:/u);
+  });
+
+  it('uses nsc in operator mode', () => {
     const signed = { ...page, signed: true };
-    for (const code of ['wrongPassword', 'notSystemAccount', 'noReply', 'permissionsMissing'] as const) {
-      expect(problemConfig(code, page)).toMatch(/^(accounts|permissions) \{/);
-      expect(problemConfig(code, signed)).toMatch(/^SYS=\$\(nsc .*\nnsc (add|edit) user --account "\$SYS" /);
-    }
+    expect(problemConfig('permissionsMissing', signed)).toMatch(/^SYS=\$\(nsc .*\nnsc edit user --account "\$SYS" /);
     expect(problemConfig('permissionsMissing', signed)).toContain("--allow-sub '_INBOX_wall.>'");
   });
 

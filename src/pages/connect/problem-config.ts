@@ -26,10 +26,6 @@ export function problemConfig(code: ConnectProblemCode, page: PageFacts): string
       return websocket(page);
     case 'mixedContent':
       return websocket({ ...page, secure: true });
-    case 'wrongPassword':
-    case 'notSystemAccount':
-    case 'noReply':
-      return page.signed ? signedUser : systemAccount;
     case 'blockedByPolicy':
       return `{\n  "servers": [{ "name": "my cluster", "urls": [${JSON.stringify(page.url)}] }]\n}`;
     case 'expiredCredentials':
@@ -42,6 +38,9 @@ export function problemConfig(code: ConnectProblemCode, page: PageFacts): string
       return page.signed
         ? `${nscSystemAccountLookup}\nnsc edit account --name "$SYS" --conns -1\nnsc push --account "$SYS"`
         : 'max_connections: 65536';
+    case 'wrongPassword':
+    case 'notSystemAccount':
+    case 'noReply':
     case 'invalidUrl':
     case 'badCredentials':
     case 'inboxRefused':
@@ -56,22 +55,21 @@ function websocket({ origin, secure }: PageFacts): string {
   const tls = secure
     ? '  tls {\n    cert_file: /etc/nats/server.crt\n    key_file: /etc/nats/server.key\n  }'
     : '  no_tls: true  # only on loopback or behind a proxy that encrypts';
-  return `websocket {\n  port: 8443\n${tls}\n  compression: true\n  allowed_origins: [${JSON.stringify(origin)}]\n}`;
+  return `# Needs a restart: a reload is not enough.
+websocket {
+  port: 8443
+${tls}
+  compression: true
+  allowed_origins: [${JSON.stringify(origin)}]
+}`;
 }
-
-const systemAccount = `accounts {
-  SYS {
-    users: [{ user: admin, password: "choose one" }]
-  }
-}
-system_account: SYS`;
 
 const newCreds = 'nsc generate creds --account "$SYS" --name admin';
-const signedUser = `${nscSystemAccountLookup}\nnsc add user --account "$SYS" --name admin\n${newCreds}`;
 
 /** Permissions for reading and events only. */
 function permissions(inbox: string): string {
-  return `permissions {
+  return `# Add these to the user's allow lists: what a list omits is denied.
+permissions {
   publish: {
     allow: ["$SYS.REQ.SERVER.*.*", "$SYS.REQ.ACCOUNT.*.JSZ", "$SYS.REQ.USER.INFO"]
   }

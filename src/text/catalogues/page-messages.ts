@@ -25,6 +25,7 @@ import guard from './en/guard';
 import incidents from './en/incidents';
 import lag from './en/lag';
 import leaders from './en/leaders';
+import levels from './en/levels';
 import messages from './en/messages';
 import meta from './en/meta';
 import moves from './en/moves';
@@ -70,6 +71,7 @@ export const pageMessages = {
   incidents,
   lag,
   leaders,
+  levels,
   messages,
   meta,
   moves,

@@ -50,6 +50,9 @@ export function accessSnippet({ account, name, pattern, system, parts }: Snippet
 /** Looks up the system account in `nsc`, whatever its name; the commands that follow refer to it as `$SYS`. */
 export const nscSystemAccountLookup = `SYS=$(nsc describe operator --field nats.system_account | tr -d '"')`;
 
+/** Servers take this for a bcrypt hash, which no password matches. */
+export const hashPlaceholder = '$2a$11$...';
+
 /**
  * Keeps anonymous clients out of the default account by giving it its own users, alongside the system account's. Its
  * streams stay in place. Tested on 2.10.27 and 2.15.1; hash the password with `nats server passwd`.
@@ -57,7 +60,7 @@ export const nscSystemAccountLookup = `SYS=$(nsc describe operator --field nats.
 export const disableAnonymousSnippet = `# Add this next to accounts on every server, then restart or reload.
 authorization {
   users: [
-    { user: "app", password: "$2a$11$..." }
+    { user: "app", password: "${hashPlaceholder}" }
   ]
 }
 # Also remove no_auth_user, if it is set.`;
@@ -71,7 +74,8 @@ function configuration(account: string, system: string, shares: readonly Share[]
     `      { ${kind}: { account: ${JSON.stringify(account)}, subject: "${subject}" },`,
     `        to: ${JSON.stringify(to)} }`,
   ]);
-  return `accounts {
+  return `# Merge this into your accounts block: a second one would replace it.
+accounts {
   ${nameText(account)} {
     # Add this to the account's existing settings.
     exports: [

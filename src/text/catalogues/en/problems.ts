@@ -31,7 +31,7 @@ export default {
       why: 'The user, password, token or key is incorrect, or the user is not allowed to use WebSocket connections (allowed_connection_types).',
       why_service:
         'The user, password, token or key is incorrect, or the user may not use this type of connection (allowed_connection_types).',
-      next: 'Check the credentials. A system account user is defined like this:',
+      next: 'Check the credentials. Any user that works with the nats CLI will do, if it may use WebSocket.',
       next_service: 'Correct the service’s context or credentials file.',
     },
     badCredentials: {
@@ -49,7 +49,7 @@ export default {
     notSystemAccount: {
       title: 'This user is not in the system account',
       why: 'The connection works, but servers respond to monitoring requests only from the system account or an account that imports them.',
-      next: 'Sign in as a system account user:',
+      next: 'Sign in as a system account user, or as a user of an account with JetStream.',
       next_service: 'Give the service the credentials of a system account user.',
     },
     permissionsMissing: {
@@ -89,7 +89,7 @@ export default {
     noReply: {
       title: 'Connected, but no server is responding',
       why: 'Authentication succeeded, but Conclave’s requests timed out.',
-      next: 'If the server is busy or still starting, try again. Otherwise, the user lacks access to the system account:',
+      next: 'If the server is busy or still starting, try again. Otherwise, check the user’s permissions.',
       next_service:
         'Wait if the servers are busy or still starting. Otherwise, check that the user has access to the system account.',
     },

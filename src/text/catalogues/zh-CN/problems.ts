@@ -29,7 +29,7 @@ export default {
       title: '认证失败',
       why: '用户名、密码、令牌或密钥不正确，或该用户无权使用 WebSocket 连接（allowed_connection_types）。',
       why_service: '用户名、密码、令牌或密钥不正确，或该用户无权使用此类连接（allowed_connection_types）。',
-      next: '请检查凭据。系统账户的用户定义如下：',
+      next: '请检查凭据。能用于 nats CLI 且允许使用 WebSocket 的用户均可登录。',
       next_service: '请更正服务的上下文或凭据文件。',
     },
     badCredentials: {
@@ -47,7 +47,7 @@ export default {
     notSystemAccount: {
       title: '此用户不属于系统账户',
       why: '连接正常，但服务器只响应系统账户的监控请求，或已导入这些监控服务的账户的请求。',
-      next: '请以系统账户的用户登录：',
+      next: '请以系统账户或已启用 JetStream 的账户的用户登录。',
       next_service: '请为服务提供系统账户用户的凭据。',
     },
     permissionsMissing: {
@@ -84,7 +84,7 @@ export default {
     noReply: {
       title: '已连接，但没有服务器响应',
       why: '认证成功，但 Conclave 的请求超时。',
-      next: '如果服务器繁忙或正在启动，请重试。否则说明该用户无权访问系统账户：',
+      next: '如果服务器繁忙或正在启动，请重试。否则请检查该用户的权限。',
       next_service: '如果服务器繁忙或正在启动，请稍候。否则请确认该用户有权访问系统账户。',
     },
     engineLost: {
