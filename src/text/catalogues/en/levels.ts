@@ -68,7 +68,7 @@ export default {
     reload:
       'If all settings are in the file, a reload is enough: send SIGHUP to one server at a time. Streams are kept, and from 2.10 on clients stay connected. If a server logs that the reload failed, undo the change, or it may not start again.',
     flags:
-      'Servers set up by flags need a restart, one at a time: put this into the file that --config names, or add that flag, and drop --user, --pass and --auth. A new container keeps its streams only if the store is on a volume.',
+      'Servers set up by flags need a restart, one at a time: put this into the file that --config names, or add that flag, and drop --user, --pass and --auth. Memory streams with one replica lose their messages, and a new container keeps its streams only if the store is on a volume.',
     operator: 'The servers need no push, reload or restart.',
     helm: 'Run helm upgrade with the chart version that you have. By default the chart reloads the servers, which is enough: clients stay connected and streams are kept.',
   },
@@ -78,7 +78,7 @@ export default {
     warning: 'The port has no authentication',
     why: 'Anyone who can reach it sees the streams and clients of every account. Keep it on a private network.',
     enable:
-      'If it is off, add this or the flag --http_port 8222, and restart one server at a time. A reload is not enough.',
+      'If it is off, add this or the flag --http_port 8222, and restart one server at a time. A reload is not enough. Memory streams with one replica lose their messages.',
     helm: 'The chart opens the port by default. Its headless Service stands for all servers.',
     use: 'Only the service can read the ports. Run it with the servers’ addresses:',
     use_service: 'Add the servers’ addresses to the service’s command:',
