@@ -104,9 +104,9 @@ test('a wrong password is reported without showing it, also where the right one 
   expect(said).not.toContain('not-the-password');
 });
 
-test('a user of another account is told to use the system account', async () => {
+test('an ordinary user is served its own account', async () => {
   saveContext('app', { url, ...cluster.logins.app });
-  await expectRefusal(['--context', 'app'], 'not in the system account', '"nats server list"');
+  expect((await serve('--context', 'app')).output()).toContain('This user sees its own account.');
 });
 
 test('a server that has never been reached is reported at once', async () => {

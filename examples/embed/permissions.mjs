@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The least permissions that a tenant's frame needs, for a NATS user of the tenant's own account. The account must
+ * The least permissions that a tenant's frame needs, for a NATS user of the tenant's own account. The account may
  * import `$SYS.REQ.ACCOUNT.<account>.JSZ` from the system account: see docs/embed/tenants.md.
  */
 

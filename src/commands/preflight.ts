@@ -55,7 +55,7 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
 
 /** The connected server's current time, or `null` if it does not report it. */
 export async function serverTime(deps: PipelineDeps): Promise<ServerMs | null> {
-  if (deps.tenant !== undefined) {
+  if (deps.tenant !== undefined || deps.transport.isMonitoring) {
     const own = await requestOwnUser(deps.transport, new AbortController().signal);
     return own.ok ? (own.value.user.server?.time ?? null) : null;
   }

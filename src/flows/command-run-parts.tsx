@@ -64,7 +64,7 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
 /** Returns why the command cannot be sent now; `null` if it can. */
 function describeRefusal(t: Translate, plan: Plan, command: Command, typed: TypedConfirmation): string | null {
   if (!deepEqual(plan.command, command)) return t('actions:planning');
-  if (plan.permit.kind === 'refused') return t(`actions:refused.${plan.permit.reason}`);
+  if (plan.permit.kind === 'refused') return t(`refusals:${plan.permit.reason}`);
   // The other outages are uncertain, and only an attempt can tell.
   if (plan.auditOutage === 'down' && typed.isEmergency !== true) return t('actions:auditOutage.down');
   const wanted = confirmationText(plan);

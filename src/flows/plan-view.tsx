@@ -71,11 +71,11 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   const alternative = command.kind === 'streamRestore' ? undefined : 'import';
   const hasTenantWording = moreAccess === null && (reason === 'noAccess' || reason === 'tooFewServers');
   if (reason === 'needsSystemUser' || reason === 'serversUnknown')
-    return <Notice tone="warn" title={t(`actions:refused.${reason}`)} actions={<MoreAccessLink href={moreAccess} />} />;
+    return <Notice tone="warn" title={t(`refusals:${reason}`)} actions={<MoreAccessLink href={moreAccess} />} />;
   return (
     <Notice
       tone="warn"
-      title={t(hasTenantWording ? `rights:${reason}` : `actions:refused.${reason}`)}
+      title={t(hasTenantWording ? `rights:${reason}` : `refusals:${reason}`)}
       {...(lacksAccess(reason) && account !== null
         ? { actions: <AccountSignIn account={account} alternative={alternative} /> }
         : {})}

@@ -22,6 +22,7 @@ import type { Situation } from './webhook/announcer';
 const signInPause: DurationMs = 2000;
 const accountPause: DurationMs = 10_000;
 
+const oneAccount = 'This user sees its own account. To see the servers too, add --monitor URLS or use a system user.';
 const clockSetBack =
   "This machine's clock was set back, so Conclave signs in again. An evacuation starts no further moves, and account users that were entered on a page must be entered again.";
 
@@ -96,7 +97,8 @@ export class ClusterSession {
       const user = result.value.userName ?? result.value.user;
       if (hasUser)
         terminal.say(`Connected to ${status.connectedTo ?? target.name}${user === null ? '' : ` as ${user}`}.`);
-      this.#checkDomain();
+      if (result.value.role === 'tenant') terminal.say(oneAccount);
+      else this.#checkDomain();
       await this.#options.onConnected();
       // First, so that an account context for the same account replaces it.
       if (hasUser && result.value.role === 'monitor') await this.#signInToAccount(session, target, null);

@@ -10,10 +10,10 @@ const defaultPort = 4280;
 
 export const usage = `Serves the Conclave console for NATS clusters, by default on 127.0.0.1.
 
-  conclave                                      use the selected nats context
+  conclave                                      use the selected nats context, or 127.0.0.1:4222
   conclave --context prod
   conclave --context prod --context staging     several clusters, with a switch
-  conclave --server nats://n1:4222 --creds sys.creds
+  conclave --server nats://n1:4222 --creds user.creds
   conclave --server n1 --monitor n1,n2,n3       the whole cluster without a system user
   conclave open --context prod                  print another one-time address
   conclave state [adopt ID] --context prod      find the state from before a rebuild; stop the service first
@@ -30,6 +30,8 @@ Connection. Any user will do, or none; a user of the system account shows the mo
   --tlscert FILE          a client certificate, with --tlskey FILE
   --tlsfirst              for servers with handshake_first
   --inbox-prefix PREFIX   for replies, instead of _INBOX
+  --js-domain NAME        an ordinary user's JetStream domain
+  --js-api-prefix PREFIX  an imported JetStream API, with --js-event-prefix PREFIX for its advisories
   --account-context NAME  also sign in to an account, to publish and back up; repeatable
   --monitor URLS          the monitoring port of every server, such as n1:8222, separated by commas; repeatable.
                           Alone, it is read-only (docs/operate/monitoring-ports.md)
@@ -80,6 +82,9 @@ const options = {
   tlskey: text,
   tlsfirst: { type: 'boolean' },
   'inbox-prefix': text,
+  'js-domain': text,
+  'js-api-prefix': text,
+  'js-event-prefix': text,
   'account-context': { ...text, multiple: true },
   monitor: { ...text, multiple: true },
   'streaming-context': { ...text, multiple: true },

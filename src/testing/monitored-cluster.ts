@@ -54,7 +54,7 @@ export function recordingTerminal() {
 export async function serveCluster(flags: ServiceFlags, env: NodeJS.ProcessEnv = {}) {
   const { terminal, output } = recordingTerminal();
   const [setup] = valueOf(readClusters(flags, env, terminal));
-  const state = valueOf(await openStateFolder(temporaryFolder(), terminal.warn));
+  const state = valueOf(await openStateFolder(flags.state ?? temporaryFolder(), terminal.warn));
   const cluster = await openCluster(setup, {
     state,
     label: null,
@@ -63,9 +63,11 @@ export async function serveCluster(flags: ServiceFlags, env: NodeJS.ProcessEnv =
     terminal,
     url: () => '',
   });
-  onTestFinished(() => cluster.stop().then(() => state.close()));
+  let stopped: Promise<void> | undefined;
+  const stop = () => (stopped ??= cluster.stop().then(() => state.close()));
+  onTestFinished(stop);
   const started = await cluster.start();
   const { holder } = cluster.served;
   const servers = () => [...(holder.view?.model.servers.values() ?? [])].sort((a, b) => a.name.localeCompare(b.name));
-  return { failure: started.ok ? null : started.error.problem, holder, servers, output };
+  return { failure: started.ok ? null : started.error.problem, holder, servers, output, stop };
 }

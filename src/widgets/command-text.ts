@@ -32,7 +32,7 @@ export function describeOutcome(t: Translate, outcome: Outcome): { readonly tone
     case 'failed':
       return { tone: 'crit', text: t('actions:failed', { description: literal(outcome.description) }) };
     case 'aborted':
-      return { tone: 'warn', text: joinSentences([t('actions:notSent'), t(`actions:refused.${outcome.reason}`)]) };
+      return { tone: 'warn', text: joinSentences([t('actions:notSent'), t(`refusals:${outcome.reason}`)]) };
   }
 }
 

@@ -94,7 +94,7 @@ function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly strin
     ...notRespondingSentences(t, input),
     ...(summary.listing?.failure ? [t('overview:sentence.apiFailing')] : []),
     ...(hasNoMeta ? [t('overview:sentence.metaNone')] : []),
-    ...metaGroups(t, input, ['electing', 'unknown']),
+    ...metaGroups(t, input, summary.unknownServers.length > 0 ? ['electing'] : ['electing', 'unknown']),
     ...waiting(t, summary),
   ];
   const count = problems?.count ?? 0;

@@ -30,7 +30,7 @@ export function stepStatus(
 function describeStopReason(t: Translate, why: StopReason): string {
   switch (why.kind) {
     case 'refused':
-      return t(`actions:refused.${why.reason}`);
+      return t(`refusals:${why.reason}`);
     case 'notVerified':
       return t(`actions:notVerified.${why.reason}`);
     case 'failed':

@@ -60,6 +60,10 @@ function SignedInUser() {
   // The service's NATS user is not the tenant's.
   if (tenant !== null && (hasProvider || !identity?.user))
     return <Name text={nameOf(tenant)} among="account" className="type-small text-text-2" />;
+  if (identity?.role === 'monitor') {
+    const facts = [literal(identity.userName ?? identity.user ?? ''), t('model:coverage.ports')];
+    return <p className="type-small truncate text-text-2">{joinFacts(facts)}</p>;
+  }
   const describeUser = (who: string | undefined, account: string | null | undefined) =>
     who === undefined
       ? t('shell:unknownUser')

@@ -64,7 +64,7 @@ export async function findTenancy(
     // Without a meta leader the API proves nothing, so this may be a system user.
     const maySeeCluster = cluster !== null && cluster.error.code !== 'noResponders';
     if (failure === 'denied' && (!maySeeCluster || (info.ok && apiInfoReply.read(info.value.payload).ok)))
-      return problem('permissionsMissing', list.join('.'));
+      return problem('listDenied', list.join('.'));
     if (maySeeCluster) return ok(null);
     if (isOff || failure === 'noResponders') return problem('notSystemAccount', list.join('.'));
   }

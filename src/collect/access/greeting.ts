@@ -32,6 +32,7 @@ export type Greeter = (deps: GreetingDeps) => Promise<Result<Identity, Discovery
 export const greetCluster: Greeter = async (deps) => {
   const { transport, clock, take, signal, missing, onDenied } = deps;
   signal.addEventListener('abort', subscribeToEvents(transport, take, onDenied));
+  if (transport.isMonitoring) take({ kind: 'ports', at: clock.now() }, false);
   const [self, found] = await Promise.all([
     requestSelfInfo(transport, () => clock.now(), signal),
     discover({ ...deps, onStatsz: (answered) => (answered ? missing.delete('STATSZ') : missing.add('STATSZ')) }),

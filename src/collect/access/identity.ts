@@ -65,7 +65,7 @@ async function systemAccountFromVarz(transport: Transport, signal: AbortSignal):
 export function toIdentity({ user, at, systemAccount, missing }: SelfInfo): Identity {
   const role = roleOf(user?.account ?? null, systemAccount);
   return {
-    user: user?.user ?? null,
+    user: user?.user || null,
     account: user?.account ?? null,
     ...(user && namesOf(user)),
     role,

@@ -110,13 +110,14 @@ export class ApiReader {
     return this.#remoteHost ?? serverName(this.deps.transport.server?.name ?? '');
   }
 
-  /** A standalone server names itself in `STREAM.INFO`, but not in a list. */
+  /** A standalone server names itself in `STREAM.INFO`, but not in a list. On 2.9 its domain has to stand in. */
   async #findHost(stream: StreamName): Promise<void> {
     const { transport, api } = this.deps;
     if (transport.server?.domain === api.account.domain || !isToken(stream)) return;
     const answer = await this.#ask(['STREAM', 'INFO', stream], '', infoDeadline);
     const item = answer.ok ? listedStreamInfo(answer.value.payload) : null;
-    if (item?.kind === 'reported') this.#remoteHost = item.detail.group?.leader ?? null;
+    if (item?.kind === 'reported')
+      this.#remoteHost = item.detail.group?.leader ?? serverName(api.account.domain || '?');
   }
 
   async #page(what: readonly string[], offset: number): Promise<ReadPage> {

@@ -44,6 +44,7 @@ export class IntakeDecoder {
   take(entry: IntakeEntry): DecodedEntry {
     switch (entry.kind) {
       case 'link':
+      case 'ports':
       case 'access':
         return observed(entry);
       case 'roundBegin':

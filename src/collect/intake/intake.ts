@@ -9,6 +9,8 @@ import type { ApiEntry } from './decode-api';
  */
 export type IntakeEntry =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
+  /** The servers are read through their monitoring ports. */
+  | { readonly kind: 'ports'; readonly at: LocalMs }
   | {
       readonly kind: 'roundBegin';
       readonly at: LocalMs;

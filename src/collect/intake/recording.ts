@@ -53,6 +53,7 @@ function sizeOf(entry: IntakeEntry): number {
       if ('replies' in entry) return entry.replies.reduce((sum, { payload }) => sum + payload.length, overhead);
       return ('payload' in entry ? entry.payload.length : 0) + overhead;
     case 'link':
+    case 'ports':
     case 'roundBegin':
     case 'roundEnd':
     case 'access':

@@ -13,6 +13,8 @@ import type { StatszReply } from './statsz';
  */
 export type Observation =
   | { readonly kind: 'link'; readonly at: LocalMs; readonly link: ConnectionState }
+  /** The servers are read through their monitoring ports. */
+  | { readonly kind: 'ports'; readonly at: LocalMs }
   /** Repeated under the same id when a late reply adds to it. */
   | { readonly kind: 'round'; readonly round: PollRound }
   /** A reply after the end of its round, whatever it says. */

@@ -164,7 +164,8 @@ export class EngineSession {
       storage,
       model: () => host.model ?? first,
       identity: () => this.#identity ?? identity,
-      formerSystemUser: () => (levelOf(identity) === 'system' ? undefined : clusters.systemUser),
+      demotedUser: () =>
+        levelOf(identity) !== 'system' && identity.user === clusters.systemUser ? identity.user : undefined,
       documents: () => storage.documents,
       onChange: () => host.flush(),
     });

@@ -63,8 +63,8 @@ export interface ModuleContext extends Pick<SessionDeps, 'engine' | 'transport' 
   readonly modules: Modules;
   readonly model: () => ClusterModel;
   readonly identity: () => Identity;
-  /** Below the system level: the user with which this cluster was once seen in full. */
-  readonly formerSystemUser: () => string | undefined;
+  /** The user, if it once saw this whole cluster and no longer does. */
+  readonly demotedUser: () => string | undefined;
   /** `null` while it is uncertain which cluster the model is of. */
   readonly documents: () => ClusterDocuments | null;
   /** Call when rows have changed without a new model. */

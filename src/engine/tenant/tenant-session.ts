@@ -13,6 +13,7 @@ import { memoryKnownClusterStore } from '../storage/known-cluster-store';
  * nothing stored, because the people who use the host's console share the browser.
  */
 export async function forTenant(deps: SessionDeps, signal: AbortSignal): Promise<Result<SessionDeps, ConnectProblem>> {
+  if (deps.transport.isMonitoring) return ok(deps);
   const found = await findTenancy(deps.transport, deps.request.jetStream ?? localJetStream, signal);
   if (!found.ok) return found;
   if (found.value === null) return ok(deps);

@@ -42,7 +42,7 @@ export function LeftOut({ planned }: { readonly planned: readonly PlannedStream[
 function reasonOf(t: Translate, answer: PlannedStream['answer']): string | null {
   if (!answer.ok) return describeServiceRefusal(t, answer.error) ?? t('actions:noPlan');
   const { permit } = answer.value;
-  return permit.kind === 'refused' ? t(`actions:refused.${permit.reason}`) : null;
+  return permit.kind === 'refused' ? t(`refusals:${permit.reason}`) : null;
 }
 
 interface StreamStepsProps {

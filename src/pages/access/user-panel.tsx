@@ -19,7 +19,7 @@ export function UserPanel() {
     { label: t('access:user'), value: <NameWithKey id={user} name={userName} /> },
     { label: t('access:account'), value: <NameWithKey id={account} name={accountName} /> },
     { label: t('access:role'), value: isReadOnlySystemUser ? t('access:onlyReads') : t(`access:roles.${role}`) },
-    ...(role === 'unknown'
+    ...(role === 'unknown' || role === 'monitor'
       ? []
       : [{ label: t('access:publish'), value: renderPublishPermissions(t, permissions?.publish) }]),
     ...(missing.length === 0

@@ -29,17 +29,18 @@ export function problemConfig(code: ConnectProblemCode, page: PageFacts): string
     case 'blockedByPolicy':
       return `{\n  "servers": [{ "name": "my cluster", "urls": [${JSON.stringify(page.url)}] }]\n}`;
     case 'expiredCredentials':
-      return `${nscSystemAccountLookup}\nnsc edit user --account "$SYS" --name admin --expiry 30d\n${newCreds}`;
+      return 'nsc edit user --account ACCOUNT --name USER --expiry 30d\nnsc generate creds --account ACCOUNT --name USER';
     case 'permissionsMissing':
       return (page.signed ? signedPermissions : permissions)(page.inboxPrefix ?? '_INBOX');
     case 'jetstreamDisabled':
       return 'jetstream {\n  store_dir: /var/lib/nats\n}';
     case 'connectionLimit':
       return page.signed
-        ? `${nscSystemAccountLookup}\nnsc edit account --name "$SYS" --conns -1\nnsc push --account "$SYS"`
+        ? 'nsc edit account --name ACCOUNT --conns -1\nnsc push --account ACCOUNT'
         : 'max_connections: 65536';
     case 'wrongPassword':
     case 'notSystemAccount':
+    case 'listDenied':
     case 'noReply':
     case 'invalidUrl':
     case 'badCredentials':

@@ -7,7 +7,16 @@ export const maxClusters = 10;
 
 const connectionFlags = [
   ...(['server', 'creds', 'nkey', 'user', 'password-file', 'token-file'] as const),
-  ...(['tlsca', 'tlscert', 'tlskey', 'tlsfirst', 'inbox-prefix'] as const),
+  ...([
+    'tlsca',
+    'tlscert',
+    'tlskey',
+    'tlsfirst',
+    'inbox-prefix',
+    'js-domain',
+    'js-api-prefix',
+    'js-event-prefix',
+  ] as const),
 ] satisfies readonly (keyof TargetFlags)[];
 const connectionVariable = /^NATS_(URL|USER|PASSWORD|TOKEN|CREDS|NKEY|JWT|SEED|CA|CERT|KEY|SOCKS_PROXY)$/;
 

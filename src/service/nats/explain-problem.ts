@@ -123,9 +123,13 @@ const explanations: Readonly<Record<ConnectProblemCode | ProblemCause, (facts: F
     problem: `The start of the credentials' validity is still in the future${detail}.`,
     next: `${thisClock()} Wait until then, or correct the clock of the machine that issued them and issue new ones.`,
   }),
-  notSystemAccount: () => ({
-    problem: 'This user is not in the system account, so the servers do not answer its monitoring requests.',
-    next: 'Use the context or the credentials of a system account user: one with which "nats server list" works.',
+  notSystemAccount: ({ detail }) => ({
+    problem: `JetStream is not available to this user${detail}.`,
+    next: 'Use a context with which "nats stream ls" works. Check that the server runs with -js, that the account has JetStream, and the domain.',
+  }),
+  listDenied: ({ detail }) => ({
+    problem: `This user may not list streams${detail}.`,
+    next: 'Allow it to publish to $JS.API.>, or use a context with which "nats stream ls" works.',
   }),
   permissionsMissing: ({ detail, target }) => ({
     problem: `This user lacks permissions that Conclave needs${detail}.`,

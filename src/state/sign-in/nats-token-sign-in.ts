@@ -135,6 +135,7 @@ function problemRefusal({ code, detail }: ConnectProblem): TokenRefusal {
     case 'badCredentials':
       return /revoked/i.test(detail ?? '') ? 'revoked' : 'refused';
     case 'notSystemAccount':
+    case 'listDenied':
     case 'permissionsMissing':
     case 'inboxRefused':
     case 'jetstreamDisabled':

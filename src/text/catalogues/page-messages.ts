@@ -11,6 +11,7 @@ import checks from './en/checks';
 import client from './en/client';
 import clients from './en/clients';
 import consumer from './en/consumer';
+import refusals from './en/refusals';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
 import expected from './en/expected';
@@ -58,6 +59,7 @@ export const pageMessages = {
   clients,
   consumer,
   effects,
+  refusals,
   evacuate,
   expected,
   'findings-accounts': findingsAccounts,

@@ -21,6 +21,7 @@ import { snapshotServers, withMetaPeers, type AssemblyContext } from './server-s
 import { assembleServers } from './servers';
 import { assembleBlocks, streamsOf, type StreamBlock } from './streams';
 import { summarise } from './summarise';
+import { withUnreadPorts } from './unread-ports';
 
 /** The blocks of each assembled model. Only a cache: results are the same without it. */
 const blocksOf = new WeakMap<ClusterModel, ReadonlyMap<BlockKey, StreamBlock>>();
@@ -85,8 +86,10 @@ function fromServers(seen: AssemblyContext, inventory: Inventory, previous: Clus
   });
 
   const partitioned = seenOverRoutes(named);
-  const metas = keepMapIdentity(previous?.metas, metasOf({ ...named, partitioned }, peerNames, previous));
-  const context = { ...named, partitioned: new Map([...partitioned, ...seenByMetaLeaders(metas)]) };
+  const heard = metasOf({ ...named, partitioned }, peerNames, previous);
+  const running = { ...named, partitioned: new Map([...partitioned, ...seenByMetaLeaders(heard)]) };
+  const context = seen.facts.isOverPorts ? withUnreadPorts(running) : running;
+  const metas = keepMapIdentity(previous?.metas, context === running ? heard : metasOf(context, peerNames, previous));
   return {
     context,
     metas,

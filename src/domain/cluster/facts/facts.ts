@@ -41,6 +41,8 @@ export interface ClusterFacts {
   /** The latest polls for each request, newest first. */
   readonly rounds: ReadonlyMap<RequestKind, readonly PollRound[]>;
   readonly accounts: ReadonlyMap<AccountId, AccountFacts>;
+  /** A server's silence may then be only that of its monitoring port. */
+  readonly isOverPorts: boolean;
   /** Set if the streams are read from one account's API, and not from the servers. */
   readonly api: ApiFacts | null;
   /** The servers' reports on their connections to each other. */
@@ -133,6 +135,7 @@ export function emptyFacts(): ClusterFacts {
     servers: new Map(),
     rounds: new Map(),
     accounts: new Map(),
+    isOverPorts: false,
     api: null,
     links: noLinks,
     raft: noRaftReports,

@@ -27,6 +27,8 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
   switch (observation.kind) {
     case 'link':
       return { ...facts, link: foldLink(facts.link, observation.link, observation.at) };
+    case 'ports':
+      return { ...facts, isOverPorts: true };
     case 'round':
       return withRound(facts, observation.round);
     case 'lateReply':

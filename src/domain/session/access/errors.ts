@@ -8,7 +8,9 @@ export type ConnectProblemCode =
   | 'wrongPassword'
   | 'badCredentials'
   | 'expiredCredentials'
+  /** Nor does the user's own account have JetStream. */
   | 'notSystemAccount'
+  | 'listDenied'
   | 'permissionsMissing'
   | 'inboxRefused'
   | 'jetstreamDisabled'

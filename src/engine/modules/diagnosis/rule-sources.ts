@@ -3,7 +3,6 @@ import { Survey } from '../../../collect/rounds/survey';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import type { ModuleContext } from '../../session/module';
-import { ActionsModule } from '../actions/module';
 import { ActivityModule } from '../activity/module';
 import { TrendsModule } from '../trends/module';
 import { UsageModule } from '../usage/module';
@@ -29,7 +28,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       model,
       facts: host.facts,
       links,
-      demotedUser: demotedUser(context),
+      demotedUser: context.demotedUser(),
       stateFault: engine.stateFault?.() ?? null,
       thresholds: request.thresholds ?? {},
       trends: trends.history,
@@ -37,12 +36,4 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       failedMessages: modules.get(ActivityModule).failedMessages.all,
     };
   };
-}
-
-/** Beside the monitoring ports, the user has an account connection. */
-function demotedUser({ formerSystemUser, identity, modules }: ModuleContext): string | undefined {
-  const former = formerSystemUser();
-  if (former === undefined) return undefined;
-  const connections = modules.get(ActionsModule).loaded?.accounts.connections() ?? [];
-  return [identity(), ...connections].some(({ user }) => user === former) ? former : undefined;
 }

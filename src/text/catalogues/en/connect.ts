@@ -2,7 +2,7 @@
 export default {
   title: 'Connect to a cluster',
   linked: 'Connect to cluster {{cluster}}',
-  lead: 'Connects directly from your browser to a NATS WebSocket listener. Requires a system account user.',
+  lead: 'Connects directly from your browser to a NATS WebSocket listener. Any user will do; a system user sees the most.',
   observerLead:
     'Sign this wall in as an observer: a user of a monitoring account, which cannot change anything. Enter its inbox prefix under Advanced.',
   urls: 'Servers',
@@ -47,7 +47,7 @@ export default {
   credsFile: 'Credentials file',
   jwt: 'User JWT',
   jwtHint: 'Only for bearer token users, which the server accepts without a signature.',
-  anonymousHint: 'The server signs you in as its no_auth_user, which is rarely a system account user.',
+  anonymousHint: 'For a server without authentication, or with a no_auth_user.',
   advanced: 'Advanced',
   inboxPrefix: 'Inbox prefix',
   inboxPrefixHint: 'For users that can receive replies under only one prefix, such as _INBOX_observer.',

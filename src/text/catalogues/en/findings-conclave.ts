@@ -48,6 +48,14 @@ export default {
       'Open Servers and check their CPU and response time.\nIf Conclave’s user is not in the system account, check that these requests are imported, and exported with response_type: stream.\nCheck the bandwidth between Conclave and the cluster.',
     avoid: 'Do not restart a server for this alone.',
   },
+  portsUnread: {
+    title: 'Conclave does not read every monitoring port',
+    evidence: 'In the cluster, but not read: {{servers}}.',
+    risk: 'The state of these servers and of their streams is unknown.',
+    steps:
+      'Give the address of every server in --monitor, and restart the Conclave service.\nIf they are given, read the service’s output, and check the network to these ports.',
+    avoid: 'Do not restart or remove these servers.',
+  },
   repliesUnreadable: {
     title: 'Conclave cannot read some responses',
     evidence: 'Request: {{request}}. Servers: {{servers}}. Reason: {{reason}}',

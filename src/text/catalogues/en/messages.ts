@@ -2,8 +2,7 @@
 export default {
   title: 'Messages',
   notOffered: 'Messages are not available here',
-  notOfferedBody:
-    'Browsing a stream requires the full console and a system account user that is allowed to query accounts.',
+  notOfferedBody: 'Browsing a stream requires the full console and a user that may read its messages.',
   seal: 'Seal…',
   sealTitle: 'Seal stream',
   message: 'Message',

@@ -62,6 +62,7 @@ export default {
     monitoring: 'Read from the monitoring ports, without the servers’ events.',
     more: 'Get more access',
     lag: 'Lag is as each leader reports it, in operations. The replicas’ own positions are unknown.',
+    ports: 'Monitoring ports',
     unchecked:
       'Not checked: the replicas’ own positions and the servers’ health. These checks rest on the leader’s report.',
     complete: 'in sync, says its leader',

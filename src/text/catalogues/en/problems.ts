@@ -47,10 +47,16 @@ export default {
       next_service: 'Issue a new one and replace the service’s credentials file.',
     },
     notSystemAccount: {
-      title: 'This user is not in the system account',
-      why: 'The connection works, but servers respond to monitoring requests only from the system account or an account that imports them.',
-      next: 'Sign in as a system account user, or as a user of an account with JetStream.',
-      next_service: 'Give the service the credentials of a system account user.',
+      title: 'JetStream is not available to this user',
+      why: 'The connection works, but JetStream is off for the server or for this account, or is in another domain.',
+      next: 'Sign in as a user for whom nats stream ls works, or as a system user.',
+      next_service: 'Give the service a context with which nats stream ls works.',
+    },
+    listDenied: {
+      title: 'This user may not list streams',
+      why: 'Its permissions do not include STREAM.LIST.',
+      next: 'Allow it to publish to $JS.API.>, or sign in as another user.',
+      next_service: 'Allow it to publish to $JS.API.>, or give the service another user.',
     },
     permissionsMissing: {
       title: 'This user lacks the required permissions',

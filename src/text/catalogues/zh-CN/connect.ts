@@ -1,7 +1,7 @@
 export default {
   title: '连接到集群',
   linked: '连接到集群 {{cluster}}',
-  lead: '从浏览器直接连接到 NATS 的 WebSocket 监听端口。需要系统账户的用户。',
+  lead: '从浏览器直接连接到 NATS 的 WebSocket 监听端口。任何用户均可，系统用户能看到的内容最多。',
   observerLead: '请以观察者身份登录此大屏：即监控账户中无法做任何更改的用户。请在“高级”中填写其收件箱前缀。',
   urls: '服务器',
   urlsHint: '每行一个 URL，使用第一个可连接的地址。',
@@ -44,7 +44,7 @@ export default {
   credsFile: '凭据文件',
   jwt: '用户 JWT',
   jwtHint: '仅适用于 Bearer 令牌用户，服务器对其不要求签名。',
-  anonymousHint: '将以服务器的 no_auth_user 身份登录，该用户通常不属于系统账户。',
+  anonymousHint: '适用于未启用认证或设置了 no_auth_user 的服务器。',
   advanced: '高级',
   inboxPrefix: '收件箱前缀',
   inboxPrefixHint: '适用于只能在特定前缀下接收回复的用户，例如 _INBOX_observer。',

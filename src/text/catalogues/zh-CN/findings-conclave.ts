@@ -47,6 +47,14 @@ export default {
       '请打开“服务器”，检查它们的 CPU 和响应时间。\n如果 Conclave 的用户不在系统账户中，请确认这些请求已导入，且导出时设置了 response_type: stream。\n请检查 Conclave 与集群之间的带宽。',
     avoid: '不要仅因此重启服务器。',
   },
+  portsUnread: {
+    title: 'Conclave 未读取全部监控端口',
+    evidence: '在集群中但未被读取：{{servers}}。',
+    risk: '这些服务器及其上的流的状态未知。',
+    steps:
+      '请在 --monitor 中给出每台服务器的地址，然后重启 Conclave 服务。\n如果已经给出，请查看服务的输出，并检查到这些端口的网络。',
+    avoid: '不要重启或移除这些服务器。',
+  },
   repliesUnreadable: {
     title: 'Conclave 无法读取部分响应',
     evidence: '请求：{{request}}。服务器：{{servers}}。原因：{{reason}}',

@@ -1,7 +1,7 @@
 export default {
   title: '消息',
   notOffered: '此处无法查看消息',
-  notOfferedBody: '浏览流需要使用完整控制台，并以系统账户中有权查询各账户的用户登录。',
+  notOfferedBody: '浏览流需要使用完整控制台，并以有权读取其消息的用户登录。',
   seal: '封存…',
   sealTitle: '封存流',
   message: '消息',

@@ -45,10 +45,16 @@ export default {
       next_service: '请重新签发，并替换服务的凭据文件。',
     },
     notSystemAccount: {
-      title: '此用户不属于系统账户',
-      why: '连接正常，但服务器只响应系统账户的监控请求，或已导入这些监控服务的账户的请求。',
-      next: '请以系统账户或已启用 JetStream 的账户的用户登录。',
-      next_service: '请为服务提供系统账户用户的凭据。',
+      title: '此用户无法使用 JetStream',
+      why: '连接正常，但服务器或此账户未启用 JetStream，或者 JetStream 位于其他域。',
+      next: '请以能运行 nats stream ls 的用户或系统用户登录。',
+      next_service: '请为服务提供能运行 nats stream ls 的上下文。',
+    },
+    listDenied: {
+      title: '此用户无权列出流',
+      why: '其权限不包含 STREAM.LIST。',
+      next: '请允许其向 $JS.API.> 发布，或以其他用户登录。',
+      next_service: '请允许其向 $JS.API.> 发布，或为服务提供其他用户。',
     },
     permissionsMissing: {
       title: '此用户缺少所需权限',

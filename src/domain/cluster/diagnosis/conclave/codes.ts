@@ -5,6 +5,7 @@ export const conclaveCodes = [
   'apiUnavailable',
   'conclaveJwtExpiring',
   'pollsFailing',
+  'portsUnread',
   'repliesUnreadable',
   'requestsDenied',
   'ruleFailed',

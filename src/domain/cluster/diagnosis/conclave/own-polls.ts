@@ -75,3 +75,13 @@ export const repliesUnreadable: FindingRule = ({ model, thresholds }) => {
     holdFor: thresholdFor(thresholds, 'poll-failing-for'),
   });
 };
+
+/** Servers that the others see, but whose monitoring port is not read. */
+export const portsUnread: FindingRule = ({ model }) => {
+  const servers = [...model.servers.values()].flatMap(({ name, presence, seenBy }) =>
+    presence.kind === 'unknown' && seenBy !== undefined ? [name] : [],
+  );
+  if (servers.length === 0) return [];
+  const code = 'portsUnread';
+  return bad({ id: code, code, severity: 'P3', subjects: [clusterSubject(model)], values: { servers } });
+};

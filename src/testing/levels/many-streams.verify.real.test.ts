@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { serverName } from '../../domain/base/ids';
+import { clientOf } from '../recipes/client';
+import { bareServers } from '../recipes/servers';
+import { served } from './served';
+
+const count = 3000;
+
+it('lists 3,000 streams for an ordinary user within the stated budget', { timeout: 900_000 }, async () => {
+  const servers = await bareServers(newestLine, 3);
+  for (const server of servers) await server.start(null, [...server.flags, '-m', String(server.place.ports.monitor)]);
+  const ask = await clientOf(servers[0], {});
+  const create = async (what: string, body: object) =>
+    expect(await ask(`$JS.API.${what}`, body)).toHaveProperty('config');
+  await expect
+    .poll(() => ask('$JS.API.STREAM.CREATE.S0', { name: 'S0', num_replicas: 3 }, 1000))
+    .toHaveProperty('config');
+  for (let n = 1; n < count; n += 1) await create(`STREAM.CREATE.S${n}`, { name: `S${n}`, storage: 'memory' });
+
+  /** As the servers count them. */
+  const requests = async () => {
+    const totals = servers.map(
+      async ({ place }) => (await (await fetch(`http://127.0.0.1:${place.ports.monitor}/jsz`)).json()).api.total,
+    );
+    return (await Promise.all(totals)).reduce((sum: number, one: number) => sum + one, 0);
+  };
+  const seconds = (since: number) => (performance.now() - since) / 1000;
+
+  async function firstMinute(what: string, budget: number) {
+    const [before, begun] = [await requests(), performance.now()];
+    const service = await served({ server: `127.0.0.1:${servers[0].place.ports.client}` });
+    await expect.poll(() => service.model().summary).toMatchObject({ mark: 'ok', streams: count, reading: null });
+    console.log(`${what}: listed in ${seconds(begun).toFixed(1)} s, with ${(await requests()) - before} API requests`);
+    await expect.poll(() => seconds(begun), { timeout: 70_000 }).toBeGreaterThan(60);
+    const sent = (await requests()) - before;
+    console.log(`${what}: ${sent} API requests in the first minute`);
+    expect(sent).toBeLessThanOrEqual(budget);
+    return { ...service, begun };
+  }
+
+  await (await firstMinute('without consumers', 80)).stop();
+  const config = { durable_name: 'C', ack_policy: 'explicit' };
+  for (let n = 0; n < count; n += 1) await create(`CONSUMER.CREATE.S${n}.C`, { stream_name: `S${n}`, config });
+  const { model, begun, codes } = await firstMinute('with a consumer each', 1280);
+  await expect.poll(() => model().consumers.size, { timeout: 150_000 }).toBe(count);
+  console.log(`all consumers read in ${seconds(begun).toFixed(0)} s`);
+
+  const held = model().servers.get(serverName('n3'))?.singleReplicaCount;
+  servers[2]?.process?.kill('SIGKILL');
+  await expect.poll(codes).toContain('streamUnreachable');
+  const late = await served({ server: `127.0.0.1:${servers[0].place.ports.client}` });
+  for (const seen of [late.model, model])
+    await expect.poll(() => seen().summary, { timeout: 90_000 }).toMatchObject({ streams: count, unreachable: held });
+});
