@@ -74,6 +74,18 @@ export const parts = {
     what: 'The browser tests tagged @matrix, through the service',
     ...browserTests('service', '--grep=@matrix'),
   },
+  'levels/ways-in': {
+    what: 'From the packed file to a new stream and a step-down, on each common set-up (needs Go, for the nats CLI)',
+    ...checks('ways-in.check'),
+  },
+  'levels/truth': {
+    what: 'One cluster at all levels of access: equal numbers, four faults, and 3,000 streams within the budget',
+    ...onServers('real', 'src/testing/levels', '--no-file-parallelism'),
+  },
+  'levels/recipes': {
+    what: 'Each configuration that adds a system user keeps the clients and the streams (needs Go, for nsc)',
+    ...onServers('real', 'src/testing/recipes'),
+  },
   'slow-links': {
     what: 'Five minutes each of a distant leaf node, a slow link and short freezes: no server down, no incident',
     ...checks('slow-links.check', '--workers=5'),

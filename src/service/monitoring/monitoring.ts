@@ -1,3 +1,4 @@
+import { createSecureContext } from 'node:tls';
 import { lookup } from 'node:dns/promises';
 import type { Clock } from '../../domain/base/clock';
 import type { ConnectProblem } from '../../domain/session/access/errors';
@@ -40,7 +41,8 @@ export class Monitoring {
   #wereReached: boolean;
   #hasSystemUser = false;
   #ports: Ports | null = null;
-  #tls: TlsFiles | null = null;
+  /** Trusts nothing until the files are read. */
+  #tls: TlsFiles = { isNamed: false, secureContext: () => createSecureContext({ ca: [] }), certificate: null };
 
   constructor(private readonly options: MonitoringOptions) {
     const { signIn } = options.target;

@@ -14,7 +14,7 @@ export interface PortResponse {
 }
 
 export interface PortClientOptions {
-  readonly tls: () => TlsFiles | null;
+  readonly tls: () => TlsFiles;
   readonly maxBytes: number;
 }
 

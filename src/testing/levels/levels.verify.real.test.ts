@@ -18,8 +18,8 @@ const text = `accounts {
 }`;
 const login = (user: string) => ({ user, password: 'p' });
 const long = { timeout: 60_000, interval: 100 };
-/** How long a fault is watched for a green verdict (ms). Longer than any election, and than any rule waits. */
-const watchMs = 45_000;
+/** How long a fault is watched for a green verdict (ms). Longer than an election, and than a cut-off leader holds on. */
+const watchMs = 40_000;
 
 /** Every number of a model that all levels show. */
 function numbersOf({ model }: Served) {
@@ -56,7 +56,7 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
     const ask = (subject: string, body?: object) => request(clientPort, login('app'), subject, body);
     const api = (what: string, body: object) =>
       expect.poll(() => ask(`$JS.API.${what}`, body)).toHaveProperty('config');
-    await api('STREAM.CREATE.R3', { name: 'R3', num_replicas: 3, max_msgs: 30 });
+    await api('STREAM.CREATE.R3', { name: 'R3', num_replicas: 3 });
     await api('STREAM.CREATE.R1', { name: 'R1', placement: { tags: [r1On] } });
     await api('CONSUMER.CREATE.R3.C', { stream_name: 'R3', config: { durable_name: 'C', ack_policy: 'explicit' } });
     for (let n = 0; n < 50; n += 1) await ask(n % 5 === 0 ? 'R1' : 'R3', { n });
@@ -82,7 +82,7 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
 
   it('shows the same numbers', { timeout: 120_000 }, async () => {
     const { system, ...others } = (await start()).levels;
-    expect(system.stream('R3')?.state).toMatchObject({ messages: 30, lastSeq: 40 });
+    expect(system.stream('R3')?.state).toMatchObject({ messages: 40, lastSeq: 40 });
     for (const level of Object.values(others)) expect(numbersOf(level)).toEqual(numbersOf(system));
   });
 

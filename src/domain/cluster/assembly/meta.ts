@@ -121,10 +121,9 @@ function quorumFor(
   // Reported from 2.15 on, only in JSZ; 0 means not reported.
   const reportedQuorum = source?.meta.quorumNeeded ?? source?.snapshot.facts?.jszMeta?.value?.quorumNeeded ?? 0;
   const need = reportedQuorum > 0 ? reportedQuorum : quorumOf(of);
-  // A peer whose monitoring port is not read votes all the same, if the leader sees it.
-  const isUnread = ({ name }: PeerFacts) =>
-    name !== null && context.partitioned.has(name) && presenceIn(context, name).kind === 'unknown';
-  const unread = source && claimsItself(source) ? (source.meta.replicas?.filter(isUnread).length ?? 0) : 0;
+  // A peer whose monitoring port is not read votes all the same.
+  const isUnread = (name: ServerName) => context.partitioned.has(name) && presenceIn(context, name).kind === 'unknown';
+  const unread = [...names].filter(isUnread).length;
   const have = records.filter((record) => isResponding(record) && names.has(record.server)).length + unread;
   // After a reconnect, peers are seen one by one; until then a low count means nothing.
   const isPartial = have < need && [...names].some((name) => presenceIn(context, name).kind === 'unknown');

@@ -1,0 +1,33 @@
+import { chooseAction } from './support/action-menu';
+import { goTo, waitForOverview } from './support/console';
+import { logIn } from './support/login';
+import { expect, test } from './support/test';
+import { startWorld } from './support/world';
+import { request } from '../scripts/cluster/request.mjs';
+
+test('without the service, an ordinary user sees and manages its account', { tag: '@verify' }, async ({ page }) => {
+  const world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });
+  try {
+    const { cluster } = world;
+    const { app } = cluster.logins;
+    const { clientPort, wsUrl } = cluster.server('n1');
+    await cluster.waitUntilHealthy();
+    await request(clientPort, app, '$JS.API.STREAM.CREATE.S', { name: 'S', num_replicas: 3 });
+    await page.goto(world.url);
+    await logIn(page, wsUrl, app.user, app.password);
+    await waitForOverview(page);
+    await expect(page.getByTestId('coverage')).toContainText('Covers the account APP only');
+    await goTo(page, 'streams/APP/S');
+    await chooseAction(page, 'Step down leader…');
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('These checks rest on the leader’s report.');
+    await dialog.getByRole('button', { name: /^Step down n\d/ }).click();
+    await expect(dialog.getByTestId('outcome')).toHaveAttribute('data-state', 'verified');
+    await page.keyboard.press('Escape');
+    await goTo(page, 'meta');
+    await page.getByRole('link', { name: 'Get more access' }).click();
+    await expect(page.getByRole('heading', { name: 'More access' })).toBeVisible();
+  } finally {
+    await world.dispose();
+  }
+});
