@@ -1,21 +1,19 @@
+import { request } from '../scripts/cluster/request.mjs';
 import { chooseAction } from './support/action-menu';
-import { goTo, waitForOverview } from './support/console';
+import { goTo } from './support/console';
 import { logIn } from './support/login';
 import { expect, test } from './support/test';
 import { startWorld } from './support/world';
-import { request } from '../scripts/cluster/request.mjs';
 
-test('without the service, an ordinary user sees and manages its account', { tag: '@verify' }, async ({ page }) => {
+test('an ordinary user sees and manages its account', { tag: '@verify' }, async ({ page }) => {
   const world = await startWorld({ names: ['n1', 'n2', 'n3'], fill: false });
   try {
     const { cluster } = world;
     const { app } = cluster.logins;
-    const { clientPort, wsUrl } = cluster.server('n1');
+    const { clientPort } = cluster.server('n1');
     await cluster.waitUntilHealthy();
     await request(clientPort, app, '$JS.API.STREAM.CREATE.S', { name: 'S', num_replicas: 3 });
-    await page.goto(world.url);
-    await logIn(page, wsUrl, app.user, app.password);
-    await waitForOverview(page);
+    await logIn(page, world, { kind: 'password', ...app });
     await expect(page.getByTestId('coverage')).toContainText('Covers the account APP only');
     await goTo(page, 'streams/APP/S');
     await chooseAction(page, 'Step down leader…');

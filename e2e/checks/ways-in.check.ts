@@ -22,6 +22,8 @@ interface Way {
   readonly context?: object;
   /** Conclave's user is not in the account of the streams, which has no authentication. */
   readonly isSystemOnly?: true;
+  /** What the page about more access preselects. */
+  readonly recipe?: string;
   readonly monitors?: true;
 }
 
@@ -49,13 +51,15 @@ const ways: readonly Way[] = [
   { title: 'the Helm chart with --monitor', count: 3, start: byHelm, monitors: true },
   {
     title: 'one shared user',
+    recipe: 'One user',
     count: 3,
     start: byFlags('--user', admin.user, '--pass', admin.password),
     context: admin,
   },
-  { title: 'a token', count: 3, start: byFlags('--auth', 'a-token'), context: { token: 'a-token' } },
+  { title: 'a token', recipe: 'A token', count: 3, start: byFlags('--auth', 'a-token'), context: { token: 'a-token' } },
   {
     title: 'operator mode',
+    recipe: 'Operator mode',
     count: 3,
     start: byFile(signed.text),
     context: { user_jwt: signed.logins.app.jwt, user_seed: signed.logins.app.seed },
@@ -157,5 +161,8 @@ for (const way of ways) {
     await expect(page.getByTestId('coverage')).toHaveCount(way.isSystemOnly ? 0 : 1);
     expect(errors).toEqual([]);
     await expectCleanInBothThemes(page);
+    if (way.isSystemOnly) return;
+    await page.getByRole('link', { name: 'Get more access' }).click();
+    await expect(page.getByRole('radio', { checked: true })).toHaveAccessibleName(way.recipe ?? 'No authentication');
   });
 }

@@ -88,7 +88,10 @@ function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): rea
     if (isResponding(presence)) return isInLameDuck(presence) ? 'lame_duck' : 'responding';
     return presence.kind === 'unknown' ? 'unknown' : 'not_responding';
   });
-  const states = summary.reading === null ? [...streams.values()].map(({ health }) => streamStates[health]) : null;
+  const states =
+    summary.reading === null && summary.listing?.isListed !== false
+      ? [...streams.values()].map(({ health }) => streamStates[health])
+      : null;
   return [
     metric(
       'servers',

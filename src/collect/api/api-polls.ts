@@ -22,6 +22,7 @@ const consumerListsPerSecond = 20;
 /** Streams that are asked for one by one at a time: those on screen, those that changed, or any while lists fail. */
 const maxSingleReads = 20;
 
+const electionTime: DurationMs = 10_000;
 /** In replicas: a listed stream comes uncompressed and with its configuration. */
 const streamWeight = 3;
 
@@ -42,6 +43,8 @@ export class ApiPolls implements StreamSource {
   readonly #due = new Set<StreamName>();
   #sweep: Promise<void> | null = null;
   #turn = 0;
+  /** When the elections are over that follow a server's coming or going. */
+  #electedBy = 0;
 
   constructor(deps: ApiPollsDeps) {
     this.#deps = deps;
@@ -71,7 +74,7 @@ export class ApiPolls implements StreamSource {
     if (failure !== null) await this.#reader.infos(this.#nextInTurn());
     take({ kind: 'api', what: 'end', askedAt, at: clock.now(), pages, failure }, true);
     if (failure !== null) return 0;
-    this.#readConsumers(({ consumers }) => consumers === null).catch(onError);
+    this.#readConsumers((stream) => areConsumersInDoubt(stream, this.#electedBy)).catch(onError);
     await this.#confirm('placement');
     return workMs;
   }
@@ -97,7 +100,10 @@ export class ApiPolls implements StreamSource {
 
   /** A burst of advisories waits for the next list. */
   async changed(accounts: ReadonlySet<AccountId> | null, shown: ShownStreams): Promise<boolean> {
-    if (accounts === null) return false;
+    if (accounts === null) {
+      this.#electedBy = this.#deps.clock.now() + electionTime;
+      return false;
+    }
     if (this.#changed.size > maxSingleReads) return true;
     const changed = [...this.#changed];
     this.#changed.clear();
@@ -159,5 +165,11 @@ export class ApiPolls implements StreamSource {
 
 /** A list would wait 4 s for the consumers of a missing stream. */
 function hasConsumers(stream: ListedStream | undefined): boolean {
-  return stream?.missing === null && (stream.report?.detail.state.consumers ?? 0) > 0;
+  return stream?.missing === null && !stream.consumers?.isDenied && (stream.report?.detail.state.consumers ?? 0) > 0;
+}
+
+function areConsumersInDoubt({ consumers, report }: ListedStream, electedBy: number): boolean {
+  if (consumers === null || consumers.askedAt < electedBy) return true;
+  const { items } = consumers;
+  return items.size !== report?.detail.state.consumers || [...items.values()].some(({ missing }) => missing !== null);
 }

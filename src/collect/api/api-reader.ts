@@ -37,6 +37,9 @@ export class ApiReader {
   /** A standalone server of another domain, once it has told its name. */
   #remoteHost: ServerName | null = null;
 
+  /** The server logs each denial, so these streams are not asked for again. */
+  readonly #denied = new Set<StreamName>();
+
   constructor(private readonly deps: ApiReaderDeps) {}
 
   /** Reads all pages of streams. `workMs`: the time that they took, without any wait for dead servers. */
@@ -70,7 +73,9 @@ export class ApiReader {
     const { clock, take } = this.deps;
     const askedAt = clock.now();
     const leaders = streams.filter(isToken).map(async (stream) => {
+      if (this.#denied.has(stream)) return [];
       const answer = await this.#ask(['STREAM', 'INFO', stream], '', infoDeadline);
+      if (!answer.ok && answer.error.code === 'denied') this.#denied.add(stream);
       if (!answer.ok) return [];
       const replies = [{ stream, payload: answer.value.payload }];
       return leadersIn(
@@ -96,6 +101,9 @@ export class ApiReader {
   /** All pages or none. */
   async #consumerPages(stream: StreamName): Promise<readonly StreamReply[]> {
     const first = await this.#page(['CONSUMER', 'LIST', stream], 0);
+    const at = this.deps.clock.now();
+    if (!first.ok && first.error === 'denied')
+      this.deps.take({ kind: 'api', what: 'denied', askedAt: at, at, stream }, false);
     if (!first.ok) return [];
     const replies = [{ stream, payload: first.value.payload }];
     for (const offset of laterOffsets(first.value.head)) {
@@ -128,9 +136,10 @@ export class ApiReader {
     return head.ok ? ok({ head: head.value, payload }) : err(textOf(head.error));
   }
 
+  /** Ends with the connection. Node warns of more than ten requests on one signal. */
   #ask(what: readonly string[], body: string, deadlineMs: DurationMs) {
-    const { transport, api, signal } = this.deps;
-    return transport.request(subject(...api.prefix, ...what), body, { deadlineMs, signal });
+    const { transport, api } = this.deps;
+    return transport.request(subject(...api.prefix, ...what), body, { deadlineMs });
   }
 }
 
@@ -144,7 +153,7 @@ function textOf(problem: ReplyProblem): string {
 }
 
 function leadersIn({ observations: [report] }: DecodedEntry): readonly ServerName[] {
-  if (report?.kind !== 'api' || report.what === 'account' || report.what === 'end') return [];
+  if (report?.kind !== 'api' || (report.what !== 'streams' && report.what !== 'consumers')) return [];
   const items =
     report.what === 'streams'
       ? [...report.items.values()]

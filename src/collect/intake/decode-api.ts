@@ -8,7 +8,7 @@ import { listedConsumers, listedStreamInfo, listedStreams } from '../../wire/lis
 
 /** Raw replies of an account's API. `host`: the server of assets that name none, as on a standalone server. */
 export type ApiEntry =
-  | Extract<ApiReport, { readonly what: 'account' | 'end' }>
+  | Extract<ApiReport, { readonly what: 'account' | 'denied' | 'end' }>
   | (ListingTimes & { readonly host: ServerName } & (
         | { readonly what: 'page'; readonly payload: Uint8Array }
         | { readonly what: 'infos' | 'consumers'; readonly replies: readonly StreamReply[] }
@@ -21,7 +21,7 @@ export interface StreamReply {
 }
 
 export function decodeApi(entry: ApiEntry): Decoded<ApiReport> {
-  if (entry.what === 'account' || entry.what === 'end') return ok(entry);
+  if (!('host' in entry)) return ok(entry);
   const { askedAt, at, host } = entry;
   if (entry.what === 'page') {
     const page = listedStreams.read(entry.payload);

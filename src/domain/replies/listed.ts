@@ -37,6 +37,8 @@ export type ApiReport = ListingTimes &
         readonly what: 'consumers';
         readonly streams: ReadonlyMap<StreamName, ListedItems<ConsumerName, ReportedConsumer>>;
       }
+    /** The user may not list this stream's consumers. */
+    | { readonly what: 'denied'; readonly stream: StreamName }
     /** A pass over all pages is over. `failure`: the server's text, or the transport's code. */
     | { readonly what: 'end'; readonly pages: number; readonly failure: string | null }
   );

@@ -4,6 +4,7 @@ import type { AccountId } from '../../domain/base/ids';
 import { isDefaultAccount, routeOf } from '../../domain/session/access/account-route';
 import { useAccountAccess, useAccountCalls } from '../../state/account/use-access';
 import { useAccountNames } from '../../state/account/use-account-names';
+import { useLevel } from '../../state/sign-in/use-level';
 import { useLack } from '../../state/sign-in/use-person';
 import { useTenant } from '../../state/sign-in/use-tenant';
 import { useClusterKey } from '../../state/use-page-search';
@@ -31,13 +32,16 @@ export function AccountSignIn(props: AccountSignInProps) {
   const lack = useLack(asks('connectAccount'));
   const isTenant = useTenant() !== null;
   const name = fullName(useAccountNames()(props.account));
+  const level = useLevel();
   if (isTenant) return <p className="text-text-2">{t('rights:askForAccess')}</p>;
   if (lack !== null)
     return (
       <p className="text-text-2">{t(lack.kind === 'role' ? 'access:askAdministrator' : 'access:askHost', { name })}</p>
     );
+  // Only a system account imports.
+  const alternative = level !== 'system' && props.alternative === 'import' ? undefined : props.alternative;
   // What was typed for one account must not be sent for another.
-  return <SignIn key={props.account} {...props} />;
+  return <SignIn key={props.account} {...props} alternative={alternative} />;
 }
 
 const withoutCredentials: EnteredSignIn = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null };

@@ -10,6 +10,7 @@ import { accessSnippet, disableAnonymousSnippet, type AccessPart } from '../../d
 import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
 import { useStatus } from '../../state/engine/use-engine-state';
 import { useFlows } from '../../state/flows';
+import { useLevel } from '../../state/sign-in/use-level';
 import { useMissingRole } from '../../state/sign-in/use-person';
 import { unknownText } from '../../text/format';
 import { literal } from '../../text/literal';
@@ -36,6 +37,8 @@ export function AccountPanel({ reach, pattern, prefix }: AccountPanelProps) {
   const { t } = useTranslation();
   const { AccountActions } = useFlows();
   const role = useMissingRole('connectAccount');
+  // An ordinary user's connection is the main one, and there is no system account to import into.
+  const level = useLevel();
   const route = routeOf(reach);
   const { id, name, own, probes, domain } = reach;
   const coverage = useAdvisoryCoverage().find(({ account }) => account === id) ?? { account: id, state: 'unknown' };
@@ -62,11 +65,13 @@ export function AccountPanel({ reach, pattern, prefix }: AccountPanelProps) {
         {own?.anonymous === true && <AnonymousAccessWarning own={own} />}
         {own !== null && <OwnConnectionDetails own={own} />}
         {route.kind === 'none' && <p className="text-text-2">{t('access:without')}</p>}
-        {AccountActions !== undefined && role === null && <AccountActions reach={reach} />}
+        {AccountActions !== undefined && role === null && level !== 'account' && <AccountActions reach={reach} />}
         {role !== null && own === null && (
           <p className="text-text-2">{t('access:askAdministrator', { name: literal(name) })}</p>
         )}
-        {parts.length > 0 && <GrantAccess reach={reach} pattern={pattern} prefix={prefix} parts={parts} />}
+        {parts.length > 0 && level === 'system' && (
+          <GrantAccess reach={reach} pattern={pattern} prefix={prefix} parts={parts} />
+        )}
       </div>
     </Panel>
   );

@@ -5,6 +5,7 @@ import type { FailureImpact } from '../../domain/cluster/failure-impact/failure-
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useFailureImpactRows } from '../../state/cluster/use-streams';
+import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { literal } from '../../text/literal';
 import { formatList } from '../../text/locale';
@@ -15,6 +16,7 @@ import { Page } from '../../ui/page';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { CoverageNote } from '../../widgets/coverage';
 import { FailureImpactLines } from '../../widgets/failure-impact/failure-impact-lines';
 import { FaultToleranceLine } from '../../widgets/failure-impact/fault-tolerance-line';
 import { ServerPicker } from '../../widgets/failure-impact/server-picker';
@@ -48,8 +50,13 @@ export function FailureImpactPage() {
   const isStale = cluster !== null && cluster.link !== 'live';
   const choose = (names: readonly ServerName[]) => set({ servers: selectionText(names) });
 
+  const moreAccess = useMoreAccessHref();
+  const account = cluster?.accounts.find(({ id }) => id === cluster.tenant);
   return (
     <Page title={t('what-if:title')} lead={t('what-if:lead')}>
+      {account !== undefined && cluster?.metas.length === 0 && (
+        <CoverageNote text={t('model:coverage.account', { account: literal(account.name) })} href={moreAccess} />
+      )}
       {cluster !== null && (
         <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
           <FaultToleranceLine summary={cluster.summary} known={cluster.link === 'live'} />

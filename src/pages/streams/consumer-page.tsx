@@ -46,7 +46,8 @@ export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey
   const [opened, setOpened] = useState<ServerMs | null>(null);
   if (present !== undefined && present !== last) setLast(present);
   if (present !== undefined && opened === null && present.created !== null) setOpened(present.created);
-  const isRead = stream != null && consumers.loaded && unloadedConsumerCount(stream) === 0;
+  const isRead =
+    stream != null && consumers.loaded && unloadedConsumerCount(stream) === 0 && !stream.consumers?.unknown;
   const isGone = present === undefined && (stream === null || isRead);
   const shown = present ?? last;
   if (shown === null) return <ConsumerNotFound consumer={key} isLoading={!isGone} isStreamGone={stream === null} />;

@@ -59,7 +59,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
 }
 
 function areConsumersCounted({ consumers, config }: StreamModel): boolean {
-  return consumers !== null && (config !== null || consumers.count === 0);
+  return consumers !== null && !consumers.isUnread && !consumers.unknown && (config !== null || consumers.count === 0);
 }
 
 export function NewConsumerLink({ stream }: { readonly stream: StreamModel }) {

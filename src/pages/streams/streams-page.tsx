@@ -110,7 +110,12 @@ export function StreamsPage() {
       }
     >
       {unseen.length > 0 && (
-        <Notice tone="unknown" title={t('streams:unseen', { accounts: formatList(unseen.map(literal)) })} />
+        <Notice
+          tone="unknown"
+          title={t(cluster?.summary.listing ? 'overview:sentence.unsure' : 'streams:unseen', {
+            accounts: formatList(unseen.map(literal)),
+          })}
+        />
       )}
       <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
         {shown === null ? (

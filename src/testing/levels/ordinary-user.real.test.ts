@@ -54,6 +54,9 @@ describeLines(
     await prefixed.create({ name: 'T' });
     for (const { model } of [prefixed, await served(at(server), as('lister'))])
       await expect.poll(() => model().summary).toMatchObject({ mark: 'ok', streams: 2 });
+    await prefixed.run({ kind: 'consumerCreate', stream: prefixed.stream('T')!.key, config: '{"durable_name":"C"}' });
+    const { model } = await served(at(server), as('lister'));
+    await expect.poll(() => model().summary).toMatchObject({ mark: 'unknown', listing: { silentConsumers: 1 } });
     expect((await serveCluster(at(server), as('writer'))).failure).toContain('$JS.API.STREAM.LIST');
     expect((await serveCluster(at(server), as('b'))).failure).toContain('JetStream is not available');
   });

@@ -13,7 +13,8 @@ export function absentServer(model: ClusterModel): ServerName | null {
 
 /** Whether a responding server has streams that it has not reported yet. */
 export function isReading(model: ClusterModel): boolean {
-  const isUnasked = ({ presence, totals }: ServerModel) => presence.kind === 'answering' && totals === null;
+  const isUnasked = ({ presence, totals, replicaCount }: ServerModel) =>
+    presence.kind === 'answering' && totals === null && replicaCount === null;
   return model.summary.reading !== null || storing(model).some(isUnasked);
 }
 
@@ -49,9 +50,12 @@ export class Knowledge {
   constructor(model: ClusterModel) {
     this.#model = model;
     const responding = storing(model).filter(({ presence }) => presence.kind === 'answering');
-    for (const { name, upSince } of responding)
+    // The API lists what is assigned, whether or not it has started.
+    for (const { name, upSince } of model.summary.listing ? [] : responding)
       if (upSince === null || model.now - upSince < startupGracePeriod) this.#starting.add(name);
-    this.#domains = new Set(responding.map(({ domain }) => domain));
+    this.#domains = new Set(
+      [...responding, ...(model.summary.listing ? [model.summary.listing] : [])].map(({ domain }) => domain),
+    );
     this.#isRead = !isReading(model);
     this.#isWhole = absentServer(model) === null;
   }

@@ -50,7 +50,7 @@ export function assemble(
   const parts = { link: facts.link.state, servers, metas, accounts };
   const isRead = [...accounts.values()].every((account) => account.streams !== 'reading');
   const reading = isRead ? null : loadProgressOf(context);
-  const listing = api && { listing: listingOf(context, api) };
+  const listing = api && { listing: listingOf(context, api, streams) };
   const model: ClusterModel = {
     now,
     ...parts,

@@ -81,7 +81,12 @@ export function sameAsOf(known: LocalMs | null, fresh: LocalMs | null, slack: Du
 function sameConsumers(a: StreamModel['consumers'], b: StreamModel['consumers']): boolean {
   return (
     a === b ||
-    (a !== null && b !== null && a.count === b.count && a.complete === b.complete && a.isUnread === b.isUnread)
+    (a !== null &&
+      b !== null &&
+      a.count === b.count &&
+      a.complete === b.complete &&
+      a.isUnread === b.isUnread &&
+      a.unknown === b.unknown)
   );
 }
 

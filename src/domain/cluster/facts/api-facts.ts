@@ -42,6 +42,7 @@ export interface ListedStream extends ListedAsset<ReportedStream> {
   readonly consumers: {
     readonly askedAt: LocalMs;
     readonly items: ReadonlyMap<ConsumerName, ListedAsset<ReportedConsumer>>;
+    readonly isDenied?: true;
   } | null;
 }
 
@@ -66,6 +67,11 @@ export function foldApi({ api, servers, link }: KnownFacts, report: ApiReport): 
   if (report.what === 'streams') {
     for (const [name, item] of report.items) streams.set(name, nextStream(streams.get(name), item, report, servers));
     return { ...api, streams, sightings: withSightings(api.sightings, report.items.values(), report.askedAt) };
+  }
+  if (report.what === 'denied') {
+    const stream = streams.get(report.stream);
+    const consumers = { askedAt: report.askedAt, items: new Map(), isDenied: true } as const;
+    return stream ? { ...api, streams: streams.set(report.stream, { ...stream, consumers }) } : api;
   }
   for (const [name, listed] of report.streams) {
     const stream = streams.get(name);

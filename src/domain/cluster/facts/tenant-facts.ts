@@ -1,7 +1,9 @@
 import { groupedOnce } from '../../../lib/grouped-once';
 import { streamPlace, type AccountId } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
 import type { PollRound, RequestKind } from '../../replies/observation';
 import type { MetaFacts, PeerFacts } from '../../replies/raft';
+import type { ApiFacts } from './api-facts';
 import type { AccountFacts, ClusterFacts, ServerFacts } from './facts';
 import { noLinks } from './link-reports';
 import { noRaftReports } from './raft-reports';
@@ -26,13 +28,27 @@ export function tenantFacts(facts: ClusterFacts, account: AccountId): ClusterFac
     rounds: new Map(commonPolls.map((request) => [request, facts.rounds.get(request)?.map(tenantRound) ?? []])),
     accounts: new Map([[account, facts.accounts.get(account) ?? unreported]]),
     isOverPorts: facts.isOverPorts,
-    api: facts.api?.account.id === account ? facts.api : null,
+    api: facts.api && tenantApi(facts.api, account, facts.link.at),
     // The model takes from these only whether a server that does not respond is still running.
     links: { routes, gateways, leafs, traffic: facts.links.traffic, names: facts.links.names },
     raft: noRaftReports,
     advisories: [],
     alarms: { outOfStorage: new Map(), apiLimitReached: new Map() },
     deletions: deletionsOf(facts.deletions, account),
+  };
+}
+
+/** With an ordinary user, the service cannot list any other account. */
+function tenantApi(api: ApiFacts, id: AccountId, since: LocalMs): ApiFacts {
+  if (api.account.id === id) return api;
+  const account = { id, name: id, domain: api.account.domain, hasPings: api.account.hasPings };
+  return {
+    account,
+    streams: new Map(),
+    sightings: new Map(),
+    triedAt: null,
+    listedAt: null,
+    failure: { since, reason: 'denied' },
   };
 }
 

@@ -2,6 +2,7 @@ import { add, type Count } from '../../base/count';
 import type { DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../model/cluster-model';
 import { isInService } from '../model/presence';
+import { isUnreported } from '../model/replica-size';
 import { consumerVote, isReplicated, metaVote, streamVote, type Voters } from '../model/votes';
 import type { Quorum } from '../raft/quorum';
 
@@ -127,7 +128,7 @@ interface ImpactRules<Row> {
 const ofStreams: ImpactRules<StreamModel> = {
   voteOf: streamVote,
   // A server that responds without reporting the replica does not have it.
-  isReachable: ({ presence, state }) => presence.kind === 'answering' && state !== null,
+  isReachable: (replica) => replica.presence.kind === 'answering' && !isUnreported(replica),
   isGone: ({ health }) => health === 'unreachable',
 };
 

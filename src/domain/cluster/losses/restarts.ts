@@ -20,10 +20,8 @@ export function restartedHolders(
   [from, to]: readonly [number, number],
   reporter: ReportingProcess | null,
 ): { readonly servers: readonly ServerName[]; readonly isHalf: boolean } {
-  const hasRestarted = ({ name, id, upSince }: ServerModel) =>
-    upSince === null
-      ? name === reporter?.server && id !== null && ![id, unknownProcess].includes(reporter.id)
-      : upSince > from && upSince <= to;
+  const hasRestarted = (server: ServerModel) =>
+    server.upSince === null ? isSuccessor(server, reporter) : server.upSince > from && server.upSince <= to;
   const responding = respondingIn(model, domain);
   const restarted = responding.filter(hasRestarted).map(({ name }) => name);
   const own = restarted.filter((name) => holders.includes(name));
@@ -43,4 +41,10 @@ function respondingIn({ servers }: ClusterModel, domain: HeldStream['domain']): 
   return [...servers.values()].filter(
     (server) => server.domain === domain && server.jetstream !== false && server.presence.kind === 'answering',
   );
+}
+
+/** A server without a `server_name` goes by its id. */
+function isSuccessor({ name, id }: ServerModel, reporter: ReportingProcess | null): boolean {
+  if (id === null || reporter === null || reporter.id === id || reporter.id === unknownProcess) return false;
+  return name === reporter.server || (name === String(id) && reporter.server === String(reporter.id));
 }

@@ -223,6 +223,8 @@ export interface ConsumerCount {
   readonly complete: boolean;
   /** They are read apart from the stream, and have not been yet. */
   readonly isUnread?: true;
+  /** Those that cannot be read, because no server has answered for them or the user may not list them. */
+  readonly unknown?: number;
 }
 
 export interface StreamModel {

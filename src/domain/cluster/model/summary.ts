@@ -70,7 +70,7 @@ export interface ApiListing {
   readonly failure: { readonly since: LocalMs; readonly reason: string } | null;
   /** Otherwise only the connected server and those with a replica are known. */
   readonly hasAllServers: boolean;
-  /** Consumers that are listed, but that no server has answered for. */
+  /** Consumers that are counted, but that no server has answered for or that the user may not list. */
   readonly silentConsumers: number;
 }
 

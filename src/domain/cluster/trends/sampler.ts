@@ -113,7 +113,9 @@ export class Sampler {
       const isOld = isOlder(stamp, maxAge, model);
       const unprocessed =
         backlogs.get(stream) ??
-        ((stream.config === null || stream.consumers?.isUnread) && stream.consumers?.count ? NaN : 0);
+        ((stream.config === null || stream.consumers?.isUnread || stream.consumers?.unknown) && stream.consumers?.count
+          ? NaN
+          : 0);
       // A stream that no responding server has cannot take messages from this side of the cluster.
       let rate = isOld ? NaN : 0;
       if (stream.health === 'unreachable' || stream.created !== meter.created) meter.restart();

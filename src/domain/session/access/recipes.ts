@@ -17,9 +17,9 @@ const publicUserKey = /^U[A-Z2-7]{55}$/;
 
 /** The likely set-up. `null` if nothing is known, because the wrong recipe can lock clients out or let anyone in. */
 export function setupOf({ user, account }: Login): Setup | null {
-  if (user === null || account === null) return null;
+  if (account === null) return null;
   if (account !== defaultAccount) return isPublicKey(account) ? 'operator' : 'accounts';
-  if (anonymousUser.test(user)) return 'open';
+  if (user === null || anonymousUser.test(user)) return 'open';
   return user === redactedUser ? 'token' : 'user';
 }
 
@@ -70,6 +70,6 @@ function sharedUser(login: Login | undefined): string | null {
 
 export const monitoringRecipe = {
   server: 'http_port: 8222',
-  service: 'conclave --monitor http://n1:8222,http://n2:8222,http://n3:8222',
-  helmService: 'conclave --monitor http://nats-headless:8222',
+  service: 'conclave --context NAME --monitor http://n1:8222,http://n2:8222,http://n3:8222',
+  helmService: 'conclave --context NAME --monitor http://nats-headless:8222',
 } as const;

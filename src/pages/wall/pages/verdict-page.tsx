@@ -10,7 +10,7 @@ export function VerdictPage({ cluster: { summary }, headline }: WallPageProps) {
   const { t } = useTranslation();
   const { trend, period } = useClusterTrend();
   const rate = trend?.lines.rate;
-  const isAllAvailable = headline.mark === 'ok' && summary.streams > 0;
+  const isAllAvailable = headline.mark === 'ok' && summary.streams > 0 && summary.listing === undefined;
   return (
     <>
       <div className="flex flex-1 gap-8 px-8 pt-6 pb-5 portrait:flex-col">

@@ -57,9 +57,9 @@ export default {
     electing_one: '{{count}} stream is electing a leader; writes are paused.',
     electing_other: '{{count}} streams are electing leaders; writes are paused.',
     apiFailing: 'The JetStream API does not list streams; the meta group may have no leader.',
-    streamsUp: '{{streams}}/{{streams}} streams available.',
-    silentConsumers_one: '{{count}} consumer exists, but no server reports it.',
-    silentConsumers_other: '{{count}} consumers exist, but no server reports them.',
+    streamsUp: '{{streams}}/{{streams}} streams of this account available.',
+    silentConsumers_one: '{{count}} consumer is unknown: no server reports it, or this user may not list it.',
+    silentConsumers_other: '{{count}} consumers are unknown: no server reports them, or this user may not list them.',
     metaNone: 'No responding server is in a meta group.',
     /** `only`: there is one meta group. `plain` and `domain`: one of several, without or with a domain. */
     meta: {

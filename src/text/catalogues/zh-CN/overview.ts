@@ -43,8 +43,8 @@ export default {
     leaderless_other: '{{count}} 个流没有领导者，无法写入。',
     electing_other: '{{count}} 个流正在选举领导者，写入暂停。',
     apiFailing: 'JetStream API 无法列出流；元数据组可能没有领导者。',
-    streamsUp: '{{streams}}/{{streams}} 个流可用。',
-    silentConsumers_other: '有 {{count}} 个消费者存在，但没有服务器为其响应。',
+    streamsUp: '此账户的 {{streams}}/{{streams}} 个流可用。',
+    silentConsumers_other: '有 {{count}} 个消费者状态未知：没有服务器报告，或此用户无权列出。',
     metaNone: '有响应的服务器均不在元数据组中。',
     meta: {
       only: {

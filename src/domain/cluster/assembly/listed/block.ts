@@ -77,11 +77,10 @@ function streamsIn({ streams, listedAt }: ApiFacts, remembered: Iterable<StreamN
 }
 
 /** How much of the account the model covers. */
-export function listingOf(context: AssemblyContext, api: ApiFacts): ApiListing {
+export function listingOf(context: AssemblyContext, api: ApiFacts, streams: ClusterModel['streams']): ApiListing {
   const { account, failure, listedAt } = api;
   let silentConsumers = 0;
-  for (const { consumers } of api.streams.values())
-    for (const { report } of consumers?.items.values() ?? []) if (report === null) silentConsumers += 1;
+  for (const { consumers } of streams.values()) silentConsumers += consumers?.unknown ?? 0;
   return {
     domain: account.domain,
     isListed: listedAt !== null && listedAt >= context.facts.link.downAt,

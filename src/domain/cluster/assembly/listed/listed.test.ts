@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
 import { ledBy, ListedReplay, missing } from '../../../../testing/listed-account';
+import { accountId } from '../../../base/ids';
+import { tenantFacts } from '../../facts/tenant-facts';
+import { emptyInventory } from '../../inventory/inventory';
+import { assemble } from '../assemble';
 
 const r3 = ledBy('n2', { n1: {}, n3: {} });
 const codes = ({ findings }: ListedReplay) => findings.map(({ code }) => code).sort();
@@ -106,4 +110,10 @@ it('counts consumers as loading until they are read, and says if one has never a
   replay.tellConsumer(ledBy('n1'));
   expect(replay.model.summary).toMatchObject({ mark: 'ok', readingConsumers: null });
   expect(replay.model.consumers.size).toBe(1);
+});
+
+it('knows nothing of another account, and shows it nothing', () => {
+  const { facts, model } = healthy();
+  const other = assemble(tenantFacts(facts, accountId('OTHER')), emptyInventory(), null, model.now);
+  expect(other.summary).toMatchObject({ mark: 'unknown', streams: 0 });
 });

@@ -96,9 +96,17 @@ function healthIn({ group, replicas, isLost }: ListedGroup, configured: number |
 /** The API counts the consumers of all replicas. */
 function consumersOf({ report, consumers, askedAt }: ListedStream, leadership: Leadership): ConsumerCount | null {
   if (report === null) return null;
-  const count = consumers && consumers.askedAt >= askedAt ? consumers.items.size : report.detail.state.consumers;
+  const count =
+    consumers && !consumers.isDenied && consumers.askedAt >= askedAt
+      ? consumers.items.size
+      : report.detail.state.consumers;
   const isUnread = consumers === null && count > 0 && leadership.kind === 'led';
-  return { count, complete: true, ...(isUnread && { isUnread }) };
+  if (isUnread) return { count, complete: true, isUnread };
+  const unknown =
+    consumers === null || consumers.isDenied
+      ? count
+      : [...consumers.items.values()].filter((one) => one.report === null).length;
+  return { count, complete: true, ...(unknown > 0 && { unknown }) };
 }
 
 function withStore(replica: ReplicaModel, stream: ListedStream, state: StreamState | null): ReplicaModel {

@@ -1,7 +1,8 @@
+import type { Count } from '../../../base/count';
 import type { DurationMs } from '../../../base/time';
 import { thresholdFor } from '../../../session/installation/thresholds';
 import { configuredAt } from '../../assembly/reports';
-import type { StreamModel } from '../../model/cluster-model';
+import type { ReplicaModel, StreamModel } from '../../model/cluster-model';
 import type { FindingRule } from '../finding-rule';
 import { about, serverCauses, serversOf } from './assets';
 import { Suspects } from './suspects';
@@ -52,7 +53,7 @@ export function reconfigurationStuck(): FindingRule {
       // Before 2.15 a move shows only as a surplus of peers.
       else if (group.desired !== null || group.quorum.of > (configuredReplicas ?? Infinity)) {
         const holdFor = thresholdFor(thresholds, 'reconfiguration-stuck-for', config);
-        const progress = [group.desired?.status, ...unfinished(asset).map(({ state }) => state?.lastSeq)].join(' ');
+        const progress = [group.desired?.status, ...unfinished(asset).map(positionOf)].join(' ');
         suspects.add(model.now, {
           key,
           id: `reconfigurationStuck:${domain}`,
@@ -87,4 +88,9 @@ export function reconfigurationStuck(): FindingRule {
 /** The replicas that do not have the leader's messages yet. */
 function unfinished({ replicas }: StreamModel): StreamModel['replicas'] {
   return replicas.filter(({ store }) => store.kind !== 'leader' && store.kind !== 'complete');
+}
+
+/** Anything that changes while a replica is being built. */
+function positionOf({ state, store }: ReplicaModel): Count | undefined {
+  return state?.lastSeq ?? (store.kind === 'behind' ? store.messages : undefined);
 }
