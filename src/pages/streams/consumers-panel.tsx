@@ -78,6 +78,8 @@ export function NoConsumers({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const unread = unloadedConsumerCount(stream);
   if (unread > 0) return <EmptyState title={t('model:reading.consumers', { read: 0, of: unread })} />;
+  const count = stream.consumers?.unknown;
+  if (count !== undefined) return <EmptyState title={t('overview:sentence.silentConsumers', { count })} />;
   return areConsumersCounted(stream) ? (
     <EmptyState title={t('streams:consumer.none')}>{t('streams:consumer.noneBody')}</EmptyState>
   ) : (

@@ -62,7 +62,7 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
     for (let n = 0; n < 50; n += 1) await ask(n % 5 === 0 ? 'R1' : 'R3', { n });
     await ask('$JS.API.CONSUMER.MSG.NEXT.R3.C');
     const moveLeader = async () => {
-      const { leader } = (await ask('$JS.API.STREAM.INFO.R3')).cluster;
+      const { leader } = ((await ask('$JS.API.STREAM.INFO.R3')) as { cluster: { leader?: string } }).cluster;
       if (leader !== 'n2') await ask('$JS.API.STREAM.LEADER.STEPDOWN.R3');
       return leader;
     };

@@ -20,10 +20,12 @@ it('lists 3,000 streams for an ordinary user within the stated budget', { timeou
 
   /** As the servers count them. */
   const requests = async () => {
-    const totals = servers.map(
-      async ({ place }) => (await (await fetch(`http://127.0.0.1:${place.ports.monitor}/jsz`)).json()).api.total,
-    );
-    return (await Promise.all(totals)).reduce((sum: number, one: number) => sum + one, 0);
+    let sum = 0;
+    for (const { place } of servers) {
+      const jsz = await fetch(`http://127.0.0.1:${place.ports.monitor}/jsz`);
+      sum += ((await jsz.json()) as { api: { total: number } }).api.total;
+    }
+    return sum;
   };
   const seconds = (since: number) => (performance.now() - since) / 1000;
 
