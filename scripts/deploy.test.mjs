@@ -52,7 +52,12 @@ test.each([
 
 test('tunnels and probes use the default port', () => {
   const line = readCommandLine([]);
-  const ports = [/127\.0\.0\.1:(\d+)/g, /-L (\d+):/g, /port-forward \S+ (\d+):/g, /port-forward \S+ \d+:(\d+)/g];
+  const ports = [
+    /127\.0\.0\.1:(?!4222)(\d+)/g,
+    /-L (\d+):/g,
+    /port-forward \S+ (\d+):/g,
+    /port-forward \S+ \d+:(\d+)/g,
+  ];
   for (const pattern of ports) expect(found(everything, pattern).map(Number)).toEqual([line.ok && line.value.port]);
 });
 

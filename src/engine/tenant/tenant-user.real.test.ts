@@ -141,7 +141,7 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
       { kind: 'streamPurge', stream: keyOf('KV_settings'), filter: null, upToSequence: null, keep: null },
     ];
     for (const action of actions) expect(await run(page, action), action.kind).toMatchObject({ kind: 'verified' });
-    expect(await refusalOf(page, { kind: 'serverReload', server: serverName('n1') })).toBe('notPermitted');
+    expect(await refusalOf(page, { kind: 'serverReload', server: serverName('n1') })).toBe('needsSystemUser');
     const ofAll = () =>
       readClients(page, allOpenConnections).then((list) => (list.unresponsive.length === 0 ? list : null));
     const { clients } = await waitFor(ofAll, { what: 'the clients of all servers' });

@@ -17,7 +17,7 @@ const gatewayz = v.object({
 type Group = ReadonlySet<string>;
 
 /** Which servers belong to the cluster. Only ids count, because another cluster may have all the same names. */
-export class Membership {
+export class PortMembership {
   /** The names, by id, of the servers to which members had routes at the last review. */
   routed: ReadonlyMap<string, string> = new Map();
   #members: Group = new Set();

@@ -3,7 +3,7 @@ import { sleep, withTimeout } from '../../lib/waiting';
 import { Listeners } from '../../transport/listeners';
 import type { Transport } from '../../transport/transport';
 import type { StartFailure } from '../failure';
-import { Membership } from './membership';
+import { PortMembership } from './membership';
 import { Port, type PortOptions } from './port';
 import { explainFault, isOutage, type PortFault } from './port-fault';
 import type { MonitorAddress } from './read-monitors';
@@ -31,12 +31,12 @@ const surveyPatience: DurationMs = 500;
 export class Ports {
   readonly changes = new Listeners<[]>();
   readonly #byAddress: Map<MonitorAddress, readonly Port[]>;
-  readonly #membership: Membership;
+  readonly #membership: PortMembership;
   readonly #closing = new AbortController();
 
   constructor(private readonly options: PortsOptions) {
     this.#byAddress = new Map(options.addresses.map((address) => [address, []]));
-    this.#membership = new Membership(options.user);
+    this.#membership = new PortMembership(options.user);
   }
 
   /** One for each member that responds, however many addresses it has. */

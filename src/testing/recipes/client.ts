@@ -9,10 +9,10 @@ import type { BareServer } from './servers';
 export type ClientLogin = Readonly<Partial<Record<'user' | 'pass' | 'auth_token' | 'jwt' | 'seed', string>>>;
 
 /** Sends a request, and resolves with the JSON reply, `closed` or `silent`. */
-export type Client = (subject: string, body?: object, timeoutMs?: number) => Promise<unknown>;
+export type StayingClient = (subject: string, body?: object, timeoutMs?: number) => Promise<unknown>;
 
 /** A client that never reconnects, so that any reply proves that its connection has survived. */
-export async function clientOf(server: BareServer, { seed, ...login }: ClientLogin): Promise<Client> {
+export async function clientOf(server: BareServer, { seed, ...login }: ClientLogin): Promise<StayingClient> {
   const socket = connect(server.place.ports.client, '127.0.0.1');
   onTestFinished(() => void socket.destroy());
   const closed = new Promise((resolve) => socket.on('close', () => resolve('closed')));
@@ -45,11 +45,11 @@ export async function askAs(server: BareServer, login: ClientLogin, subject = '$
 }
 
 /** Creates the stream `S` with one message. Returns a check that a client finds all messages so far and can add one. */
-export async function streamOf(owner: Client, replicas = 1): Promise<(client: Client) => Promise<void>> {
+export async function streamOf(owner: StayingClient, replicas = 1): Promise<(client: StayingClient) => Promise<void>> {
   const config = { name: 'S', num_replicas: replicas, max_msg_size: 2 };
   await expect.poll(() => owner('$JS.API.STREAM.CREATE.S', config, 500)).toMatchObject({ config });
   let messages = 0;
-  const expectUsable = async (client: Client) => {
+  const expectUsable = async (client: StayingClient) => {
     const followers = Array.from({ length: replicas - 1 }, () => ({ current: true }));
     const cluster = { leader: expect.any(String) as unknown, replicas: followers };
     await expect
