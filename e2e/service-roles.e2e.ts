@@ -330,7 +330,7 @@ test('only an administrator is offered to sign the service in to an account', as
   await openAs(administrator, 'administrator');
   for (const one of [operator, administrator]) await goTo(one, 'access?account=ORDERS');
   await expect(administrator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toBeVisible();
-  await expect(operator.getByTestId('account-access')).toContainText('Only an administrator');
+  await expect(operator.getByTestId('account-access')).toContainText('Ask an administrator');
   await expect(operator.getByTestId('account-access').getByRole('button', { name: /ORDERS/ })).toHaveCount(0);
   await administrator.close();
 });

@@ -163,6 +163,6 @@ for (const way of ways) {
     await expectCleanInBothThemes(page);
     if (way.isSystemOnly) return;
     await page.getByRole('link', { name: 'Get more access' }).click();
-    await expect(page.getByRole('radio', { checked: true })).toHaveAccessibleName(way.recipe ?? 'No authentication');
+    await expect(page.getByRole('button', { pressed: true })).toHaveAccessibleName(way.recipe ?? 'No authentication');
   });
 }
