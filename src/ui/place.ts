@@ -14,7 +14,11 @@ export const fitHeight = size({
 /** Places a fixed element at its anchor, inside the window. Not a hook, so that a closed element costs nothing. */
 export async function place(element: HTMLElement, anchor: Element, placement: Placement, fit?: Middleware) {
   const middleware = [offset(4), flip({ padding, crossAxis: false }), fit, shift({ padding, crossAxis: true })];
+  const { scrollTop } = element;
+  // Once shortened, it would seem to fit on that side for good.
+  element.style.maxHeight = '';
   const { x, y } = await computePosition(anchor, element, { strategy: 'fixed', placement, middleware });
   element.style.left = `${String(x)}px`;
   element.style.top = `${String(y)}px`;
+  element.scrollTop = scrollTop;
 }

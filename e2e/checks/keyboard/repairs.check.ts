@@ -76,6 +76,8 @@ journey('mute an incident, and unmute it', async ({ page, keys, world }) => {
   await world.cluster.stop('n2');
   const guide = await openGuide(page, keys, 'A server is stopped: n2');
   const listed = page.getByTestId('finding').filter({ hasText: 'A server is stopped: n2' });
+  // An incident that gets worse ends its mute.
+  await expect(listed).toContainText('under-replicated');
   await keys.activate(button(guide, 'Triage'));
   await keys.press('m', 'Enter');
   await keys.fill(field(dialog(page), 'Reason'), 'disk swap');
