@@ -97,6 +97,8 @@ export interface PatchMessage {
 
 export interface TopicFilter {
   readonly stream?: StreamKey;
+  /** The name of one of that stream's consumers. */
+  readonly consumer?: string;
   readonly trend?: TrendQuery;
   readonly run?: string;
 }

@@ -1,6 +1,7 @@
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { assemble } from '../domain/cluster/assembly/assemble';
 import { advanceModel, initialModelState, type AssembledModelState } from '../domain/cluster/assembly/model-state';
+import { BalanceBook } from '../domain/cluster/balance/book';
 import { Diagnosis } from '../domain/cluster/diagnosis/diagnosis';
 import type { ScheduledRule } from '../domain/cluster/diagnosis/finding-rule';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
@@ -35,6 +36,7 @@ export class Replay {
   facts = fold([live()]);
   /** What the rules get beside the model. */
   sources: Partial<RuleSources> = {};
+  readonly balances = new BalanceBook();
   readonly diagnosis: Diagnosis;
   picture: AssembledModelState;
 
@@ -48,7 +50,8 @@ export class Replay {
   then(ms: number, ...observations: readonly (readonly Observation[])[]): ClusterModel {
     this.facts = fold(observations.flat(), this.facts);
     this.picture = advanceModel(this.picture, this.facts, at(ms));
-    this.diagnosis.observe(sourcesOf(this.model, this.facts, this.sources));
+    this.balances.observe(this.model);
+    this.diagnosis.observe(sourcesOf(this.model, this.facts, { balances: this.balances, ...this.sources }));
     return this.picture.model;
   }
 

@@ -1,3 +1,4 @@
+import { BalanceBook } from '../domain/cluster/balance/book';
 import type { RuleSources } from '../domain/cluster/diagnosis/rule-input';
 import type { ClusterFacts } from '../domain/cluster/facts/facts';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
@@ -11,6 +12,7 @@ export function sourcesOf(model: ClusterModel, facts: ClusterFacts, given: Parti
     facts,
     links: () => survey.read(facts, model),
     thresholds: {},
+    balances: new BalanceBook(),
     trends: null,
     varz: null,
     losses: [],

@@ -2,6 +2,7 @@ import type { ActivityRow } from '../../domain/actions/audit/activity';
 import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { FailedMessage } from '../../domain/actions/audit/failed-message';
+import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import type { IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
@@ -33,6 +34,8 @@ export const historyContract = {
   'watch:rowTrends': topic<RowTrend>(ofAccount('wall', 'read')),
   /** The same consumers as small rows with their trends. Watching all of them only shortens the usual poll's period. */
   'watch:consumerList': topic<ConsumerRow>(ofAccount('viewer', 'read')),
+  /** At most one row: of the consumer in the filter, or else of its stream. */
+  'watch:balances': topic<MessageBalance>(ofAccount('viewer', 'read')),
   /** One row. Watching it adds no poll. */
   'watch:consumersBehind': topic<ConsumersBehind>(ofAccount('wall', 'read')),
 };

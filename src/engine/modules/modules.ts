@@ -2,6 +2,7 @@ import type { ModuleClass } from '../session/module';
 import { ActionsModule } from './actions/module';
 import { ActivityModule } from './activity/module';
 import { AuditModule } from './audit/module';
+import { BalancesModule } from './balances/module';
 import { ClusterModule } from './cluster/module';
 import { DiagnosisModule } from './diagnosis/module';
 import { EvacuationModule } from './evacuation/module';
@@ -27,6 +28,7 @@ export const engineModules: readonly ModuleClass[] = [
   LeadershipsModule,
   LagModule,
   IncidentRecordsModule,
+  BalancesModule,
   TrendsModule,
   TopologyModule,
   RaftLogModule,

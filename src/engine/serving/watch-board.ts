@@ -27,6 +27,7 @@ const order: readonly TopicName[] = [
   'raftLog',
   'lag',
   'consumers',
+  'balances',
   'lagHistory',
   'streams',
   'consumerList',

@@ -57,6 +57,7 @@ const isTrend: Record<TopicName, boolean> = {
   ...{ cluster: false, servers: false, streams: false, firstStreams: false, consumers: false, consumerList: false },
   ...{ consumersBehind: false, trend: true, rowTrends: true, activity: false, advisoryCoverage: false },
   losses: false,
+  balances: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
   topology: false,
@@ -183,7 +184,7 @@ it('has histories that reach the topics, so that the provider sees the neighbour
     ].sort();
   };
   const ofAccount = [
-    ...['activity', 'advisoryCoverage', 'audit', 'cluster', 'consumerList', 'consumers', 'consumersBehind'],
+    ...['activity', 'advisoryCoverage', 'audit', 'balances', 'cluster', 'consumerList', 'consumers', 'consumersBehind'],
     ...['failedMessages', 'firstStreams', 'incidentRecords', 'incidents', 'lag', 'lagHistory', 'rowTrends'],
     ...['streams', 'trend'],
   ];

@@ -25,6 +25,7 @@ import { Age } from '../../widgets/age';
 import { consumerAttributes } from '../../widgets/data-attributes';
 import { Name } from '../../widgets/name';
 import { TrendPanel } from '../../widgets/trends/trend-chart';
+import { BalancePanel } from './balance-panel';
 import { ConsumerConfigPanel } from './consumer-config-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
@@ -190,6 +191,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
       {isPaused && <ConsumerPaused facts={facts} />}
       <ConsumerStats consumer={consumer} facts={facts} />
       {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
+      <BalancePanel stream={consumer.stream} consumer={consumer.name} />
       <History consumer={consumer} />
       <ConsumerReplicasPanel consumer={consumer} />
       {facts !== null && facts.priorityGroups.length > 0 && (

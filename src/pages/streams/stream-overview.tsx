@@ -11,6 +11,7 @@ import { replicaAttributes } from '../../widgets/data-attributes';
 import { QuorumText } from '../../widgets/quorum';
 import { ContactIndicator, StreamDataIndicator } from '../../widgets/replica-status';
 import { TrendPanel } from '../../widgets/trends/trend-chart';
+import { BalancePanel } from './balance-panel';
 import { ConsumersSummary } from './consumers-summary';
 import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
 import { replicaHref, ReplicaName } from './replica-cells';
@@ -29,6 +30,7 @@ export function StreamOverview({ stream }: { readonly stream: StreamModel }) {
           <ReplicasSummary stream={stream} />
           <ConsumersSummary stream={stream} />
         </div>
+        <BalancePanel stream={stream.key} />
         <MirrorsAndSourcesPanel stream={stream} />
       </Deferred>
     </>

@@ -8,6 +8,7 @@ import { hasAtMostValues } from './value-count';
 
 const filter = shape<TopicFilter>({
   stream: v.exactOptional(anyStream),
+  consumer: v.exactOptional(text),
   run: v.exactOptional(text),
   trend: v.exactOptional(shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.picklist(trendRanges) })),
 });

@@ -21,7 +21,7 @@ import { LeadershipsModule } from '../../engine/modules/leaderships/module';
 import { RunsModule } from '../../engine/modules/runs/module';
 import { TrendsModule } from '../../engine/modules/trends/module';
 import { viewOf } from '../../engine/session/engine-view';
-import type { ModuleContext } from '../../engine/session/module';
+import { Modules, type ModuleContext } from '../../engine/session/module';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { aRun } from '../../testing/evacuate';
 import { valueAt } from '../../testing/lag';
@@ -47,7 +47,7 @@ function service(folder: string, start: number, cluster = 'prod') {
     leaderships: new LeadershipsModule(),
     incidents: new IncidentRecordsModule(),
     lag: new LagModule(),
-    trends: new TrendsModule({} as ModuleContext),
+    trends: new Modules([], {} as ModuleContext).get(TrendsModule),
     runs: new RunsModule({ onChange: () => undefined }),
     maintenance: { cancel: () => Promise.resolve() },
     evacuation: {

@@ -11,6 +11,7 @@ import checks from './en/checks';
 import client from './en/client';
 import clients from './en/clients';
 import consumer from './en/consumer';
+import balance from './en/balance';
 import refusals from './en/refusals';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
@@ -59,6 +60,7 @@ export const pageMessages = {
   clients,
   consumer,
   effects,
+  balance,
   refusals,
   evacuate,
   expected,

@@ -75,21 +75,22 @@ export function guideSteps(t: Translate, finding: Finding): readonly GuideStep[]
 }
 
 function textOf(t: Translate, finding: Finding, part: keyof FindingText, noun?: string): string {
-  const { code, count } = finding;
+  const { count } = finding;
   const subject = noun ?? subjectText(t, finding);
   const theAccount = noun ?? t('incidents:theAccount', { subject });
   const formatted = Object.entries(finding.values).map(([name, value]) => [name, formatValue(value)] as const);
   const subjects = { subject, theAccount, TheAccount: asSentence(theAccount) };
-  return t(messageOf(code, part), { ...Object.fromEntries(formatted), ...subjects, count });
+  return t(messageOf(finding, part), { ...Object.fromEntries(formatted), ...subjects, count });
 }
 
-function messageOf(code: FindingCode, part: keyof FindingText): MessageKey {
+function messageOf({ code, values }: Finding, part: keyof FindingText): MessageKey {
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
   if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;
   if (isIn(replicaCodes, code)) return `findings-replicas:${code}.${part}`;
   if (isIn(conclaveCodes, code)) return `findings-conclave:${code}.${part}`;
   if (isIn(accountCodes, code)) return `findings-accounts:${code}.${part}`;
+  if ('lost' in values && code !== 'consumerMissed') return `findings-work:provenLoss.${part}`;
   return `findings-work:${code}.${part}`;
 }
 

@@ -156,7 +156,19 @@ function textColumn(id: string, header: string, read: (row: ConsumerRow) => stri
 }
 
 /** Soonest first. */
-const drainOrder: readonly Drain['kind'][] = ['unknown', 'empty', 'keepingUp', 'draining', 'steady', 'idle', 'growing'];
+const drainOrder: readonly Drain['kind'][] = [
+  'unknown',
+  'leftOver',
+  'asleep',
+  'empty',
+  'keepingUp',
+  'unacknowledged',
+  'draining',
+  'steady',
+  'idle',
+  'growing',
+  'skipping',
+];
 
 const drainSeconds = ({ drain }: ConsumerRow) => (drain.kind === 'draining' ? Math.round(drain.in / 1000) : null);
 

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../../lib/result';
 import { consumerKey, type ConsumerName, type StreamKey } from '../../base/ids';
+import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isSystemMade } from '../rules/asset';
 import { newConsumerEntry, newEntry, type ExpectedList, type Signature } from './expected-list';
 import { absentServer, isReading, unreadStreams } from './knowledge';
 

@@ -51,11 +51,6 @@ export function configRefusal(model: ClusterModel, key: StreamKey, context: Perm
   return administrationRefusal(model, streamPlace(key).domain);
 }
 
-/** Streams in which servers store MQTT sessions and retained messages. Conclave never deletes from them. */
-export function isSystemMade(key: StreamKey): boolean {
-  return streamPlace(key).name.startsWith('$MQTT_');
-}
-
 /** Serialises the non-null properties as a JSON object, with exact numbers. */
 export function jsonBody(peers: Readonly<Record<string, string | number | bigint | boolean | null>>): string {
   const written = Object.entries(peers).flatMap(([name, value]) =>

@@ -1,5 +1,6 @@
 import { add, compare, subtract, type Count } from '../../base/count';
 import { natsCommand } from '../../base/shell';
+import { isSystemMade } from '../../base/system-streams';
 import type { ServerMs } from '../../base/time';
 import type { Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
@@ -9,7 +10,7 @@ import type { Command } from '../commands/command';
 import type { PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { pauseSince, resetSince } from '../preconditions/min-versions';
-import { assetPlan, isSystemMade, jsonBody } from './asset';
+import { assetPlan, jsonBody } from './asset';
 import {
   consumerAddress,
   consumerBasis,

@@ -1,4 +1,5 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
+import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConfigComparison } from '../../config/schema/compare-config';
 import {
@@ -15,7 +16,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { basisOf, isChanging, isInSync, isSingleReplicaAtRisk, peersOf } from '../preconditions/group';
 import { durableMoveSince } from '../preconditions/min-versions';
 import { administrationRefusal } from './administration';
-import { assetPlan, configRefusal, isSystemMade, type AssetParts } from './asset';
+import { assetPlan, configRefusal, type AssetParts } from './asset';
 import { forwardsToServers } from './forwarding';
 import { replicasRefusal } from './stream-scale';
 

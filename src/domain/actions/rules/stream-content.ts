@@ -1,6 +1,7 @@
 import { add, compare, max, subtract, type Count } from '../../base/count';
 import { streamPlace } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
+import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { isSubject } from '../../config/schema/subjects';
 import type { Action, PermitContext, Verification } from '../commands/action';
@@ -8,7 +9,7 @@ import type { Command, Effect } from '../commands/command';
 import { noPreflightResult, type PreflightResult, type StreamContent } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf } from '../preconditions/group';
-import { assetPlan, isSystemMade, jsonBody, streamRefusal } from './asset';
+import { assetPlan, jsonBody, streamRefusal } from './asset';
 
 type PurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 type MessageDelete = Extract<Command, { kind: 'messageDelete' }>;

@@ -1,5 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
+import type { StreamState } from '../../replies/jsz';
 import type { ListedAsset } from '../facts/api-facts';
 import type { Stamp } from '../facts/stamp';
 import { blockKey } from '../inventory/inventory';
@@ -43,6 +44,18 @@ export function* reportedConsumers(
       : sourceOf(consumer.group, block?.records.get(stream.name))?.source.kept.get(stream.name)?.consumers?.stamp;
     yield [consumer, stream, stamp ?? null];
   }
+}
+
+/** The stream's state in the reply about a consumer, or, if that has none, when the reply was requested. */
+export function stateBeside(
+  model: ClusterModel,
+  { group }: ConsumerModel,
+  stream: StreamModel,
+): StreamState | LocalMs | undefined {
+  const { domain, account, name } = stream;
+  const block = blocksIn(model).get(blockKey(domain, account));
+  if (block?.listed) return block.listed.streams.get(name)?.consumers?.askedAt;
+  return sourceOf(group, block?.records.get(name))?.source.kept.get(name)?.consumers?.state;
 }
 
 /** When a stream's configuration was last received, which may be long before its placement. */

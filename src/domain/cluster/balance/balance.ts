@@ -47,4 +47,12 @@ export interface StreamBalance extends Flows {
 }
 
 /** Whether a write would be refused, and why. Servers do not count the writes that they refuse. */
-export type Writes = 'accepted' | 'full' | 'subjectFull' | 'subjectMayBeFull' | 'sealed' | 'noStorage' | 'noLeader';
+export type Writes =
+  | 'accepted'
+  | 'full'
+  | 'subjectFull'
+  | 'subjectMayBeFull'
+  | 'sealed'
+  | 'noStorage'
+  | 'noLeader'
+  | 'unknown';

@@ -2,6 +2,7 @@ import type { ConsumerKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { VarzReply } from '../../replies/servers';
 import type { Thresholds } from '../../session/installation/thresholds';
+import type { BalanceBook } from '../balance/book';
 import type { ClusterFacts } from '../facts/facts';
 import type { RememberedStream } from '../inventory/inventory';
 import type { Loss } from '../losses/loss';
@@ -22,6 +23,8 @@ export interface RuleSources extends AccountSources {
   readonly stateFault?: string | null;
   /** Conclave's user, if it once saw the whole cluster and no longer does. */
   readonly demotedUser?: string | undefined;
+  /** Of the whole cluster. Look up only what is in the model. */
+  readonly balances: BalanceBook;
   /** `null` for a tenant of the service. */
   readonly trends: TrendHistory | null;
   /** One reply for each process that responded. */

@@ -2,7 +2,13 @@ import type { Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { AccountId, StreamName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
-import type { AccountDetail, ReportedConsumer, ReportedStream, ReportedStreamConfig } from '../../replies/jsz';
+import type {
+  AccountDetail,
+  ReportedConsumer,
+  ReportedStream,
+  ReportedStreamConfig,
+  StreamState,
+} from '../../replies/jsz';
 import type { ServerFacts } from './facts';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 
@@ -31,6 +37,8 @@ interface RetainedValue<T> {
   readonly stamp: Stamp;
   /** The stream's creation time: a recreated stream must not inherit the value. */
   readonly created: ServerMs | null;
+  /** The replica's state in the same reply. */
+  readonly state: StreamState;
   readonly value: T;
 }
 
@@ -135,8 +143,8 @@ function merged(
   stream: ReportedStream,
   pooled: ReportedStreamConfig | null,
 ): RetainedDetails {
-  const { created } = stream;
-  const retained = <T>(value: T | null) => (value === null ? null : { stamp, created, value });
+  const { created, state } = stream;
+  const retained = <T>(value: T | null) => (value === null ? null : { stamp, created, state, value });
   const newer = <T>(old: RetainedValue<T> | null | undefined, fresh: RetainedValue<T> | null) =>
     fresh !== null && isNewer(stamp, old?.stamp) ? fresh : (old ?? null);
   const consumers = retained(stream.consumers);

@@ -1,6 +1,7 @@
 import { compare, type Count } from '../../base/count';
 import type { DurationMs, ServerMs } from '../../base/time';
 import type { ReportedConsumer, ReportedConsumerConfig } from '../../replies/jsz';
+import { isMqttSession } from './consumer-plan';
 
 /** Whether messages reach a consumer's clients. */
 export type DeliveryStatus =
@@ -22,9 +23,10 @@ export function deliveryOf(
   config: ReportedConsumerConfig | null,
   now: ServerMs,
 ): DeliveryStatus {
-  if (config === null || detail.paused || compare(detail.pending, 0) <= 0) return 'open';
+  if (config === null || detail.paused || isMqttSession(config)) return 'open';
+  if (detail.pending === 0 && detail.ackPending === 0) return 'open';
   if (config.deliverSubject !== null && !detail.pushBound) return 'unbound';
-  if (!isAtLimit(detail.ackPending, config)) return 'open';
+  if (detail.pending === 0 || !isAtLimit(detail.ackPending, config)) return 'open';
   const acknowledged = detail.ackFloor.lastActive ?? detail.created;
   const stallTime = Math.max(minStallTime, config.ackWait ?? 0);
   return acknowledged !== null && now - acknowledged > stallTime ? 'stalled' : 'open';

@@ -12,7 +12,7 @@ const withReader = (reader: ReportedConsumer) =>
     .withStream('A', ['n1'], { config: true, consumerCount: 1, consumers: [reader] });
 
 const listOf = ({ history, replay }: TrendRecorder, known?: ConsumerList) =>
-  consumerList(history, replay.model, undefined, known);
+  consumerList(history, replay.balances, replay.model, undefined, known);
 const rowOf = (list: ConsumerList) => list.rows.get(consumerKeyOf('A', 'c'))!;
 
 describe('a consumer’s backlog', () => {

@@ -2,9 +2,13 @@ import { keepIdentity } from '../../base/equality';
 import type { ConsumerKey } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { reportedConsumers } from '../assembly/reports';
+import type { BalanceBook } from '../balance/book';
+import type { ConsumerLedger } from '../balance/consumer-ledger';
+import { isRecent } from '../balance/spell';
 import type { Stamp } from '../facts/stamp';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
-import { drainOf, type ConsumerRow, type ConsumerState } from './consumer-row';
+import { isLeftOver, isMqttSession } from '../model/consumer-plan';
+import { drainOf, type ConsumerRow, type ConsumerState, type Drain } from './consumer-row';
 import type { TrendHistory } from './history';
 import { growthOf, pointsOf, windowOf } from './points';
 import { rowTrendOf } from './read';
@@ -14,6 +18,9 @@ const minDrainSpan: DurationMs = 30_000;
 
 /** A row's times may trail by this much, so that an idle consumer's row stays the same from poll to poll (ms). */
 const slack = { asOf: 120_000, lastDelivery: 1000 } as const;
+
+/** After its latest loss, a consumer is said to be missing messages for this long. */
+const stillLosing: DurationMs = 60_000;
 
 export interface ConsumerList {
   readonly rows: ReadonlyMap<ConsumerKey, ConsumerRow>;
@@ -25,6 +32,7 @@ export interface ConsumerList {
 /** The consumers of all streams, or of one. Unchanged rows keep their identity. */
 export function consumerList(
   history: TrendHistory,
+  balances: BalanceBook,
   model: ClusterModel,
   only: string | undefined,
   known: ConsumerList | undefined,
@@ -48,13 +56,24 @@ export function consumerList(
       ...factsOf(consumer, stream),
       lastDelivery: unlessClose(before?.lastDelivery, lastDeliveryOf(consumer, stamp, before), slack.lastDelivery),
       trend: { rate, growth, spark },
-      drain: drainOf(pending, rate, change),
+      drain: drainByBalance(balances.consumerLedgers.get(key)) ?? drainOf(consumer, rate, change),
       asOf: unlessClose(before?.asOf, consumer.asOf, slack.asOf) ?? consumer.asOf,
     };
     const kept = keepIdentity(before, row);
     rows.set(key, kept === before ? kept : { ...row, asOf: consumer.asOf });
   }
   return { rows, consumers: model.consumers, version: history.version };
+}
+
+/** Where the number of unprocessed messages does not tell how a consumer is doing. */
+function drainByBalance(ledger: ConsumerLedger | undefined): Drain | null {
+  if (ledger === undefined) return null;
+  const { row, config, stamp } = ledger.latest;
+  if (isLeftOver(row, stamp.time)) return { kind: 'leftOver' };
+  if (ledger.ahead > 0) return { kind: 'skipping' };
+  if (isRecent(ledger.lost, stamp.at, stillLosing) && ledger.lost.setting !== null) return { kind: 'skipping' };
+  if (isMqttSession(config)) return row.pushBound ? null : { kind: 'asleep' };
+  return row.pending === 0 && row.ackPending > 0 && ledger.balance.unheld.least > 0 ? { kind: 'idle' } : null;
 }
 
 function factsOf(consumer: ConsumerModel, stream: StreamModel) {

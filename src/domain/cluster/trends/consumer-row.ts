@@ -1,7 +1,7 @@
 import { approximate, type Count, type Limit } from '../../base/count';
 import type { AccountId, ConsumerKey, ConsumerName, ServerName, StreamKey, StreamName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { HealthMark } from '../model/cluster-model';
+import type { ConsumerModel, HealthMark } from '../model/cluster-model';
 import type { RowTrend } from './trend';
 
 /** A consumer in the list of all. Much smaller than its model, because there can be tens of thousands. */
@@ -51,16 +51,25 @@ export type ConsumerState = (typeof consumerStates)[number];
 export type Drain =
   /** `keepingUp`: they are delivered within seconds. `steady`: delivered as fast as new ones come. `idle`: not at all. */
   | { readonly kind: 'unknown' | 'empty' | 'keepingUp' | 'steady' | 'growing' | 'idle' }
+  /** `unacknowledged`: all are delivered, but acks are outstanding. `skipping`: some never reach it. */
+  | { readonly kind: 'unacknowledged' | 'skipping' }
+  /** Nobody waits for them. `leftOver`: the consumer will be removed. `asleep`: its MQTT client is not connected. */
+  | { readonly kind: 'leftOver' | 'asleep' }
   | { readonly kind: 'draining'; readonly in: DurationMs };
 
 /** A backlog that takes no longer to deliver is just the messages on their way (s). */
 const inFlightSeconds = 5;
 
 /** `rate`: deliveries per second. `change`: of the unprocessed messages, per second. */
-export function drainOf(unprocessed: Count | null, rate: number | null, change: number | null): Drain {
+export function drainOf(
+  { pending: unprocessed, ackPending }: Pick<ConsumerModel, 'pending' | 'ackPending'>,
+  rate: number | null,
+  change: number | null,
+): Drain {
   if (unprocessed === null) return { kind: 'unknown' };
   const backlog = approximate(unprocessed);
-  if (backlog === 0) return { kind: 'empty' };
+  if (backlog === 0 && ackPending === 0) return { kind: 'empty' };
+  if (backlog === 0 && !rate) return { kind: 'unacknowledged' };
   if (rate !== null && backlog <= rate * inFlightSeconds) return { kind: 'keepingUp' };
   if (rate === null || change === null) return { kind: 'unknown' };
   if (change < 0) return { kind: 'draining', in: (backlog / -change) * 1000 };

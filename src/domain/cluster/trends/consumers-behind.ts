@@ -31,8 +31,10 @@ export function consumersBehind(consumers: Iterable<ConsumerRow>): ConsumersBehi
 
 function standingOf(row: ConsumerRow): 'behind' | 'keepingUp' | 'unknown' {
   const { drain, unprocessed } = row;
+  if (drain.kind === 'leftOver' || drain.kind === 'asleep') return 'keepingUp';
   if (isStuck(row)) return 'behind';
   if (drain.kind === 'unknown') return compare(unprocessed ?? 0, minCertainBacklog) >= 0 ? 'behind' : 'unknown';
+  if (drain.kind === 'unacknowledged') return 'keepingUp';
   return drain.kind === 'empty' || drain.kind === 'keepingUp' ? 'keepingUp' : 'behind';
 }
 

@@ -4,6 +4,7 @@ import type { DurationMs } from '../../base/time';
 import { reportedConsumers, reportedStreams } from '../assembly/reports';
 import type { Stamp } from '../facts/stamp';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import { isLeftOver } from '../model/consumer-plan';
 import { replicaBytes } from '../model/replica-size';
 import { Meter } from './meter';
 import type { TrendKind } from './trend';
@@ -95,8 +96,10 @@ export class Sampler {
       }
       // A new consumer has no leader at first, which must not interrupt the totals.
       if (stamp !== null && this.#wasCreatedSince(consumer, stamp)) meter.unprocessed ||= 0;
+      // Nobody waits for the backlog of a consumer that is only left to be removed.
+      const backlog = stamp !== null && isLeftOver(consumer, stamp.time) ? 0 : meter.unprocessed;
       // Without a leader nothing is delivered, so the last known backlog is still there.
-      backlogs.set(stream, (backlogs.get(stream) ?? 0) + (isOld ? NaN : meter.unprocessed));
+      backlogs.set(stream, (backlogs.get(stream) ?? 0) + (isOld ? NaN : backlog));
     }
     return backlogs;
   }

@@ -97,6 +97,7 @@ export const thresholdTable = {
   'redelivered-warn': count(10),
   'unread-warn': percent(80),
   'unread-critical': percent(95),
+  'lost-within': duration(5, 'm'),
   'failed-within': duration(15, 'm'),
   'many-consumers': count(900),
   'many-filters': count(300),

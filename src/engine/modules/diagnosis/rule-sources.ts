@@ -4,6 +4,7 @@ import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import type { ModuleContext } from '../../session/module';
 import { ActivityModule } from '../activity/module';
+import { BalancesModule } from '../balances/module';
 import { TrendsModule } from '../trends/module';
 import { UsageModule } from '../usage/module';
 import { createAccountSources } from './account-sources';
@@ -19,6 +20,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
   const linkSurvey = new LinkSurvey();
   const linkPolls = new LinkPolls(collector, onError);
   const trends = modules.get(TrendsModule);
+  const balances = modules.get(BalancesModule).book;
   const accounts = createAccountSources(context);
   return (model) => {
     const links = () => linkSurvey.read(host.facts, model);
@@ -28,6 +30,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       model,
       facts: host.facts,
       links,
+      balances,
       demotedUser: context.demotedUser(),
       stateFault: engine.stateFault?.() ?? null,
       thresholds: request.thresholds ?? {},

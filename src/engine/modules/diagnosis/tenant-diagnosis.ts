@@ -44,6 +44,7 @@ export class TenantDiagnosis {
       model,
       facts: facts(),
       thresholds: all.thresholds,
+      balances: all.balances,
       trends: null,
       varz: null,
       links: () => null,

@@ -1,21 +1,25 @@
 import { listedPeriods } from '../../../collect/api/api-polls';
 import { configurationPeriod, placementPeriod } from '../../../collect/rounds/periods';
+import type { BalanceBook } from '../../../domain/cluster/balance/book';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { TrendHistory } from '../../../domain/cluster/trends/history';
 import type { PollPeriods } from '../../../domain/cluster/trends/sampler';
 import type { WatchedTopic } from '../../serving/watch-board';
 import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '../../session/module';
+import { BalancesModule } from '../balances/module';
 import { TenantTrends } from './tenant-trends';
 import { TrendView } from './trend-view';
 
 export class TrendsModule implements EngineModule {
   readonly history = new TrendHistory();
   readonly topics: TopicReaders;
+  readonly #balances: BalanceBook;
   readonly #view: TrendView;
 
-  constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector'>) {
+  constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector' | 'modules'>) {
+    this.#balances = context.modules.get(BalancesModule).book;
     const account = context.tenancy?.account.id;
-    this.#view = account === undefined ? new TrendView(this.history) : this.forTenant({ account });
+    this.#view = account === undefined ? new TrendView(this.history, this.#balances) : this.forTenant({ account });
     this.topics = this.#view.topics;
   }
 
@@ -31,7 +35,7 @@ export class TrendsModule implements EngineModule {
   }
 
   forTenant({ account }: Pick<TenantContext, 'account'>): TrendView {
-    return new TenantTrends(this.history, account);
+    return new TenantTrends(this.history, this.#balances, account);
   }
 }
 

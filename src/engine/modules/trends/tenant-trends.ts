@@ -1,4 +1,5 @@
 import type { AccountId } from '../../../domain/base/ids';
+import type { BalanceBook } from '../../../domain/cluster/balance/book';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import type { TrendHistory } from '../../../domain/cluster/trends/history';
 import type { RowTrend, Trend, TrendQuery } from '../../../domain/cluster/trends/trend';
@@ -13,8 +14,8 @@ export class TenantTrends extends TrendView {
   /** Unchanged trends keep their identity. */
   readonly #whole = new WeakMap<Trend, Trend>();
 
-  constructor(history: TrendHistory, account: AccountId) {
-    super(history);
+  constructor(history: TrendHistory, balances: BalanceBook, account: AccountId) {
+    super(history, balances);
     this.#account = account;
   }
 

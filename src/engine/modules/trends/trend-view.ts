@@ -1,5 +1,6 @@
 import { keepMapIdentity } from '../../../domain/base/equality';
 import type { ConsumerKey, StreamKey } from '../../../domain/base/ids';
+import type { BalanceBook } from '../../../domain/cluster/balance/book';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { consumerList, type ConsumerList } from '../../../domain/cluster/trends/consumer-list';
 import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
@@ -40,7 +41,10 @@ export class TrendView {
   readonly #consumers = new Reads<ConsumerList>();
   readonly #behind = new Reads<ConsumersBehind>();
 
-  constructor(history = new TrendHistory()) {
+  constructor(
+    history: TrendHistory,
+    private readonly balances: BalanceBook,
+  ) {
     this.history = history;
   }
 
@@ -71,7 +75,7 @@ export class TrendView {
 
   consumers(model: ClusterModel, stream: StreamKey | undefined): ReadonlyMap<ConsumerKey, ConsumerRow> {
     return this.#consumers.get(stream ?? '', [this.history.version, model.consumers], (known) =>
-      consumerList(this.history, model, stream, known),
+      consumerList(this.history, this.balances, model, stream, known),
     ).rows;
   }
 

@@ -55,10 +55,30 @@ export default {
       'Check in Activity whether its consumers were deleted, and by whom.\nStart the application that creates the consumer, or use New consumer on the stream’s page.\nHave the discarded messages published again if they are needed.',
     avoid: 'Do not expect a new consumer to receive the discarded messages.',
   },
+  messagesUnreachable: {
+    title_one: '{{subject}} holds messages that no consumer will get',
+    title_other: '{{subject}} hold messages that no consumer will get',
+    evidence:
+      'Messages in {{name}} that are neither unprocessed nor outstanding for any consumer: at least {{messages}}. Its subjects: {{subjects}}. Its consumers’ filters: {{filters}}',
+    risk: 'They stay until a limit removes them or the stream is full.',
+    steps:
+      'Look at the subjects of the stream’s oldest messages.\nIf no filter matches them, add a consumer for those subjects.\nIf one does, the filter may have been widened after the consumer passed them, or they may have reached max_deliver. Publish them again and delete the old ones.',
+    avoid: 'Do not only widen a filter: a consumer may not go back to messages that it has passed.',
+  },
+  messagesDiscarded: {
+    title_one: '{{subject}} is removing messages that no consumer got',
+    title_other: '{{subject}} are removing messages that no consumer got',
+    evidence:
+      '{{name}} has removed at least {{messages}} more messages since {{since}} than its consumers finished with. Its subjects: {{subjects}}. Its consumers’ filters: {{filters}}',
+    risk: 'Their publishers got acknowledgements, but the messages may have reached nobody.',
+    steps:
+      'Compare its subjects with its consumers’ filters. An interest stream drops at once what no filter matches.\nOther possible causes are its limits, repeated purges, or consumers that come and go between two polls.\nIf the messages are needed, add a consumer for their subjects.',
+    avoid: 'Do not expect a new consumer to receive the removed messages.',
+  },
   streamConsumerLimit: {
     title_one: '{{subject}} has little or no room for more consumers',
     title_other: '{{subject}} have little or no room for more consumers',
-    evidence: '{{name}} has {{consumers}} consumers, and its max_consumers is {{max}}.',
+    evidence: '{{name}} has {{consumers}} consumers, and its {{limit}} is {{max}}.',
     risk: 'At the limit, clients cannot create consumers. In a bucket, watches fail.',
     steps:
       'On the stream’s page, look for consumers that are no longer used.\nDelete those, or raise max_consumers (nats-server 2.12.5 or newer).',
@@ -132,20 +152,32 @@ export default {
   consumerUnbound: {
     title_one: '{{subject}} has no subscriber',
     title_other: '{{subject}} have no subscriber',
-    evidence: '{{name}} pushes to {{deliverSubject}}, to which no client subscribes. Unprocessed: {{unprocessed}}.',
+    evidence:
+      '{{name}} pushes to {{deliverSubject}} and finds no subscription that it may use. Unprocessed: {{unprocessed}}. Held by nobody: {{unheld}}.',
     risk: 'No messages are delivered.',
     steps:
-      'Check in Clients whether its application is connected.\nStart the application, or check that its user may subscribe to {{deliverSubject}}.',
+      'Check in Clients whether its application is connected.\nIf it is not, start it.\nIf it is, its queue group may differ from the consumer’s deliver_group ({{deliverGroup}}): both must be the same, or both unset. Or its user may not be allowed to subscribe to {{deliverSubject}}.',
     avoid: 'Do not delete the consumer unless its application is permanently gone.',
   },
   consumerNoPulls: {
-    title_one: '{{subject}} has no client pulling messages',
-    title_other: '{{subject}} have no client pulling messages',
-    evidence: 'No client has pulled from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}.',
-    risk: 'No messages are delivered.',
+    title_one: '{{subject}} is delivering nothing, and no pull is waiting',
+    title_other: '{{subject}} are delivering nothing, and no pull is waiting',
+    evidence:
+      'Nothing was delivered from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}. Held by nobody: {{unheld}}.',
+    risk: 'Its messages are not being processed.',
     steps:
-      'Check in Clients whether its application is connected, and start it if not.\nIf it is meant to run only now and then, set io.nats.monitor.no-pulls-after in the consumer’s metadata, for example to 25h.',
+      'Check in Clients whether its application is connected, and start it if not.\nIf it is, its pulls may be refused: look for status 409 or 400 in its log. The next message may be larger than a pull’s max_bytes, or a pull may exceed max_batch or max_expires, or lack its priority group.\nIf it is meant to run only now and then, set io.nats.monitor.no-pulls-after in the consumer’s metadata, for example to 25h.',
     avoid: 'Do not delete the consumer unless its application is permanently gone.',
+  },
+  consumerNotDelivering: {
+    title_one: '{{subject}} is delivering nothing to its waiting client',
+    title_other: '{{subject}} are delivering nothing to their waiting clients',
+    evidence:
+      'Nothing was delivered from {{name}} for at least {{still}}, although a client is there. Unprocessed: {{unprocessed}}. Outstanding acks: {{outstanding}} of {{max}}.',
+    risk: 'Its messages are not being processed.',
+    steps:
+      'Check its client. It may be frozen, or may not answer flow control requests.\nCheck whether another client is pinned, or rate_limit_bps is very low.\nOtherwise step down the consumer’s leader. That also corrects a wrong count of unprocessed messages.',
+    avoid: 'Do not delete and re-create the consumer: it would lose its position.',
   },
   consumerPaused: {
     title_one: '{{subject}} has been paused for a long time',
@@ -196,24 +228,54 @@ export default {
     avoid: 'Do not try to edit max_waiting: it is fixed when a consumer is created.',
   },
   consumerExpiring: {
-    title_one: '{{subject}} is about to lose messages to max_age',
-    title_other: '{{subject}} are about to lose messages to max_age',
+    title_one: '{{subject}} is close to losing messages to max_age',
+    title_other: '{{subject}} are close to losing messages to max_age',
     evidence:
       'The oldest message that {{name}} has not processed is at least {{age}} old, and the stream’s max_age is {{maxAge}}. Unprocessed or unacknowledged: {{unread}}.',
-    risk: 'At that age, messages are removed unprocessed and cannot be recovered. This may have begun.',
+    risk: 'At that age, messages are removed unprocessed and cannot be recovered.',
     steps:
       'Check that the consumer’s clients are running.\nTo gain time, raise max_age with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.',
     avoid: 'Do not delete and re-create the consumer: it would lose its position.',
   },
   consumerOverrun: {
-    title_one: '{{subject}} is about to lose messages to a stream limit',
-    title_other: '{{subject}} are about to lose messages to a stream limit',
+    title_one: '{{subject}} is close to losing messages to a stream limit',
+    title_other: '{{subject}} are close to losing messages to a stream limit',
     evidence:
       'The messages that {{name}} has not processed take up {{share}} of the stream’s {{limit}} of {{max}}. Unprocessed or unacknowledged: {{unread}}.',
-    risk: 'At the limit, each new message displaces an unprocessed one, which cannot be recovered. This may have begun.',
+    risk: 'At the limit, each new message displaces an unprocessed one, which cannot be recovered.',
     steps:
       'Check that the consumer’s clients are running.\nTo gain time, raise {{limit}} with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.',
     avoid: 'Do not delete and re-create the consumer: it would lose its position.',
+  },
+  // For the two codes above, once the balance proves a loss.
+  provenLoss: {
+    title_one: '{{subject}} has lost messages to a stream limit',
+    title_other: '{{subject}} have lost messages to a stream limit',
+    evidence:
+      'Messages removed before {{name}} had processed them: at least {{lost}} since {{since}}, the latest by {{last}}. The limit that can have removed them is {{limit}}. Still unprocessed or unacknowledged: {{unread}}.',
+    risk: 'They cannot be recovered from the stream. More are lost while the consumer stays this far behind.',
+    steps:
+      'Check that the consumer’s clients are running.\nTo stop the loss, raise {{limit}} with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.\nHave the lost messages published again if they are needed.',
+    avoid: 'Do not delete and re-create the consumer: it would lose its position.',
+  },
+  consumerMissed: {
+    title_one: '{{subject}} has missed messages that were removed',
+    title_other: '{{subject}} have missed messages that were removed',
+    evidence:
+      'Messages removed before {{name}} had processed them: at least {{lost}} since {{since}}, the latest by {{last}}. Stream setting that can have removed them: {{limit}}',
+    risk: 'The consumer never gets them. That may be intended, as when a newer value replaces an older one.',
+    steps:
+      'Check in Activity whether the stream was purged or messages were deleted.\nOther possible causes are a message’s TTL, a rollup, or a newer message on the same subject.\nIf the consumer needs every message, change that setting, or run more clients.',
+    avoid: 'Do not reset the consumer: the messages are no longer in the stream.',
+  },
+  consumerAhead: {
+    title_one: '{{subject}} is ahead of its stream and skips messages',
+    title_other: '{{subject}} are ahead of their streams and skip messages',
+    evidence: '{{name}} has delivered up to sequence {{position}}, but its stream ends at {{last}}.',
+    risk: 'New messages up to sequence {{position}} are never delivered, without an error. The stream may have lost its newest messages, for example in a power cut or a restore.',
+    steps:
+      'In the stream’s messages, find the first one that was published after the stream went back.\nReset the consumer to that sequence on its page (nats-server 2.14 or newer), or create it again with that start sequence.\nHave the messages that the stream lost published again if they are needed.',
+    avoid: 'Do not wait for the stream to catch up: the messages until then stay skipped.',
   },
   consumerMaxDeliver: {
     title_one: '{{subject}} has messages that reached max_deliver',

@@ -68,6 +68,10 @@ export default {
     steady: 'steady',
     growing: 'growing',
     idle: 'not moving',
+    unacknowledged: 'awaiting acks',
+    skipping: 'misses some',
+    leftOver: 'left over',
+    asleep: 'client offline',
   },
   consumers: {
     title: 'Consumers',

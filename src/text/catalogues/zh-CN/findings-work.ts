@@ -44,9 +44,27 @@ export default {
       '在“活动”中查看其消费者是否被删除，以及由谁删除。\n启动负责创建消费者的应用，或在流页面新建消费者。\n如果仍需要被丢弃的消息，请重新发布。',
     avoid: '不要指望新的消费者能收到已丢弃的消息。',
   },
+  messagesUnreachable: {
+    title_other: '{{subject}} 存有任何消费者都收不到的消息',
+    evidence:
+      '{{name}} 中对任何消费者都既非未处理也非待确认的消息：至少 {{messages}} 条。其主题：{{subjects}}。其消费者的过滤器：{{filters}}',
+    risk: '它们会一直保留，直到被限额移除或流存满。',
+    steps:
+      '查看流中最旧消息的主题。\n如果没有过滤器匹配它们，请为这些主题添加消费者。\n如果有，可能是消费者越过它们之后才放宽了过滤器，或它们达到了 max_deliver。请重新发布并删除旧消息。',
+    avoid: '不要只放宽过滤器：消费者可能不会回头处理已越过的消息。',
+  },
+  messagesDiscarded: {
+    title_other: '{{subject}} 正在移除没有消费者收到的消息',
+    evidence:
+      '自 {{since}} 起，{{name}} 移除的消息比其消费者处理完的至少多 {{messages}} 条。其主题：{{subjects}}。其消费者的过滤器：{{filters}}',
+    risk: '发布者收到了确认，但消息可能没有到达任何人。',
+    steps:
+      '比较其主题与消费者的过滤器。兴趣流会立即丢弃没有过滤器匹配的消息。\n其他可能的原因有其限额、反复清除，或在两次轮询之间出现又消失的消费者。\n如果需要这些消息，请为其主题添加消费者。',
+    avoid: '不要指望新的消费者能收到已移除的消息。',
+  },
   streamConsumerLimit: {
     title_other: '{{subject}} 的消费者数量已接近或达到上限',
-    evidence: '{{name}} 有 {{consumers}} 个消费者，其 max_consumers 为 {{max}}。',
+    evidence: '{{name}} 有 {{consumers}} 个消费者，其 {{limit}} 为 {{max}}。',
     risk: '达到上限后，客户端无法创建消费者。存储桶的监视会失败。',
     steps: '在流页面查找不再使用的消费者。\n删除它们，或提高 max_consumers（需要 nats-server 2.12.5 或更新版本）。',
     avoid: '如果应用只是暂时停止，不要删除它的持久消费者。',
@@ -109,18 +127,28 @@ export default {
   },
   consumerUnbound: {
     title_other: '{{subject}} 没有订阅者',
-    evidence: '{{name}} 推送到 {{deliverSubject}}，但没有客户端订阅该主题。未处理：{{unprocessed}}。',
+    evidence: '{{name}} 推送到 {{deliverSubject}}，但找不到可用的订阅。未处理：{{unprocessed}}。无人持有：{{unheld}}。',
     risk: '不会投递任何消息。',
-    steps: '在“客户端”中查看其应用是否已连接。\n启动该应用，或确认其用户有权订阅 {{deliverSubject}}。',
+    steps:
+      '在“客户端”中查看其应用是否已连接。\n如果没有，请启动它。\n如果已连接，其队列组可能与消费者的 deliver_group（{{deliverGroup}}）不同：两者必须相同，或都不设置。也可能是其用户无权订阅 {{deliverSubject}}。',
     avoid: '除非其应用已永久下线，否则不要删除该消费者。',
   },
   consumerNoPulls: {
-    title_other: '{{subject}} 没有客户端在拉取消息',
-    evidence: '至少 {{still}} 没有客户端从 {{name}} 拉取消息。未处理：{{unprocessed}}。',
-    risk: '不会投递任何消息。',
+    title_other: '{{subject}} 没有投递消息，也没有等待中的拉取',
+    evidence: '{{name}} 至少 {{still}} 没有投递任何消息。未处理：{{unprocessed}}。无人持有：{{unheld}}。',
+    risk: '其消息没有得到处理。',
     steps:
-      '在“客户端”中查看其应用是否已连接；如果没有，请启动它。\n如果它本就只是偶尔运行，请在消费者的元数据中设置 io.nats.monitor.no-pulls-after，例如 25h。',
+      '在“客户端”中查看其应用是否已连接；如果没有，请启动它。\n如果已连接，其拉取可能被拒绝：请在其日志中查找状态 409 或 400。下一条消息可能大于拉取的 max_bytes，拉取也可能超过 max_batch 或 max_expires，或缺少优先级组。\n如果它本就只是偶尔运行，请在消费者的元数据中设置 io.nats.monitor.no-pulls-after，例如 25h。',
     avoid: '除非其应用已永久下线，否则不要删除该消费者。',
+  },
+  consumerNotDelivering: {
+    title_other: '{{subject}} 没有向等待中的客户端投递消息',
+    evidence:
+      '虽然有客户端，{{name}} 却至少 {{still}} 没有投递任何消息。未处理：{{unprocessed}}。待确认：{{outstanding}} / {{max}}。',
+    risk: '其消息没有得到处理。',
+    steps:
+      '检查其客户端。它可能已卡死，或没有响应流量控制请求。\n查看是否固定了另一个客户端，或 rate_limit_bps 是否过低。\n否则请让消费者的领导者退位。这也会纠正错误的未处理消息数。',
+    avoid: '不要删除并重建该消费者：它会丢失当前位置。',
   },
   consumerPaused: {
     title_other: '{{subject}} 已暂停很长时间',
@@ -166,7 +194,7 @@ export default {
     title_other: '{{subject}} 的消息即将因 max_age 而丢失',
     evidence:
       '{{name}} 尚未处理的最旧消息已存在至少 {{age}}，而流的 max_age 为 {{maxAge}}。未处理或未确认：{{unread}}。',
-    risk: '到期后，消息未经处理就会被移除，且无法恢复。这可能已经开始。',
+    risk: '到期后，消息未经处理就会被移除，且无法恢复。',
     steps:
       '确认消费者的客户端正在运行。\n如果还有空间，请在流页面用“编辑”提高 max_age 以争取时间。\n让消费者恢复工作，或运行更多客户端。',
     avoid: '不要删除并重建该消费者：它会丢失当前位置。',
@@ -174,10 +202,36 @@ export default {
   consumerOverrun: {
     title_other: '{{subject}} 的消息即将因流的限额而丢失',
     evidence: '{{name}} 尚未处理的消息已占流的 {{limit}}（{{max}}）的 {{share}}。未处理或未确认：{{unread}}。',
-    risk: '达到上限后，每条新消息都会挤掉一条未处理的消息，且无法恢复。这可能已经开始。',
+    risk: '达到上限后，每条新消息都会挤掉一条未处理的消息，且无法恢复。',
     steps:
       '确认消费者的客户端正在运行。\n如果还有空间，请在流页面用“编辑”提高 {{limit}} 以争取时间。\n让消费者恢复工作，或运行更多客户端。',
     avoid: '不要删除并重建该消费者：它会丢失当前位置。',
+  },
+  provenLoss: {
+    title_other: '{{subject}} 的消息已因流的限额而丢失',
+    evidence:
+      '在 {{name}} 处理之前被移除的消息：自 {{since}} 起至少 {{lost}} 条，最近一次不晚于 {{last}}。可能移除它们的限额是 {{limit}}。仍未处理或未确认：{{unread}}。',
+    risk: '它们无法从流中恢复。只要消费者仍落后这么多，就会继续丢失。',
+    steps:
+      '确认消费者的客户端正在运行。\n如果还有空间，请在流页面用“编辑”提高 {{limit}} 以停止丢失。\n让消费者恢复工作，或运行更多客户端。\n如果需要丢失的消息，请重新发布。',
+    avoid: '不要删除并重建该消费者：它会丢失当前位置。',
+  },
+  consumerMissed: {
+    title_other: '{{subject}} 错过了被移除的消息',
+    evidence:
+      '在 {{name}} 处理之前被移除的消息：自 {{since}} 起至少 {{lost}} 条，最近一次不晚于 {{last}}。可能移除它们的流设置：{{limit}}',
+    risk: '消费者永远收不到它们。这可能是有意的，例如新值取代旧值。',
+    steps:
+      '在“活动”中查看流是否被清除，或消息是否被删除。\n其他可能的原因有消息的 TTL、汇总，或同一主题上更新的消息。\n如果消费者需要每一条消息，请更改该设置，或运行更多客户端。',
+    avoid: '不要重置消费者：这些消息已不在流中。',
+  },
+  consumerAhead: {
+    title_other: '{{subject}} 超前于其流，正在跳过消息',
+    evidence: '{{name}} 已投递到序号 {{position}}，但其流只到 {{last}}。',
+    risk: '序号不超过 {{position}} 的新消息永远不会被投递，且不会报错。流可能丢失了最新的消息，例如因为断电或恢复。',
+    steps:
+      '在流的消息中，找到流回退之后发布的第一条。\n在消费者页面将其重置到该序号（需要 nats-server 2.14 或更新版本），或以该起始序号重新创建。\n如果需要流丢失的消息，请重新发布。',
+    avoid: '不要等待流追上：在那之前的消息仍会被跳过。',
   },
   consumerMaxDeliver: {
     title_other: '{{subject}} 有消息达到了 max_deliver',

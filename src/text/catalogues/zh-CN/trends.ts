@@ -65,6 +65,10 @@ export default {
     steady: '持平',
     growing: '增长中',
     idle: '无进展',
+    unacknowledged: '等待确认',
+    skipping: '有遗漏',
+    leftOver: '等待移除',
+    asleep: '客户端离线',
   },
   consumers: {
     title: '消费者',

@@ -1,5 +1,6 @@
 import { bucketOf } from '../../../base/bucket-names';
 import { approximate } from '../../../base/count';
+import { isSystemMade } from '../../../base/system-streams';
 import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../../replies/jsz';
 import { thresholdFor, type ThresholdName } from '../../../session/installation/thresholds';
 import type { ClusterModel, StreamModel } from '../../model/cluster-model';
@@ -52,6 +53,8 @@ export const configurationAdvice: FindingRule = (input) => {
   let isPartial = false;
   const advise = (code: FindingCode, row: Row, stream: StreamModel, values: Values | null) => {
     if (values === null || monitorSwitch('enabled', row.config, stream.config) === false) return;
+    // The server sets up the streams for MQTT. Only their replicas are the operator's choice.
+    if (code !== 'streamSingleReplica' && isSystemMade(stream.key)) return;
     const known = advised.get(code);
     if (!known)
       advised.set(code, { subjects: [subjectOf(model, row)], values: { ...values, name: row.name }, count: 1 });

@@ -1,10 +1,12 @@
 import { approximate } from '../../../base/count';
-import { serverMs, type DurationMs } from '../../../base/time';
+import { serverMs, type DurationMs, type LocalMs } from '../../../base/time';
 import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import type { FindingValue } from '../finding';
+import { isLeftOver, isLongLived, isMqttSession, longestWait } from '../../model/consumer-plan';
+import type { FindingCode } from '../codes';
+import type { FindingValue, Severity } from '../finding';
 import type { FindingRule } from '../finding-rule';
-import type { Case, Verdict } from './case';
 import { advanceGrowth, type Growth } from '../growth';
+import type { Case, Verdict } from './case';
 import { advanceProgress, type Progress } from './progress';
 import { eachConsumer, groupId } from './row-rule';
 
@@ -15,7 +17,13 @@ interface Flow {
 
 type FlowCase = Case<ConsumerModel, Flow>;
 
-const standstills = ['consumerStalled', 'consumerUnbound', 'consumerNoPulls', 'consumerBehind'] as const;
+const standstills = [
+  'consumerStalled',
+  'consumerUnbound',
+  'consumerNoPulls',
+  'consumerNotDelivering',
+  'consumerBehind',
+] as const;
 
 /** The findings that would explain why messages pile up before this consumer. For `causedBy`. */
 export function standstillIds({ key }: ConsumerModel, stream: StreamModel): readonly string[] {
@@ -28,6 +36,7 @@ export function consumerFlow(): FindingRule {
     const { row, stamp, earlier } = one;
     const pending = approximate(row.pending ?? 0);
     if (pending === 0 && row.ackPending === 0) return null;
+    if (row.config === null || isMqttSession(row.config) || isLeftOver(row, stamp.time)) return null;
     const progress = advanceProgress(earlier?.progress, row, stamp.at);
     const backlog =
       row.paused || pending < one.threshold('backlog-growth-warn') / 10
@@ -39,6 +48,7 @@ export function consumerFlow(): FindingRule {
       unbound(one, progress) ??
       stalled(one, progress) ??
       notPulled(one, progress) ??
+      notServed(one, progress) ??
       floorStuck(one, progress) ??
       fallingBehind(one, progress, backlog) ??
       redelivering(one) ??
@@ -65,58 +75,85 @@ function paused(one: FlowCase): Verdict {
   return { code: 'consumerPaused', severity: 'P3', values, holdFor: one.threshold('paused-after') };
 }
 
-/** An ephemeral consumer that its client has left is removed by the server. */
+/** Outstanding messages that no client holds any more are a backlog too. */
+function unheldOf({ sources, row }: FlowCase): number {
+  return sources.balances.consumer(row.key)?.unheld.least ?? 0;
+}
+
 function unbound(one: FlowCase, { activeAt }: Progress): Verdict | null {
-  const { config, delivery } = one.row;
-  if (activeAt === null || delivery !== 'unbound' || config?.durable !== true) return null;
-  if (one.stamp.at - activeAt < one.threshold('unbound-after')) return null;
-  const values = { ...figuresOf(one), deliverSubject: config.deliverSubject ?? '' };
-  return { code: 'consumerUnbound', severity: 'P2', values, since: activeAt };
+  const { config, delivery, pending } = one.row;
+  if (activeAt === null || delivery !== 'unbound' || config === null || !isLongLived(config)) return null;
+  if (one.stamp.at - activeAt < one.threshold('unbound-after') || (pending === 0 && unheldOf(one) === 0)) return null;
+  const group = config.other['deliver_group'];
+  const values = {
+    ...figuresOf(one),
+    unheld: unheldOf(one),
+    deliverSubject: config.deliverSubject ?? '',
+    deliverGroup: typeof group === 'string' && group !== '' ? [group] : [],
+  };
+  // The consumer of a mirror or source is made to wait for it, and that stream has a finding of its own.
+  const severity = config.ackPolicy === 'flow_control' ? 'P3' : 'P2';
+  return { code: 'consumerUnbound', severity, values, since: activeAt };
 }
 
-/** The longest that a message may be outstanding by plan. With `backoff`, `ack_wait` is only the first step. */
-function longestWait({ config }: ConsumerModel): DurationMs {
-  const backoff = config?.other['backoff'];
-  const steps = Array.isArray(backoff) ? backoff.map((nanoseconds) => Number(nanoseconds) / 1e6) : [];
-  return Math.max(config?.ackWait ?? 0, ...steps);
-}
+/** Fewer messages that keep coming back, while no other waits, hold nothing up. */
+const minFailing = 5;
 
-/** Fewer outstanding messages without an ack may be long jobs. */
-const minOutstanding = 5;
-
-/** At its limit, a consumer with a long `ack_wait` delivers nothing for that long, so it is not waited for in full. */
+/** At its limit, a consumer with a long `ack_wait` delivers nothing for that long, so a P3 does not wait for it in full. */
 const longestAckWait: DurationMs = 240_000;
 
+function isBlocked({ config, ackPending, pending }: ConsumerModel): boolean {
+  const limit = config?.maxAckPending ?? 'unlimited';
+  return (pending ?? 0) > 0 && limit !== 'unlimited' && limit > 0 && ackPending >= limit;
+}
+
 /** Judged by acks: with a short `ack_wait`, the same messages are delivered for ever, and the consumer looks busy. */
-function stalled(one: FlowCase, { ackedAt }: Progress): Verdict | null {
-  const { config, ackPending, redelivered, pending, delivery } = one.row;
-  if (ackedAt === null || config === null || delivery === 'unbound') return null;
+function stalled(one: FlowCase, progress: Progress): Verdict | null {
+  const { ackedAt } = progress;
+  if (ackedAt === null || one.row.delivery === 'unbound') return null;
   const still = one.stamp.at - ackedAt;
-  const { maxAckPending } = config;
-  const hasBacklog = (pending ?? 0) > 0;
-  const isBlocked = hasBacklog && maxAckPending !== 'unlimited' && maxAckPending > 0 && ackPending >= maxAckPending;
-  // One message that fails while no other is waiting is a stuck ack floor.
-  const isRepeating = redelivered > 0 && (hasBacklog || ackPending > 1);
-  if (!isBlocked && !isRepeating) return null;
-  const wait = longestWait(one.row);
-  const waited = still - one.threshold('stalled-after');
-  if (waited < (isBlocked ? Math.min(wait, longestAckWait) : 2 * wait)) return null;
-  const isBackingOff = wait > (config.ackWait ?? 0);
-  const mayBePlanned = waited < wait && (ackPending < minOutstanding || isBackingOff);
+  const severity = isBlocked(one.row) ? blockedSeverity(one, still) : repeatingSeverity(one, still, progress);
   const values = { ...figuresOf(one), still: { duration: still } };
-  return { code: 'consumerStalled', severity: mayBePlanned ? 'P3' : 'P2', values, since: ackedAt };
+  return severity && { code: 'consumerStalled', severity, values, since: ackedAt };
+}
+
+function blockedSeverity(one: FlowCase, still: DurationMs): Severity | null {
+  const [wait, waited] = [longestWait(one.row), still - one.threshold('stalled-after')];
+  return waited >= wait ? 'P2' : waited >= longestAckWait ? 'P3' : null;
+}
+
+function repeatingSeverity(one: FlowCase, still: DurationMs, { repeats }: Progress): Severity | null {
+  const { ackPending, redelivered, pending } = one.row;
+  const wait = longestWait(one.row);
+  const hasBacklog = (pending ?? 0) > 0;
+  // One message that fails while no other is waiting is a stuck ack floor.
+  if (repeats === 0 || redelivered === 0 || (!hasBacklog && ackPending <= 1) || unheldOf(one) > 0) return null;
+  if (still < one.threshold('stalled-after') + 2 * wait) return null;
+  // Messages that a NAK has put off come back more rarely than those that time out.
+  const isTimingOut = repeats >= (Math.min(approximate(redelivered), approximate(ackPending)) * still) / wait / 3;
+  return hasBacklog || (isTimingOut && ackPending >= minFailing) ? 'P2' : 'P3';
 }
 
 function notPulled(one: FlowCase, { activeAt }: Progress): Verdict | null {
-  const { config, ackPending } = one.row;
-  if (activeAt === null || config?.durable !== true || config.deliverSubject !== null) return null;
-  const still = one.stamp.at - activeAt;
+  const { config } = one.row;
+  if (activeAt === null || config?.deliverSubject !== null || !isLongLived(config)) return null;
+  return withoutDelivery(one, 'consumerNoPulls', activeAt);
+}
+
+/** A client is there and gets nothing. Replaying at the original pace, and pulls for overflow only, are meant to wait. */
+function notServed(one: FlowCase, { servedAt }: Progress): Verdict | null {
+  const { replay_policy: replay, priority_policy: priority } = one.row.config?.other ?? {};
+  if (servedAt === null || replay === 'original' || priority === 'overflow') return null;
+  return withoutDelivery(one, 'consumerNotDelivering', servedAt);
+}
+
+function withoutDelivery(one: FlowCase, code: FindingCode, since: LocalMs): Verdict | null {
+  const still = one.stamp.at - since;
   // Its client may still be working on what it has.
-  if (still < one.threshold('no-pulls-after') + (ackPending > 0 ? longestWait(one.row) : 0)) return null;
-  const values = { ...figuresOf(one), still: { duration: still } };
+  if (still < one.threshold('no-pulls-after') + (one.row.ackPending > 0 ? longestWait(one.row) : 0)) return null;
+  const values = { ...figuresOf(one), unheld: unheldOf(one), still: { duration: still } };
   // Its client may run on a schedule.
-  const severity = still < one.threshold('no-pulls-critical') ? 'P3' : 'P2';
-  return { code: 'consumerNoPulls', severity, values, since: activeAt };
+  return { code, severity: still < one.threshold('no-pulls-critical') ? 'P3' : 'P2', values, since };
 }
 
 /** A message has timed out about this often before it counts as stuck. */

@@ -1,87 +1,106 @@
+import { bucketOf } from '../../../base/bucket-names';
 import { approximate, type Count } from '../../../base/count';
+import { isSystemMade } from '../../../base/system-streams';
 import type { DurationMs, LocalMs } from '../../../base/time';
-import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import { floorOf } from '../../model/consumer-floor';
+import type { ConsumerLedger } from '../../balance/consumer-ledger';
+import { isRecent } from '../../balance/spell';
+import type { ConsumerModel } from '../../model/cluster-model';
+import { isLeftOver, isLongLived, isMqttSession, longestWait } from '../../model/consumer-plan';
+import { compareSeverity } from '../finding';
 import type { FindingRule } from '../finding-rule';
-import type { Case, Verdict } from './case';
+import { confirmed, type Case, type Verdict } from './case';
 import { standstillIds } from './consumer-flow';
-import { fillOf, fillValues } from './fill';
+import { exposureOf } from './exposure';
 import { eachConsumer } from './row-rule';
-
-/** How near a consumer's oldest unread message is to being removed. At a `share` of 1, it is. */
-interface Exposure extends Pick<Verdict, 'code' | 'values'> {
-  readonly share: number;
-}
 
 interface Watch {
   /** The consumer has had a backlog without a delivery since then. */
   readonly stillSince: LocalMs;
   readonly deliveries: Count;
+  /** The stream's last sequence then. */
+  readonly lastSeq: Count;
   readonly isCritical?: boolean;
   /** The exposure at the start of the current comparison. */
   readonly mark: { readonly at: LocalMs; readonly share: number; readonly deliveries: Count } | null;
 }
 
-/** A consumer that gains on the limit within this time is catching up, as a new one on a full stream does. */
-const comparedOver: DurationMs = 25_000;
+type LossCase = Case<ConsumerModel, Watch>;
 
-/** The stream's limits are about to remove messages that a durable consumer has not processed. */
+/** A consumer does not get messages that were meant for it, or soon will not. */
 export function consumerLoss(): FindingRule {
   return eachConsumer<Watch>('consumerLoss', (one) => {
-    const { row, stream, stamp, earlier, raised } = one;
-    const pending = approximate(row.pending ?? 0);
-    // Outstanding acks alone are work in progress, unless they keep failing.
-    if (row.config?.durable !== true || (pending === 0 && row.redelivered === 0)) return null;
-    const unread = pending + approximate(row.ackPending);
-    if (unread === 0) return null;
-    const deliveries = row.delivered.consumerSeq;
-    const stillSince = earlier?.deliveries === deliveries ? earlier.stillSince : stamp.at;
-    const [age, size] = [byAge(one, unread, stamp.at - stillSince), bySize(stream, unread)];
-    const worst = age === null || (size !== null && size.share > age.share) ? size : age;
-    if (worst === null || !one.reaches(worst.share, one.threshold('unread-warn'))) {
-      // Unread messages age while the consumer stands still.
-      if (age !== null) one.kept = { stillSince, deliveries, mark: null };
-      return null;
-    }
-    const { code, share, values } = worst;
-    const mark = earlier?.mark ?? null;
-    const isDue = mark !== null && stamp.at - mark.at >= comparedOver;
-    const isCritical = share >= one.threshold('unread-critical') * (earlier?.isCritical === true ? 0.95 : 1);
-    const next = mark === null || isDue ? { at: stamp.at, share, deliveries } : mark;
-    one.kept = { stillSince, deliveries, isCritical, mark: next };
-    if (raised === null && (!isDue || (deliveries !== mark.deliveries && share < mark.share))) return null;
-    return {
-      code,
-      severity: isCritical ? 'P1' : 'P2',
-      values: { ...values, unread, share: { share: Math.min(1, share) } },
-      causedBy: standstillIds(row, stream),
-    };
+    const { row, stream, stamp, sources } = one;
+    const ledger = sources.balances.consumerLedgers.get(row.key);
+    if (ledger === undefined) return 'unknown';
+    if (isLeftOver(row, stamp.time)) return null;
+    if (ledger.ahead > 0) return ahead(one, ledger.ahead);
+    const [soon, now] = [threatened(one, ledger), lost(one, ledger)];
+    const worst = now === null || (soon !== null && compareSeverity(soon.severity, now.severity) < 0) ? soon : now;
+    // A bucket replaces and expires its values on purpose.
+    if (worst === null || bucketOf(stream.name) !== null) return null;
+    return { ...worst, causedBy: standstillIds(row, stream) };
   });
 }
 
-/**
- * No reply has the time of a consumer's oldest unread message, and messages may arrive in bursts. So this is the least
- * age it can have: that of the stream's first message if that is unread, else that of its last or of the standstill.
- */
-function byAge(one: Case<ConsumerModel, Watch>, unread: number, still: DurationMs): Exposure | null {
-  const { row, stream, stamp } = one;
-  const { config, state, clockShift, asOf } = stream;
-  if (!config || config.maxAge === 'unlimited' || state?.firstTime == null || state.lastTime === null) return null;
-  const messages = approximate(state.messages);
-  if (messages === 0) return null;
-  // Streams are polled more often than consumers.
-  const now = (asOf ?? stamp.at) - clockShift;
-  const floor = row.config?.filterSubjects.length === 0 ? floorOf(row) : null;
-  const isFirstUnread = unread >= messages || (floor !== null && floor < state.firstSeq);
-  const least = now - (isFirstUnread ? state.firstTime : state.lastTime);
-  const age = Math.min(Math.max(least, still), now - state.firstTime, config.maxAge);
-  const values = { age: { duration: age }, maxAge: { duration: config.maxAge } };
-  return { code: 'consumerExpiring', share: age / config.maxAge, values };
+function ahead({ row, stream }: LossCase, by: number): Verdict {
+  const values = { position: String(row.delivered.streamSeq), last: String(stream.state?.lastSeq), ahead: by };
+  return { code: 'consumerAhead', severity: 'P1', values, holdFor: confirmed };
 }
 
-function bySize(stream: StreamModel, unread: number): Exposure | null {
-  const fill = stream.config?.discard === 'old' && !stream.config.sealed ? fillOf(stream) : null;
-  const messages = approximate(stream.state?.messages ?? 0);
-  if (fill === null || messages === 0) return null;
-  return { code: 'consumerOverrun', share: fill.share * Math.min(1, unread / messages), values: fillValues(fill) };
+/** What the balance proves. */
+function lost(one: LossCase, { lost: spell, latest }: ConsumerLedger): Verdict | null {
+  if (!isRecent(spell, one.stamp.at, one.threshold('lost-within'))) return null;
+  const { setting, count, since, lastAt } = spell;
+  const { config, pending, outstanding, stream } = latest;
+  const values = { lost: count, since: { time: since }, last: { time: lastAt }, unread: pending + outstanding };
+  const keepsLatest = stream.config.maxMessagesPerSubject === 1 || config.deliverPolicy === 'last_per_subject';
+  const isReplaced = setting === 'max_msgs_per_subject' && keepsLatest && stream.config.retention === 'limits';
+  // A watcher or a reader that only follows along has not asked for every message to be kept.
+  const needsAll = config.durable || isLongLived(config) || stream.config.retention === 'workqueue';
+  if (setting === null || setting === 'allow_rollup_hdrs' || setting === 'allow_msg_ttl' || isReplaced) {
+    if (!needsAll || isSystemMade(one.stream.key)) return null;
+    const severity = setting === 'allow_msg_ttl' ? 'P2' : 'P3';
+    return { code: 'consumerMissed', severity, values: { ...values, limit: setting ?? [] }, since };
+  }
+  const code = setting === 'max_age' ? 'consumerExpiring' : 'consumerOverrun';
+  return { code, severity: needsAll ? 'P1' : 'P3', values: { ...values, limit: setting }, since };
+}
+
+/** A consumer that gains on the limit within this time is catching up, as a new one on a full stream does. */
+const comparedOver: DurationMs = 25_000;
+
+/** The stream's limits are near the oldest message that it has not processed. */
+function threatened(one: LossCase, ledger: ConsumerLedger): Verdict | null {
+  const { row, stream, stamp, earlier, raised } = one;
+  const unread = approximate(row.pending ?? 0) + approximate(row.ackPending);
+  if (unread === 0 || !isLongLived(ledger.latest.config) || isMqttSession(ledger.latest.config)) return null;
+  const isAbandoned = ledger.balance.unheld.least > 0;
+  // Outstanding acks alone are work in progress, unless they keep failing or nobody holds them.
+  if (row.pending === 0 && row.redelivered === 0 && !isAbandoned) return null;
+  const deliveries = row.delivered.consumerSeq;
+  const lastSeq = stream.state?.lastSeq ?? 0;
+  const rest = earlier?.deliveries === deliveries ? earlier : { stillSince: stamp.at, deliveries, lastSeq };
+  const still = stamp.at - rest.stillSince;
+  const exposure = exposureOf(one, unread, still);
+  one.kept = { ...rest, mark: null };
+  if (exposure === null || !one.reaches(exposure.share, one.threshold('unread-warn'))) return null;
+  const { code, share, values } = exposure;
+  const mark = earlier?.mark ?? null;
+  const isDue = mark !== null && stamp.at - mark.at >= comparedOver;
+  const isCritical = share >= one.threshold('unread-critical') * (earlier?.isCritical === true ? 0.95 : 1);
+  one.kept = { ...rest, isCritical, mark: mark === null || isDue ? { at: stamp.at, share, deliveries } : mark };
+  const isStopped = isAbandoned || hasStopped(one, still);
+  const isCatchingUp = !isDue || (deliveries !== mark.deliveries && share < mark.share);
+  if (raised === null && !isStopped && isCatchingUp) return null;
+  // Messages age by themselves, but only new ones displace them.
+  const isComing = isStopped && (code === 'consumerExpiring' || lastSeq > rest.lastSeq);
+  const severity = isComing ? (isCritical ? 'P1' : 'P2') : 'P3';
+  return { code, severity, values: { ...values, unread, share: { share: Math.min(1, share) } } };
+}
+
+/** For longer than its configuration and the thresholds allow. */
+function hasStopped(one: LossCase, still: DurationMs): boolean {
+  const { delivery, ackPending } = one.row;
+  const allowed = one.threshold(delivery === 'unbound' ? 'unbound-after' : 'no-pulls-after');
+  return still >= allowed + (ackPending > 0 ? longestWait(one.row) : 0);
 }

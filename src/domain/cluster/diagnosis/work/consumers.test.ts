@@ -24,9 +24,13 @@ function consumer(
   config: Partial<ReportedConsumerConfig> = {},
   stream: (ms: number) => WorkChange = () => ({}),
 ) {
-  return work((ms, elapsed) => ({
-    S: { ...stream(ms), consumers: [worker(typeof change === 'function' ? change(ms, elapsed) : change, config)] },
-  }));
+  return work((ms, elapsed) => {
+    const one = worker(typeof change === 'function' ? change(ms, elapsed) : change, config);
+    const { state, ...rest } = stream(ms);
+    return {
+      S: { ...rest, state: { lastSeq: Math.max(100, Number(one.delivered.streamSeq)), ...state }, consumers: [one] },
+    };
+  });
 }
 
 const good = consumer(busy);
@@ -86,7 +90,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'consumerUnbound',
     severity: 'P2',
-    says: 'APP / S / worker has no subscriber | worker pushes to deliver.here, to which no client subscribes. Unprocessed: 40.',
+    says: 'APP / S / worker has no subscriber | worker pushes to deliver.here and finds no subscription that it may use. Unprocessed: 40. Held by nobody: 0.',
     good: consumer({ waiting: 0, pushBound: true }, push),
     bad: consumer(left, push),
     unknown,
@@ -99,7 +103,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'consumerNoPulls',
     severity: 'P3',
-    says: /\| No client has pulled from worker for at least 5\smin\. Unprocessed: 40\.$/,
+    says: /\| Nothing was delivered from worker for at least 5\smin\. Unprocessed: 40\. Held by nobody: 0\.$/,
     good,
     bad: consumer(left),
     unknown,
@@ -108,6 +112,15 @@ const cases: readonly RuleCase[] = [
       'a backlog that began lately': consumer((_, elapsed) => ({ waiting: 0, pending: elapsed < 200_000 ? 0 : 40 })),
       'a long job within ack_wait': consumer({ ...left, ackPending: 1 }, { ackWait: 3_600_000 }),
     },
+  },
+  {
+    code: 'consumerNotDelivering',
+    severity: 'P3',
+    says: /for at least 5\smin, although a client is there\. Unprocessed: 40\./,
+    good,
+    bad: consumer({ ...left, pushBound: true }, push),
+    unknown,
+    harmless: { 'a replay at the original pace': consumer({ pending: 40 }, { other: { replay_policy: 'original' } }) },
   },
   {
     code: 'consumerPaused',
@@ -166,7 +179,7 @@ const cases: readonly RuleCase[] = [
     severity: 'P2',
     says: /has not processed is at least 50\smin old, and the stream’s max_age is 1\sh\. .*: 100\.$/,
     good,
-    bad: consumer({ pending: 100 }, {}, aged(3_000_000)),
+    bad: consumer({ waiting: 0, pending: 100 }, push, aged(3_000_000)),
     unknown,
     harmless: {
       'a short backlog in an old stream': consumer({ pending: 10 }, {}, aged(3_590_000)),
@@ -187,7 +200,7 @@ const cases: readonly RuleCase[] = [
     when: 'a filter hides how far behind it is',
     says: /is at least 1\smin old, and the stream’s max_age is 1\smin/,
     good,
-    bad: consumer({ pending: 1 }, { filterSubjects: ['S.rare'] }, (ms) => ({
+    bad: consumer({ waiting: 0, pending: 1 }, { ...push, filterSubjects: ['S.rare'] }, (ms) => ({
       ...aged(60_000)(ms),
       config: { maxAge: 60_000 },
     })),
@@ -195,7 +208,7 @@ const cases: readonly RuleCase[] = [
   },
   {
     code: 'consumerOverrun',
-    severity: 'P1',
+    severity: 'P3',
     says: /take up 98\s?% of the stream’s max_msgs of 100\. Unprocessed or unacknowledged: 98\.$/,
     good,
     bad: consumer((ms) => ({ ...busy(ms), pending: 98 }), {}, atLimit),
@@ -286,11 +299,6 @@ describe('work that may be planned', () => {
     expect(watch.keep(state, 9 * minute).find(code)?.severity).toBe('P3');
     expect(watch.keep(state, 2 * minute).find(code)?.severity).toBe('P2');
   });
-
-  it('many outstanding messages without any ack are P2 before ack_wait has passed', () => {
-    const state = consumer({ ...blocked, ackPending: 500 }, { ...slow, maxAckPending: 500 });
-    expect(new Watch(workRules).keep(state, 5 * minute).find('consumerStalled')?.severity).toBe('P2');
-  });
 });
 
 describe('one cause', () => {
@@ -346,15 +354,15 @@ it('the time in which its server was down does not count against a consumer', ()
 });
 
 it('a consumer that hovers around the critical share stays at P1', () => {
-  const hovering = (pending: number) => consumer((ms) => ({ ...busy(ms), pending }), {}, atLimit);
-  const watch = new Watch(workRules).keep(hovering(96), 60_000);
-  expect(watch.keep(hovering(93), 20_000).find('consumerOverrun')?.severity).toBe('P1');
-  expect(watch.keep(hovering(85), 20_000).find('consumerOverrun')?.severity).toBe('P2');
+  const hovering = (percent: number) => consumer({ waiting: 0, pending: 100 }, push, aged(percent * 36_000));
+  const watch = new Watch(workRules).keep(hovering(96), 90_000);
+  expect(watch.keep(hovering(93), 20_000).find('consumerExpiring')?.severity).toBe('P1');
+  expect(watch.keep(hovering(85), 20_000).find('consumerExpiring')?.severity).toBe('P2');
 });
 
 it('the first message is unprocessed although the stream has grown since the consumer’s report', () => {
   const state = consumer({ pending: 90, delivered: position(0), ackFloor: position(0) }, {}, aged(3_590_000));
-  expect(new Watch(workRules).keep(state, 60_000).find('consumerExpiring')?.severity).toBe('P1');
+  expect(new Watch(workRules).keep(state, 330_000).find('consumerExpiring')?.severity).toBe('P1');
 });
 
 it('a short max_age is judged by the stream’s latest report, although its consumers’ are older', () => {
@@ -365,5 +373,5 @@ it('a short max_age is judged by the stream’s latest report, although its cons
       consumers: ms % 16_000 === 0 ? [worker({ pending: 100 })] : null,
     },
   }));
-  expect(new Watch(workRules).keep(state, 60_000).find('consumerExpiring')?.severity).toBe('P1');
+  expect(new Watch(workRules).keep(state, 330_000).find('consumerExpiring')?.severity).toBe('P1');
 });

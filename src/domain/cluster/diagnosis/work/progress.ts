@@ -1,6 +1,9 @@
+import type { Count } from '../../../base/count';
 import type { LocalMs } from '../../../base/time';
 import type { ConsumerPosition } from '../../../replies/jsz';
+import { excess } from '../../balance/bounds';
 import type { ConsumerModel } from '../../model/cluster-model';
+import { hasClient } from '../../model/consumer-plan';
 
 /**
  * When a consumer with work to do last moved. The server's own times cannot tell: they are old after a quiet spell,
@@ -13,13 +16,27 @@ export interface Progress {
   readonly ackedAt: LocalMs | null;
   /** The ack floor moved. `null`: no ack is outstanding. */
   readonly floorAt: LocalMs | null;
-  /** A client did anything. `null`: one is waiting, or nothing is unprocessed. */
+  /** A client did anything. `null`: one is waiting. */
   readonly activeAt: LocalMs | null;
+  /** A message was delivered or acknowledged. `null`: no client is waiting, or nothing is unprocessed. */
+  readonly servedAt: LocalMs | null;
+  /** Deliveries since `ackedAt` that added no outstanding ack. */
+  readonly repeats: number;
+  readonly ackPending: Count;
 }
 
 export function advanceProgress(earlier: Progress | undefined, consumer: ConsumerModel, at: LocalMs): Progress {
   const { delivered, ackFloor, ackPending, pending, paused } = consumer;
-  const idle = { delivered, ackFloor, ackedAt: null, floorAt: null, activeAt: null };
+  const idle = {
+    delivered,
+    ackFloor,
+    ackedAt: null,
+    floorAt: null,
+    activeAt: null,
+    servedAt: null,
+    repeats: 0,
+    ackPending,
+  };
   if (paused) return idle;
   const known = earlier ?? idle;
   const hasDelivered = delivered.consumerSeq !== known.delivered.consumerSeq;
@@ -27,18 +44,21 @@ export function advanceProgress(earlier: Progress | undefined, consumer: Consume
   // An in-progress ack renews the time of the last delivery, without a delivery.
   const isWorking = !hasDelivered && isLater(delivered, known.delivered);
   const hasAcked = hasFloorMoved || isWorking || isLater(ackFloor, known.ackFloor);
+  const repeats = excess(
+    excess(delivered.consumerSeq, known.delivered.consumerSeq),
+    excess(ackPending, known.ackPending),
+  );
   const latest = (hasMoved: boolean, before: LocalMs | null) => (hasMoved ? at : (before ?? at));
   return {
     delivered,
     ackFloor,
     ackedAt: ackPending === 0 ? null : latest(hasAcked, known.ackedAt),
     floorAt: ackPending === 0 ? null : latest(hasFloorMoved, known.floorAt),
-    activeAt: pending === 0 || hasClient(consumer) ? null : latest(hasAcked || hasDelivered, known.activeAt),
+    activeAt: hasClient(consumer) ? null : latest(hasAcked || hasDelivered, known.activeAt),
+    servedAt: pending === 0 || !hasClient(consumer) ? null : latest(hasAcked || hasDelivered, known.servedAt),
+    repeats: hasAcked || ackPending === 0 ? 0 : known.repeats + repeats,
+    ackPending,
   };
-}
-
-export function hasClient({ pushBound, waiting }: ConsumerModel): boolean {
-  return pushBound || waiting > 0;
 }
 
 function isLater({ lastActive }: ConsumerPosition, known: ConsumerPosition): boolean {

@@ -5,6 +5,7 @@ import { consumerLoss } from './consumer-loss';
 import { maxDeliver } from './max-deliver';
 import { consumerThresholds, streamThresholds } from './set-thresholds';
 import { streamLimits } from './stream-limits';
+import { outOfReach } from './stream-reach';
 import { consumerCount, streamWithoutConsumer } from './stream-readers';
 import { upstreamRecreated } from './upstream-recreated';
 import { upstreamLag, upstreamStalled } from './upstreams';
@@ -13,6 +14,7 @@ export function workRules(): readonly ScheduledRule[] {
   const slow = [
     streamLimits(),
     streamWithoutConsumer(),
+    outOfReach(),
     consumerCount(),
     upstreamLag(),
     upstreamRecreated(),

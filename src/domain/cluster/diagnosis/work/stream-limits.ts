@@ -1,17 +1,18 @@
+import { approximate } from '../../../base/count';
 import type { DurationMs } from '../../../base/time';
 import type { StreamModel } from '../../model/cluster-model';
 import type { FindingRule } from '../finding-rule';
+import { advanceGrowth, type Growth } from '../growth';
 import { clearsAt, confirmed, type Case, type Verdict } from './case';
 import { standstillIds } from './consumer-flow';
 import { consumersOf } from './consumers-of';
 import { fillOf, fillValues, type Fill } from './fill';
-import { advanceGrowth, type Growth } from '../growth';
 import { eachStream } from './row-rule';
 
 /** A forecast reaches at most this many times as far ahead as the growth has lasted. */
 const maxExtrapolation = 12;
 
-/** A queue that is read slowly is a few messages short of its limit at every other poll. */
+/** A long queue that is read slowly is a few messages short of its limit at most polls. */
 const stillFull = 0.98;
 
 /** A stream with `discard: new` rejects messages at its limit, or will. With `discard: old` it only makes room. */
@@ -19,8 +20,8 @@ export function streamLimits(): FindingRule {
   return eachStream<Growth>('streamFull', (one) => {
     const { row, model } = one;
     const fill = fillOf(row);
-    if (fill === null || row.intake === 'sealed') return null;
-    const verdict = limitVerdict(one, fill);
+    if (row.intake === 'sealed') return null;
+    const verdict = refusing(one, fill) ?? (fill && limitVerdict(one, fill));
     if (verdict === null || verdict.severity === 'advice' || row.config?.retention === 'limits') return verdict;
     // Such a stream keeps only what its consumers have not acknowledged.
     const consumers = consumersOf(model, row.key).slice(0, 50);
@@ -29,11 +30,22 @@ export function streamLimits(): FindingRule {
   });
 }
 
+function refusing({ row, sources }: Case<StreamModel, Growth>, fill: Fill | null): Verdict | null {
+  const spell = sources.balances.streamLedgers.get(row.key)?.full;
+  if (!spell || spell.lastAt - spell.since < confirmed) return null;
+  const verdict = { code: 'streamFull', severity: 'P2', since: spell.since } as const;
+  if (spell.writes === 'full') return fill && { ...verdict, values: fillValues(fill) };
+  const max = row.config?.maxMessagesPerSubject ?? 'unlimited';
+  // Room for one message is the way to refuse duplicates for good.
+  if (max === 'unlimited' || max <= 1) return null;
+  return { ...verdict, values: { limit: 'max_msgs_per_subject', used: approximate(max), max: approximate(max) } };
+}
+
 function limitVerdict(one: Case<StreamModel, Growth>, fill: Fill): Verdict | null {
   const { row } = one;
   const rejects = row.config?.discard === 'new';
-  if (row.intake === 'full' || (rejects && one.raised === 'streamFull' && fill.share >= stillFull))
-    return { code: 'streamFull', severity: 'P2', values: fillValues(fill), holdFor: confirmed };
+  if (rejects && one.raised === 'streamFull' && fill.share >= stillFull)
+    return { code: 'streamFull', severity: 'P2', values: fillValues(fill) };
   const left = timeLeft(one, fill);
   if (left !== null) {
     const values = { ...fillValues(fill), left: { duration: left } };

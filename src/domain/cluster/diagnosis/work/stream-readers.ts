@@ -1,11 +1,13 @@
 import { approximate, subtract, type Count } from '../../../base/count';
+import { isSystemMade } from '../../../base/system-streams';
 import type { LocalMs } from '../../../base/time';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import { isUpstream } from '../../balance/hidden-readers';
+import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
+import { hasClient } from '../../model/consumer-plan';
 import type { FindingRule } from '../finding-rule';
-import { confirmed } from './case';
-import { consumersOf } from './consumers-of';
 import { advanceGrowth, type Growth } from '../growth';
-import { hasClient } from './progress';
+import { confirmed, type Case } from './case';
+import { consumersOf } from './consumers-of';
 import { eachStream } from './row-rule';
 
 /** Without a consumer, a work queue only fills up, and an interest stream discards what it accepts. */
@@ -15,7 +17,7 @@ export function streamWithoutConsumer(): FindingRule {
     if (!config || !state || !consumers || config.sealed || consumers.count > 0) return null;
     if (config.retention !== 'workqueue' && config.retention !== 'interest') return null;
     if (!consumers.complete) return 'unknown';
-    if (isUpstream(one.model, one.row)) return null;
+    if (isUpstream(one.model, one.row) || isSystemMade(one.row.key)) return null;
     const { since, lastSeq } = (one.kept = one.earlier ?? { since: one.stamp.at, lastSeq: state.lastSeq });
     const isQueue = config.retention === 'workqueue';
     const messages = approximate(isQueue ? state.messages : subtract(state.lastSeq, lastSeq));
@@ -25,21 +27,6 @@ export function streamWithoutConsumer(): FindingRule {
     const causedBy = [`expectedMissing:${one.row.key}`, `expectedMissing:${one.row.account}`];
     return { code, severity: 'P2', values, causedBy, holdFor: one.threshold('no-consumer-after') };
   });
-}
-
-const upstreamNames = new WeakMap<ClusterModel['streams'], ReadonlySet<string>>();
-
-/** Mirrors and sources read through consumers that are not listed. An external one may mean any account's stream. */
-function isUpstream({ streams }: ClusterModel, { domain, account, name }: StreamModel): boolean {
-  const names = upstreamNames.get(streams) ?? new Set([...streams.values()].flatMap(upstreamNamesOf));
-  upstreamNames.set(streams, names);
-  return names.has(name) || names.has(`${domain}\n${account}\n${name}`);
-}
-
-function upstreamNamesOf({ domain, account, config, mirror, sources }: StreamModel): readonly string[] {
-  const external = [mirror, ...sources].flatMap((link) => (link?.external === undefined ? [] : link.name));
-  const configured = config === null ? [] : [config.mirrorOf ?? [], config.sourcesOf].flat();
-  return configured.map((name) => (external.includes(name) ? name : `${domain}\n${account}\n${name}`));
 }
 
 /** A lower `max_consumers` says how many there are meant to be. */
@@ -57,10 +44,36 @@ export function consumerCount(): FindingRule {
     // Those that were left behind stay a problem when no more are added.
     if (one.kept && one.reaches(idle, leak) && (one.kept.rate > 0 || one.raised === 'ephemeralLeak'))
       return { code: 'ephemeralLeak', severity: 'P3', values: { idle, consumers: count }, since: one.kept.since };
-    const max = config.maxConsumers === 'unlimited' ? Infinity : approximate(config.maxConsumers);
+    const { max, limit } = consumerLimitOf(one, count);
     if (max < leastConsumerLimit || !one.reaches(count / max, one.threshold('limit-warn'))) return null;
-    return { code: 'streamConsumerLimit', severity: 'P3', values: { consumers: count, max }, holdFor: confirmed };
+    return {
+      code: 'streamConsumerLimit',
+      severity: 'P3',
+      values: { consumers: count, max, limit },
+      holdFor: confirmed,
+    };
   });
+}
+
+/** The server's default applies unless the stream or its account has a limit. The account's has a rule of its own. */
+function consumerLimitOf({ row, model, sources }: Case<StreamModel, Growth>, count: number) {
+  const {
+    config,
+    group: { leadership },
+    account,
+  } = row;
+  if (config && config.maxConsumers !== 'unlimited')
+    return { limit: 'max_consumers', max: approximate(config.maxConsumers) };
+  const server = leadership.kind === 'led' ? model.servers.get(leadership.by) : undefined;
+  const preset = server?.totals?.limits?.maxConsumers ?? 'unlimited';
+  const hasAccountLimit = () =>
+    sources
+      .accounts()
+      ?.value.accounts.find(({ id }) => id === account)
+      ?.jetStream?.quotas.some(({ consumers }) => typeof consumers.limit === 'number');
+  // More consumers than the default allows show that another limit applies.
+  const applies = preset !== 'unlimited' && count <= preset && 2 * count > preset && hasAccountLimit() !== true;
+  return { limit: 'default_max_consumers', max: applies ? approximate(preset) : Infinity };
 }
 
 function isIdleEphemeral(consumer: ConsumerModel): boolean {

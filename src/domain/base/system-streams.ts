@@ -1,0 +1,6 @@
+import { streamPlace, type StreamKey } from './ids';
+
+/** Streams in which servers store MQTT sessions and messages. Conclave never deletes from them. */
+export function isSystemMade(key: StreamKey): boolean {
+  return streamPlace(key).name.startsWith('$MQTT_');
+}

@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { fc, test, tries } from '../../../testing/property';
+import { Watch } from '../../../testing/rule-table';
+import { SimulatedStream } from '../../../testing/simulated-stream';
+
+const balanceIn = ({ replay }: Watch) => [...replay.balances.consumerLedgers.values()][0]!.balance;
+const withoutRules = () => new Watch(() => []);
+
+const few = fc.integer({ min: 0, max: 6 });
+const streams = fc.record(
+  {
+    retention: fc.constantFrom('limits', 'workqueue', 'interest'),
+    maxMessages: fc.integer({ min: 1, max: 30 }),
+    maxMessagesPerSubject: fc.integer({ min: 1, max: 20 }),
+    maxAge: fc.constantFrom(2000, 9000),
+  },
+  { requiredKeys: ['retention'] },
+);
+const seconds = fc.array(fc.record({ a: few, b: few, fetched: few, refused: fc.nat(2) }), {
+  minLength: 40,
+  maxLength: 40,
+});
+
+test.prop([streams, fc.boolean(), seconds], tries(300))(
+  'the true counts lie within the bounds',
+  (config, isFiltered, steps) => {
+    const stream = new SimulatedStream(config, isFiltered ? { filterSubjects: ['q.a'] } : {});
+    const state = stream.running((one, second) => {
+      const { a, b, fetched, refused } = steps[second - 1]!;
+      const got = one.publish(a).publish(b, 'q.b').fetch(fetched);
+      one.nak(got.slice(0, refused));
+      one.ack(got.slice(refused));
+    }, 4000);
+    const watch = withoutRules().keep(state, 2000);
+    while (watch.ms < 40_000) {
+      const balance = balanceIn(watch.keep(state, 4000));
+      for (const [name, count] of Object.entries(stream.truth)) {
+        const { least, most } = balance[name as keyof typeof stream.truth];
+        expect(least <= count && count <= most, `${name}: ${count} is not from ${least} to ${most}`).toBe(true);
+      }
+    }
+  },
+);
+
+it('is exact where nothing can be removed, in spite of redeliveries', () => {
+  const state = new SimulatedStream({ retention: 'workqueue' }).running((one) => {
+    one.nak(one.publish(3).fetch(2));
+    one.ack(one.fetch(2));
+  });
+  const exact = (count: number) => ({ least: count, most: count });
+  expect(balanceIn(withoutRules().keep(state, 34_000))).toMatchObject({
+    accepted: exact(96),
+    delivered: exact(64),
+    acknowledged: exact(64),
+    waiting: exact(32),
+    removedUnread: exact(0),
+  });
+});
+
+it('proves every job that a limit for each subject has taken', () => {
+  const stream = new SimulatedStream({ retention: 'workqueue', maxMessagesPerSubject: 20 });
+  const state = stream.running((one, second) => one.ack(one.publish(2).fetch(second % 5 === 0 ? 1 : 0)));
+  expect(balanceIn(withoutRules().keep(state, 162_000)).removedUnread.least).toBe(269);
+  expect(stream.truth.removedUnread).toBe(269);
+});

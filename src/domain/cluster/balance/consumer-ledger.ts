@@ -1,0 +1,155 @@
+import { approximate } from '../../base/count';
+import { deepEqual } from '../../base/equality';
+import { localMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
+import type { Stamp } from '../facts/stamp';
+import { floorOf } from '../model/consumer-floor';
+import { hasClient, longestWait } from '../model/consumer-plan';
+import type { ConsumerBalance } from './balance';
+import { between, exactly, excess, less, none, plus, type Bounds } from './bounds';
+import { acceptedFor, firstDeliveries, hasMaxDeliver, hasNoAck, mostFailed } from './flows';
+import { deliveriesBetween, type ConsumerReading, type StreamReading } from './reading';
+import { mostRemovedAfter, removingSetting, type RemovingSetting } from './removal';
+import { extendSpell, type LossSpell } from './spell';
+import { proveUnread, startProof, type UnreadProof } from './unread';
+
+/** Adds up what happened to one consumer's messages, from reading to reading. */
+export class ConsumerLedger {
+  /** The latest messages that were removed before it had processed them. */
+  lost: LossSpell | null = null;
+  /** The latest that reached `max_deliver`. */
+  givenUp: LossSpell | null = null;
+  ahead = 0;
+  readonly since: LocalMs;
+  readonly #outstandingAtFirst: number;
+  #accepted = none;
+  #delivered = none;
+  #failed = none;
+  #removedUnread = none;
+  #proof: UnreadProof;
+  /** A loss may be proven long after the removal, so this stays for as long as there is a backlog. */
+  #setting: RemovingSetting | null = null;
+  /** At most this many of the messages that count as redelivered were given up earlier. */
+  #givenUpBefore: number;
+  /** The latest delivery or in-progress ack, or a later time. */
+  #deliveredAt: LocalMs;
+  #unheld: Bounds;
+
+  constructor(public latest: ConsumerReading) {
+    const { row, stamp, config, outstanding } = latest;
+    this.since = stamp.at;
+    this.#outstandingAtFirst = outstanding;
+    this.#proof = startProof(latest);
+    this.#givenUpBefore = approximate(row.redelivered);
+    this.#deliveredAt = localTime(row.delivered.lastActive, stamp);
+    this.#unheld = this.#unheldAt(latest);
+    if (row.created === null || !hasMaxDeliver(config)) return;
+    // Nothing tells when they failed, except that it was after the creation.
+    const since = localTime(row.created, stamp);
+    this.givenUp = extendSpell(null, {
+      since,
+      lastAt: since,
+      count: excess(row.redelivered, outstanding),
+      setting: null,
+    });
+  }
+
+  /** Figures cannot be compared across a re-creation, a reset or a change of the filter. */
+  continuesWith({ row, config }: ConsumerReading): boolean {
+    const { created, delivered } = this.latest.row;
+    const isRewound = row.delivered.consumerSeq < delivered.consumerSeq;
+    return row.created === created && !isRewound && deepEqual(config.filterSubjects, this.latest.config.filterSubjects);
+  }
+
+  enter(now: ConsumerReading): void {
+    const before = this.latest;
+    const setting = removingSetting(before.stream, now.stream, floorOf(before.row) ?? 0);
+    this.#setting = setting ?? (before.pending > 0 ? this.#setting : null);
+    const { count: unread, proof } = proveUnread(this.#proof, before, now);
+    const removedUnread = between(unread, mostRemovedAfter(before.stream, now.stream, before.row.delivered.streamSeq));
+    const delivered = firstDeliveries(before, now, removedUnread);
+    // Nobody held them, so nobody can have acknowledged them.
+    const isAbandoned = this.#unheld.least > 0 && setting !== null && deliveriesBetween(before, now) === 0;
+    const expired = isAbandoned ? excess(before.outstanding, now.outstanding) : 0;
+    const givenUp = this.#givenUpBetween(before, now, delivered);
+    const times = { since: before.stamp.at, lastAt: now.stamp.at };
+    const lost = (isBeforeItsTime(now, this.#setting) ? 0 : unread) + expired;
+
+    this.lost = extendSpell(this.lost, { ...times, count: lost, setting: this.#setting });
+    this.givenUp = extendSpell(this.givenUp, { ...times, count: givenUp, setting: null });
+    this.#accepted = plus(this.#accepted, acceptedFor(before, now, delivered, removedUnread));
+    this.#delivered = plus(this.#delivered, delivered);
+    this.#removedUnread = plus(this.#removedUnread, removedUnread);
+    this.#failed = plus(this.#failed, between(Math.max(expired, givenUp), mostFailed(before, now, delivered)));
+    this.#proof = proof;
+    const { lastActive } = now.row.delivered;
+    if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = localTime(lastActive, now.stamp);
+    this.#unheld = this.#unheldAt(now);
+    this.latest = now;
+  }
+
+  /** Only a state of the stream that is later than the consumer's position can show that it is ahead. */
+  compareWith({ stamp, state }: StreamReading): void {
+    const { consumerSeq, streamSeq } = this.latest.row.delivered;
+    // One that has delivered nothing may be waiting for its `opt_start_seq`.
+    const ahead = consumerSeq === 0 ? 0 : excess(streamSeq, state.lastSeq);
+    if (ahead < this.ahead || stamp.at - this.latest.stamp.at >= clearlyLater) this.ahead = ahead;
+  }
+
+  /** Messages that it has finished with, by an ack or otherwise. */
+  get finished(): Bounds {
+    return less(plus(this.#delivered, exactly(this.#outstandingAtFirst)), exactly(this.latest.outstanding));
+  }
+
+  get balance(): ConsumerBalance {
+    const { row, stamp, pending, outstanding } = this.latest;
+    return {
+      kind: 'consumer',
+      key: row.key,
+      since: this.since,
+      asOf: stamp.at,
+      accepted: this.#accepted,
+      delivered: this.#delivered,
+      acknowledged: less(this.finished, this.#failed),
+      failed: this.#failed,
+      removedUnread: this.#removedUnread,
+      waiting: exactly(pending),
+      outstanding: exactly(outstanding),
+      unheld: this.#unheld,
+      ahead: this.ahead,
+    };
+  }
+
+  /** A waiting client gets an overdue message again at once. */
+  #unheldAt({ row, stamp, outstanding }: ConsumerReading): Bounds {
+    if (outstanding === 0 || hasClient(row)) return none;
+    return between(stamp.at - this.#deliveredAt > longestWait(row) ? outstanding : 0, outstanding);
+  }
+
+  /** A message that was given up still counts as redelivered, and no longer as outstanding. */
+  #givenUpBetween(before: ConsumerReading, now: ConsumerReading, delivered: Bounds): number {
+    if (!hasMaxDeliver(now.config)) return 0;
+    const old = Math.min(this.#givenUpBefore, approximate(now.row.redelivered));
+    const added = excess(now.row.redelivered, now.outstanding + old);
+    this.#givenUpBefore = old + added;
+    // With a `max_deliver` of 1, newer servers count none as redelivered.
+    const leftWithoutAck = now.config.maxDeliver === 1 && hasNoAck(before, now);
+    return Math.max(added, leftWithoutAck ? excess(before.outstanding + delivered.least, now.outstanding) : 0);
+  }
+}
+
+/** Replies that arrive closer together may have been written in either order. */
+const clearlyLater: DurationMs = 1000;
+
+function localTime(time: ServerMs | null, stamp: Stamp): LocalMs {
+  return localMs(stamp.at - Math.max(0, stamp.time - (time ?? stamp.time)));
+}
+
+/** A new consumer that starts at the oldest message of a full stream misses a few that were due anyway. */
+function isBeforeItsTime(
+  { row, stream: { config, state } }: ConsumerReading,
+  setting: RemovingSetting | null,
+): boolean {
+  const takesOldest = setting === 'max_age' || setting === 'max_bytes' || setting === 'max_msgs';
+  const isOlder = state.messages > 0 && (state.firstTime ?? Infinity) < (row.created ?? 0);
+  return takesOldest && isOlder && config.retention === 'limits';
+}

@@ -1,0 +1,50 @@
+import { approximate } from '../../base/count';
+import { deepEqual } from '../../base/equality';
+import type { ReportedConsumerConfig } from '../../replies/jsz';
+import { floorOf } from '../model/consumer-floor';
+import { between, exactly, excess, type Bounds } from './bounds';
+import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading';
+import { acceptedBetween, mostRemovedAfter } from './removal';
+import { mostGaps } from './unread';
+
+/* How many of a consumer's messages moved between two readings. */
+
+/** Servers count deliveries and redeliveries together. */
+export function firstDeliveries(before: ConsumerReading, now: ConsumerReading, removedUnread: Bounds): Bounds {
+  const passed = passedBetween(before, now);
+  const most = Math.min(deliveriesBetween(before, now), passed);
+  if (now.config.ackPolicy === 'none' || now.config.maxDeliver === 1) return exactly(most);
+  const left = readsEverySequence(before) ? passed - mostGaps(before) : before.pending - now.pending;
+  const least = Math.max(left - removedUnread.most, now.outstanding - before.outstanding);
+  return between(Math.min(least, most), most);
+}
+
+/** What was delivered, removed or added to the backlog must have arrived. A removal may be proven late, so it is no least. */
+export function acceptedFor(before: ConsumerReading, now: ConsumerReading, delivered: Bounds, removed: Bounds): Bounds {
+  const ofStream = acceptedBetween(before.stream, now.stream);
+  if (now.isOneReply && readsEverySequence(before)) return exactly(ofStream);
+  const growth = now.pending - before.pending;
+  const cap = now.isOneReply ? ofStream : Infinity;
+  return between(Math.min(growth + delivered.least, cap), Math.min(growth + delivered.most + removed.most, cap));
+}
+
+/** The most that can have stopped being outstanding without an ack. */
+export function mostFailed(before: ConsumerReading, now: ConsumerReading, delivered: Bounds): number {
+  const { config, row } = now;
+  if (config.ackPolicy === 'none') return 0;
+  const finished = excess(before.outstanding + delivered.most, now.outstanding);
+  const removed = mostRemovedAfter(before.stream, now.stream, floorOf(before.row) ?? 0);
+  if (!hasMaxDeliver(config)) return Math.min(finished, removed);
+  return config.maxDeliver === 1 ? finished : Math.min(finished, removed + approximate(row.redelivered));
+}
+
+export function hasMaxDeliver({ maxDeliver, ackPolicy }: ReportedConsumerConfig): boolean {
+  return ackPolicy !== 'none' && maxDeliver !== 'unlimited' && maxDeliver > 0;
+}
+
+/** Only a leader that has stayed knows when it last got an ack. */
+export function hasNoAck(before: ConsumerReading, now: ConsumerReading): boolean {
+  const isSameLeader =
+    before.stamp.id === now.stamp.id && deepEqual(before.row.group.leadership, now.row.group.leadership);
+  return isSameLeader && now.row.ackFloor.lastActive === before.row.ackFloor.lastActive;
+}

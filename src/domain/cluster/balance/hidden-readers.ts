@@ -1,0 +1,16 @@
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
+
+const upstreamNames = new WeakMap<ClusterModel['streams'], ReadonlySet<string>>();
+
+/** Mirrors and sources read through consumers that are not listed. An external one may mean any account's stream. */
+export function isUpstream({ streams }: ClusterModel, { domain, account, name }: StreamModel): boolean {
+  const names = upstreamNames.get(streams) ?? new Set([...streams.values()].flatMap(upstreamNamesOf));
+  upstreamNames.set(streams, names);
+  return names.has(name) || names.has(`${domain}\n${account}\n${name}`);
+}
+
+function upstreamNamesOf({ domain, account, config, mirror, sources }: StreamModel): readonly string[] {
+  const external = [mirror, ...sources].flatMap((link) => (link?.external === undefined ? [] : link.name));
+  const configured = config === null ? [] : [config.mirrorOf ?? [], config.sourcesOf].flat();
+  return configured.map((name) => (external.includes(name) ? name : `${domain}\n${account}\n${name}`));
+}

@@ -1,0 +1,99 @@
+import type { Count } from '../../base/count';
+import type { DurationMs, LocalMs } from '../../base/time';
+import { floorOf } from '../model/consumer-floor';
+import { between, excess, none, plus, type Bounds } from './bounds';
+import type { ConsumerLedger } from './consumer-ledger';
+import { readsEverySequence, type ConsumerReading, type StreamReading } from './reading';
+import { acceptedBetween, removedBetween, removingSetting } from './removal';
+import { extendSpell, isRecent, type LossSpell } from './spell';
+
+/** One reading of each consumer of a stream, summed up. */
+interface Round {
+  readonly consumers: readonly ConsumerLedger[];
+  readonly stream: StreamReading;
+  /** Of the latest reading. */
+  readonly at: LocalMs;
+  readonly finished: number;
+}
+
+/** An acknowledged message is removed within this time. */
+const removalDelay: DurationMs = 500;
+
+/**
+ * A work queue or interest stream should hold what its consumers still need, and remove what they have finished with.
+ * This finds the messages for which that does not add up.
+ */
+export class Reach {
+  /** `null`: unknown. */
+  unreachable: Bounds | null = null;
+  discarded = none;
+  /** The latest discarded messages that no consumer counts as its own loss. */
+  unclaimed: LossSpell | null = null;
+  #round: Round | null = null;
+  #storedBefore = 0;
+  /** Removed and not explained, and the most that was removed in one round while that has been so. */
+  #surplus = { count: 0, largest: 0 };
+
+  /** `null`: not all of its consumers are known. */
+  enter(latest: StreamReading, consumers: readonly ConsumerLedger[] | null): void {
+    const before = this.#round;
+    if (consumers === null) {
+      this.unreachable = null;
+      return;
+    }
+    const readings = consumers.map((one) => one.latest);
+    const stream = readings.reduce(
+      (first, one) => (one.stream.stamp.at <= first.stamp.at ? one.stream : first),
+      latest,
+    );
+    if (before !== null && stream.stamp.at <= before.at) return;
+    const at = readings.reduce((last, { stamp }) => (stamp.at > last ? stamp.at : last), stream.stamp.at);
+    const finished = consumers.reduce((sum, one) => sum + one.finished.most, 0);
+    const now = (this.#round = { consumers, stream, at, finished });
+    if (before === null) return;
+    this.#countStored(before, now);
+    this.#countRemoved(before, now);
+  }
+
+  #countStored(before: Round, now: Round): void {
+    const { state, config, stamp } = now.stream;
+    const needs = now.consumers.map(({ latest }) => latest.pending + latest.outstanding);
+    const sum = needs.reduce((all, one) => all + one, 0);
+    // The consumers of an interest stream may need the same messages.
+    const least = config.retention === 'workqueue' ? sum : needs.reduce((most, one) => Math.max(most, one), 0);
+    const moved = Math.max(acceptedBetween(before.stream, now.stream), removedBetween(before.stream, now.stream));
+    const rate = needs.length === 0 ? 0 : moved / (stamp.at - before.stream.stamp.at);
+    const underWay = Math.ceil(rate * (now.at - stamp.at + removalDelay));
+    const isFirstStuck =
+      state.messages > 0 && before.stream.state.messages > 0 && state.firstSeq === before.stream.state.firstSeq;
+    const isFirstPassed = isFirstStuck && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
+    const stored = Math.max(excess(state.messages, sum + underWay), isFirstPassed ? 1 : 0);
+    const most = excess(state.messages, excess(least, underWay));
+    // One round alone may have met a batch of acks.
+    this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), most);
+    this.#storedBefore = stored;
+  }
+
+  #countRemoved(before: Round, now: Round): void {
+    const removed = removedBetween(before.stream, now.stream);
+    const setting = removingSetting(before.stream, now.stream, 0);
+    const { consumers } = now;
+    const isSameSet = consumers.length === before.consumers.length && consumers.every((one) => one.since <= before.at);
+    const count = isSameSet ? Math.max(0, this.#surplus.count + removed - (now.finished - before.finished)) : 0;
+    const largest = count === 0 ? 0 : Math.max(this.#surplus.largest, removed);
+    // The stream and its consumers are read apart, so a round at each end may be in one count and not in the other.
+    const proven = excess(count, 2 * largest);
+    this.#surplus = { count: count - proven, largest };
+    const keepsAll =
+      now.stream.config.retention === 'workqueue' ||
+      (isSameSet && consumers.some(({ latest }) => readsEverySequence(latest)));
+    this.discarded = plus(this.discarded, between(proven, setting === null && keepsAll ? 0 : removed));
+    const isClaimed = consumers.some(({ lost, givenUp }) => isRecent(lost, now.at) || isRecent(givenUp, now.at));
+    if (!isClaimed)
+      this.unclaimed = extendSpell(this.unclaimed, { since: before.at, lastAt: now.at, count: proven, setting });
+  }
+}
+
+function hasPassed({ row, pending, outstanding }: ConsumerReading, sequence: Count): boolean {
+  return pending + outstanding === 0 || (floorOf(row) ?? 0) >= sequence;
+}

@@ -1,0 +1,24 @@
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { RemovingSetting } from './removal';
+
+/** Losses that followed each other without a long break. */
+export interface LossSpell {
+  readonly since: LocalMs;
+  readonly lastAt: LocalMs;
+  /** At least. */
+  readonly count: number;
+  /** What can have caused the latest. `null`: no setting of the stream. */
+  readonly setting: RemovingSetting | null;
+}
+
+const longBreak: DurationMs = 900_000;
+
+export function extendSpell(known: LossSpell | null, latest: LossSpell): LossSpell | null {
+  if (latest.count === 0) return known;
+  if (!isRecent(known, latest.since)) return latest;
+  return { ...latest, since: known.since, count: known.count + latest.count };
+}
+
+export function isRecent(spell: LossSpell | null, now: LocalMs, within = longBreak): spell is LossSpell {
+  return spell !== null && now - spell.lastAt <= within;
+}

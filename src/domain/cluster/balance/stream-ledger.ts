@@ -1,0 +1,94 @@
+import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import { isLeftOver } from '../model/consumer-plan';
+import type { ConsumerBalance, StreamBalance, Writes } from './balance';
+import { between, excess, none, plus, type Bounds } from './bounds';
+import type { ConsumerLedger } from './consumer-ledger';
+import { Reach } from './reach';
+import type { StreamReading } from './reading';
+import { acceptedBetween } from './removal';
+import { writesOf } from './writes';
+
+/** A queue that is read slowly has room at some polls and none at others. It counts as full across a gap this long. */
+const fullAcross: DurationMs = 20_000;
+
+/** Adds up what one stream took in, and holds its consumers' ledgers. */
+export class StreamLedger {
+  consumers: readonly ConsumerLedger[] = [];
+  /** Whether those are all that read from it. */
+  isComplete = false;
+  /** `null`: it keeps messages regardless of its consumers. */
+  reach: Reach | null = null;
+  /** The first and the latest reading at which a limit of its own left no room. */
+  full: { readonly since: LocalMs; readonly lastAt: LocalMs; readonly writes: Writes } | null = null;
+  readonly #since: LocalMs;
+  #accepted = none;
+  /** A new leader may report a lower last sequence for a moment. */
+  #highest: StreamReading;
+  #previous: StreamReading | null = null;
+
+  constructor(
+    readonly created: ServerMs | null,
+    public latest: StreamReading,
+  ) {
+    this.#since = latest.stamp.at;
+    this.#highest = latest;
+  }
+
+  enter(now: StreamReading): void {
+    const before = this.#highest;
+    const most = acceptedBetween(before, now);
+    // A mirror skips sequences.
+    const least =
+      now.config.mirrorOf === null ? most : Math.min(most, excess(now.state.messages, before.state.messages));
+    this.#accepted = plus(this.#accepted, between(least, most));
+    if (now.state.lastSeq >= before.state.lastSeq || before !== this.latest) this.#highest = now;
+    this.#previous = this.latest;
+    this.latest = now;
+  }
+
+  /** Its latest reading that is not later than `time`. */
+  readingBefore(time: LocalMs): StreamReading | undefined {
+    return [this.latest, this.#previous ?? this.latest].find(({ stamp }) => stamp.at <= time);
+  }
+
+  enterConsumers(consumers: readonly ConsumerLedger[], isComplete: boolean): void {
+    this.consumers = consumers;
+    this.isComplete = isComplete;
+    const { retention } = this.latest.config;
+    this.reach = retention === 'workqueue' || retention === 'interest' ? (this.reach ?? new Reach()) : null;
+    this.reach?.enter(this.latest, isComplete ? consumers : null);
+  }
+
+  enterWrites(writes: Writes): void {
+    const { at } = this.latest.stamp;
+    if (writes === 'full' || writes === 'subjectFull')
+      this.full = { since: this.full?.since ?? at, lastAt: at, writes };
+    else if (this.full !== null && at - this.full.lastAt > fullAcross) this.full = null;
+  }
+
+  balanceIn(model: ClusterModel, stream: StreamModel): StreamBalance {
+    const parts = this.consumers.flatMap(({ latest, balance }) =>
+      isLeftOver(latest.row, latest.stamp.time) ? [] : balance,
+    );
+    const sum = (part: (one: ConsumerBalance) => Bounds) => parts.map(part).reduce(plus, none);
+    return {
+      kind: 'stream',
+      key: stream.key,
+      since: this.#since,
+      asOf: this.latest.stamp.at,
+      isPartial: !this.isComplete,
+      accepted: this.#accepted,
+      delivered: sum((one) => one.delivered),
+      acknowledged: sum((one) => one.acknowledged),
+      failed: sum((one) => one.failed),
+      removedUnread: sum((one) => one.removedUnread),
+      waiting: sum((one) => one.waiting),
+      outstanding: sum((one) => one.outstanding),
+      unheld: sum((one) => one.unheld),
+      discarded: this.isComplete ? (this.reach?.discarded ?? null) : null,
+      unreachable: this.reach?.unreachable ?? null,
+      writes: writesOf(model, stream, this.consumers),
+    };
+  }
+}

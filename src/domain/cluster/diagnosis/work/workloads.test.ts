@@ -1,0 +1,221 @@
+import { describe, expect, it } from 'vitest';
+import { describeFinding } from '../../../../text/findings/finding-text';
+import { englishTranslator } from '../../../../testing/messages';
+import { Watch, type ClusterState } from '../../../../testing/rule-table';
+import { SimulatedStream } from '../../../../testing/simulated-stream';
+import { position, serverTime, work, worker } from '../../../../testing/work-states';
+import { workRules } from './rules';
+
+const minute = 60_000;
+const queue = { retention: 'workqueue' } as const;
+const onlyA = { filterSubjects: ['q.a'] };
+const idleFor = (ms: number) => ({ durable: false, other: { inactive_threshold: ms * 1e6 } });
+
+/** Every finding that is open at some time, in order. */
+function raisedBy(state: ClusterState, duration: number, watch = new Watch(workRules)) {
+  const seen = new Set<string>();
+  watch.keep(state, duration, () => {
+    for (const { severity, code } of watch.replay.findings) seen.add(`${severity} ${code}`);
+    return false;
+  });
+  return [...seen];
+}
+
+async function textOf(watch: Watch) {
+  const { title, evidence, ...rest } = describeFinding(await englishTranslator(), watch.replay.findings[0]!);
+  expect(JSON.stringify(rest)).not.toMatch(/\{\{|undefined/);
+  return `${title} | ${evidence}`;
+}
+
+describe('a worker that dies with 50 jobs', () => {
+  const dying = (stream: object, consumer: object = {}) =>
+    new SimulatedStream({ ...queue, ...stream }, { ackWait: 5000, ...consumer }).running(
+      (one, second) => second === 1 && one.publish(50).fetch(),
+    );
+
+  it('leaves a backlog', () => {
+    expect(raisedBy(dying({}), 6 * minute)).toEqual(['P3 consumerNoPulls']);
+    expect(raisedBy(dying({}, { deliverSubject: 'here' }), 2 * minute)).toEqual(['P2 consumerUnbound']);
+  });
+
+  it('is warned of before they expire, and told of afterwards', async () => {
+    const [state, watch] = [dying({ maxAge: 7 * minute }), new Watch(workRules)];
+    expect(raisedBy(state, 6 * minute, watch)).toContain('P2 consumerExpiring');
+    expect(await textOf(watch.keep(state, 2 * minute))).toMatch(/has lost messages .* at least 50 since .* is max_age/);
+    expect(watch.keep(state, 5 * minute).replay.findings).toEqual([]);
+  });
+});
+
+describe('a consumer that is ahead of its stream', () => {
+  const at1000 = (consumerSeq: number) =>
+    work((ms) => ({
+      S: {
+        state: { lastSeq: 328, consumers: 1 },
+        consumers: ms % 16_000 === 0 ? [worker({ delivered: { ...position(1000), consumerSeq } })] : null,
+      },
+    }));
+
+  it('is a P1', async () => {
+    const watch = new Watch(workRules);
+    expect(raisedBy(at1000(1000), minute, watch)).toEqual(['P1 consumerAhead']);
+    expect(await textOf(watch)).toMatch(/up to sequence 1000, but its stream ends at 328/);
+  });
+
+  it('may only wait for its start sequence', () => expect(raisedBy(at1000(0), minute)).toEqual([]));
+});
+
+describe('subjects without a consumer', () => {
+  const both = (one: SimulatedStream) => one.ack(one.publish(1, 'q.b').publish().fetch());
+
+  it('pile up in a work queue', async () => {
+    const watch = new Watch(workRules);
+    const state = new SimulatedStream(queue, onlyA).running((one, second) => second <= 270 && both(one));
+    expect(raisedBy(state, 7 * minute, watch)).toEqual(['P2 messagesUnreachable']);
+    expect(await textOf(watch)).toMatch(/at least 270\. Its subjects: q\.>\. Its consumers’ filters: q\.a$/);
+  });
+
+  it('stay when the filter is widened too late, however busy the queue is', () => {
+    const state = new SimulatedStream(queue, onlyA).running((one, second) => {
+      if (second === 50) one.consumer = {};
+      return second <= 2 ? both(one) : one.ack(one.publish(20).fetch());
+    });
+    expect(raisedBy(state, 7 * minute)).toEqual(['P2 messagesUnreachable']);
+  });
+
+  it.each([
+    ['P3', { retention: 'interest' }],
+    ['P2', { ...queue, maxAge: 5000 }],
+  ] as const)('are a %s when they are removed: %o', async (severity, config) => {
+    const watch = new Watch(workRules);
+    expect(raisedBy(new SimulatedStream(config, onlyA).running(both), 2 * minute, watch)).toEqual([
+      `${severity} messagesDiscarded`,
+    ]);
+    expect(await textOf(watch)).toMatch(/has removed at least \d+ more messages/);
+  });
+});
+
+describe('a limit that removes messages unread', () => {
+  const slowly = (one: SimulatedStream, second: number) => one.ack(one.publish(2).fetch(second % 5 === 0 ? 1 : 0));
+
+  it.each([
+    ['P1 consumerOverrun', { ...queue, discard: 'new', maxMessagesPerSubject: 20 }, {}],
+    ['P1 consumerOverrun', { ...queue, maxMessagesPerSubject: 20 }, onlyA],
+    ['P1 consumerOverrun', { maxMessages: 20 }, onlyA],
+    ['P1 consumerExpiring', { maxAge: 10_000 }, {}],
+    ['P3 consumerOverrun', { maxMessages: 20 }, idleFor(5000)],
+    ['P3 consumerMissed', { maxMessagesPerSubject: 1 }, {}],
+  ] as const)('is a %s: %o, %o', (finding, stream, consumer) => {
+    expect(raisedBy(new SimulatedStream(stream, consumer).running(slowly), 2 * minute).at(-1)).toBe(finding);
+  });
+
+  it.each([
+    [{}, 'P1 consumerOverrun'],
+    [idleFor(1440 * minute), 'P1 consumerOverrun'],
+    [idleFor(5 * minute), undefined],
+  ])('is judged by how long a consumer without a client is meant to live: %o', (consumer, finding) => {
+    const state = new SimulatedStream({ maxMessages: 100 }, consumer).running((one) => one.publish());
+    expect(raisedBy(state, 3 * minute).at(-1)).toBe(finding);
+  });
+
+  it('is found after a single burst between two polls', () => {
+    const state = new SimulatedStream({ maxMessages: 20 }).running((one, second) =>
+      one.ack(one.publish(second === 20 ? 50 : 1).fetch()),
+    );
+    expect(new Watch(workRules).keep(state, minute).find('consumerOverrun')?.values).toMatchObject({ lost: 30 });
+  });
+
+  it('is told from a purge', async () => {
+    const watch = new Watch(workRules);
+    const state = new SimulatedStream({ maxMessages: 1000 })
+      .publish(40)
+      .running((one, second) => one.remove(() => second === 20));
+    expect(raisedBy(state, minute, watch)).toEqual(['P3 consumerMissed']);
+    expect(await textOf(watch)).toMatch(/at least 40 since .*: —$/);
+  });
+
+  it('does not count what was older than a new consumer', () => {
+    const state = work((ms) => ({
+      S: {
+        config: { maxMessages: 100 },
+        state: { firstSeq: ms === 0 ? 1 : 3, lastSeq: ms === 0 ? 100 : 102, firstTime: serverTime(-minute) },
+        consumers: [
+          worker({
+            created: serverTime(0),
+            ...(ms === 0
+              ? { pending: 100, delivered: position(0), ackFloor: position(0) }
+              : { delivered: { ...position(102), consumerSeq: 100 } }),
+          }),
+        ],
+      },
+    }));
+    expect(raisedBy(state, minute)).toEqual([]);
+  });
+});
+
+describe('refused writes', () => {
+  it('are found in a queue that has room at most polls', () => {
+    const state = new SimulatedStream({ ...queue, discard: 'new', maxMessages: 20 }).running((one, second) =>
+      one.ack(one.publish(2).fetch(second % 10 === 0 ? 12 : 0)),
+    );
+    expect(raisedBy(state, minute)).toEqual(['P2 streamFull']);
+  });
+
+  it.each([
+    [20, 39, ['P2 streamFull']],
+    [20, 38, []],
+    [1, 2, []],
+  ])('with %i for each of two subjects and %i messages: %o', (maxMessagesPerSubject, messages, findings) => {
+    const config = { discard: 'new', maxMessagesPerSubject, other: { discard_new_per_subject: true } } as const;
+    expect(raisedBy(work({ S: { config, state: { messages, subjects: 2 } } }), minute)).toEqual(findings);
+  });
+});
+
+describe('workloads that run as designed', () => {
+  const during = 15 * minute;
+
+  it('an MQTT device that wakes every 3 min', () => {
+    const stream = new SimulatedStream({ retention: 'interest' }, { deliverSubject: '$MQTT.sub.a' });
+    expect(
+      raisedBy(
+        stream.running((one, second) => one.ack(one.publish().fetch(second % 180 === 0 ? 999 : 0))),
+        during,
+      ),
+    ).toEqual([]);
+  });
+
+  it('eight jobs of 7 min at a time', () => {
+    const state = new SimulatedStream(queue, { ackWait: 30 * minute, maxAckPending: 8 })
+      .publish(100)
+      .running((one, second) => {
+        if (second % 420 === 0) one.ack();
+        one.fetch();
+      });
+    expect(raisedBy(state, during)).toEqual(['P3 consumerStalled']);
+  });
+
+  it.each([3, 30])('%i jobs that are put off by 3 min', (jobs) => {
+    const stream = new SimulatedStream(queue).publish(jobs);
+    stream.hasClient = true;
+    expect(
+      raisedBy(
+        stream.running((one) => one.nak(one.fetch(), 3 * minute)),
+        during,
+      ).join(),
+    ).not.toMatch(/P[12]/);
+  });
+
+  it('a latest value that is read 90 s later', () => {
+    const state = new SimulatedStream({ maxMessages: 1 }).running((one, second) => {
+      if (second % 100 === 1) one.publish();
+      if (second % 100 === 91) one.ack(one.fetch());
+    });
+    expect(raisedBy(state, during)).toEqual([]);
+  });
+
+  it('a reader that comes just in time', () => {
+    const state = new SimulatedStream({ maxMessages: 245 }).running((one, second) =>
+      one.ack(one.publish().fetch(second % 240 === 0 ? 999 : 0)),
+    );
+    expect(raisedBy(state, during).join()).not.toMatch(/P[12]/);
+  });
+});

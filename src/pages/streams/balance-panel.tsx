@@ -1,0 +1,115 @@
+import { clsx } from 'clsx';
+import type { ReactNode } from 'react';
+import type { ConsumerName, StreamKey } from '../../domain/base/ids';
+import type { MessageBalance } from '../../domain/cluster/balance/balance';
+import type { Bounds } from '../../domain/cluster/balance/bounds';
+import { useStaleness } from '../../state/engine/use-engine-state';
+import { useRow } from '../../state/engine/use-topic';
+import { formatMoment, joinSentences } from '../../text/locale';
+import { Mark } from '../../ui/mark';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { Age } from '../../widgets/age';
+import { balanceHeadline, boundsText, type BalanceTrouble } from './balance-text';
+
+/** Where the messages of a stream, or of one of its consumers, have gone. */
+export function BalancePanel(filter: { readonly stream: StreamKey; readonly consumer?: ConsumerName }) {
+  const { t } = useTranslation();
+  const balance = useRow('balances', filter);
+  return (
+    <Panel
+      title={t('balance:title')}
+      right={
+        balance && (
+          <span className="text-text-3">
+            <Age at={balance.asOf} ago />
+          </span>
+        )
+      }
+    >
+      {balance === null ? <p className="text-text-2">{t('balance:unknown')}</p> : <Balance balance={balance} />}
+    </Panel>
+  );
+}
+
+function Balance({ balance }: { readonly balance: MessageBalance }) {
+  const { t } = useTranslation();
+  const isStale = useStaleness() !== null;
+  const { tone, text } = balanceHeadline(t, balance);
+  const stream = balance.kind === 'stream' ? balance : null;
+  return (
+    <div data-testid="balance" className="flex flex-col gap-3">
+      <p className="flex items-baseline gap-2 font-medium">
+        <Mark tone={isStale ? 'unknown' : tone} />
+        {text}
+      </p>
+      <div className="grid items-start gap-x-8 gap-y-3 @2xl:grid-cols-2">
+        <Column title={t('balance:since', { time: formatMoment(balance.since) })}>
+          {(['accepted', 'delivered', 'acknowledged'] as const).map((name) => (
+            <Line key={name} name={name}>
+              {boundsText(t, balance[name])}
+            </Line>
+          ))}
+          <TroubleLine name="failed" bounds={balance.failed} />
+          <TroubleLine name="removedUnread" bounds={balance.removedUnread} />
+          {stream?.discarded && <TroubleLine name="discarded" bounds={stream.discarded} />}
+        </Column>
+        <Column title={t('balance:latest')}>
+          <Line name="waiting">{boundsText(t, balance.waiting)}</Line>
+          <Line name="outstanding">{boundsText(t, balance.outstanding)}</Line>
+          <TroubleLine name="unheld" bounds={balance.unheld} />
+          {stream?.unreachable && <TroubleLine name="unreachable" bounds={stream.unreachable} />}
+          {stream && <Line name="writes">{t(`balance:writes.${stream.writes}`)}</Line>}
+        </Column>
+      </div>
+      <p className="text-text-3">
+        {joinSentences([
+          stream === null ? '' : t(stream.isPartial ? 'balance:partialSums' : 'balance:sums'),
+          t('balance:ranges'),
+        ])}
+      </p>
+    </div>
+  );
+}
+
+function Column({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <div>
+      <h3 className="type-label pb-1 text-text-3">{title}</h3>
+      <dl>{children}</dl>
+    </div>
+  );
+}
+
+interface BalanceLineProps {
+  readonly name: BalanceTrouble | 'accepted' | 'delivered' | 'acknowledged' | 'waiting' | 'outstanding' | 'writes';
+  readonly isFound?: boolean;
+  readonly children: ReactNode;
+}
+
+function Line({ name, isFound = false, children }: BalanceLineProps) {
+  const { t } = useTranslation();
+  return (
+    <div className={clsx('flex justify-between gap-4 border-t border-line py-1', isFound && 'font-medium')}>
+      <dt className={isFound ? undefined : 'text-text-2'}>{t(`balance:line.${name}`)}</dt>
+      <dd data-testid={`balance-${name}`} className={clsx('text-right tabular-nums', isFound && 'text-warn')}>
+        {children}
+      </dd>
+    </div>
+  );
+}
+
+/** "At most 900" would read like a loss, where there is only no proof of none. */
+function TroubleLine({ name, bounds }: { readonly name: BalanceTrouble; readonly bounds: Bounds }) {
+  const { t } = useTranslation();
+  const { least, most } = bounds;
+  return (
+    <Line name={name} isFound={least > 0}>
+      {least === 0 && most > 0 ? (
+        <span title={t('balance:notRuledOut', { most })}>{t('balance:noneFound')}</span>
+      ) : (
+        boundsText(t, bounds)
+      )}
+    </Line>
+  );
+}

@@ -1,0 +1,31 @@
+import type { MessageBalance } from '../../domain/cluster/balance/balance';
+import type { Bounds } from '../../domain/cluster/balance/bounds';
+import { formatNumber } from '../../text/locale';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+
+export function boundsText(t: Translate, { least, most }: Bounds): string {
+  if (least === most) return formatNumber(least);
+  return t(least === 0 ? 'balance:atMost' : 'balance:between', { least, most });
+}
+
+/** Worst first. */
+const troubles = ['removedUnread', 'discarded', 'unreachable', 'failed', 'unheld'] as const;
+export type BalanceTrouble = (typeof troubles)[number];
+
+/** The answer in one sentence. Whether somebody must act is for the findings to say. */
+export function balanceHeadline(t: Translate, balance: MessageBalance): { readonly tone: Tone; readonly text: string } {
+  if (balance.kind === 'consumer' && balance.ahead > 0)
+    return { tone: 'crit', text: t('balance:ahead', { count: balance.ahead }) };
+  if (balance.kind === 'stream' && ['full', 'subjectFull', 'noStorage', 'noLeader'].includes(balance.writes))
+    return { tone: 'warn', text: t('balance:refusing') };
+  const counts: Partial<Record<BalanceTrouble, Bounds | null>> = balance;
+  for (const trouble of troubles) {
+    const count = counts[trouble]?.least ?? 0;
+    if (count > 0) return { tone: 'warn', text: t(`balance:found.${trouble}`, { count }) };
+  }
+  if (balance.kind === 'stream' && balance.isPartial) return { tone: 'unknown', text: t('balance:partial') };
+  return balance.asOf === balance.since
+    ? { tone: 'unknown', text: t('balance:starting') }
+    : { tone: 'ok', text: t('balance:noLoss') };
+}
