@@ -47,6 +47,10 @@ const trendIds: Record<TrendKind, readonly string[]> = {
 const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
   run: [{ run: 'none' }],
   stream: [{ stream: own }, { stream: foreign }],
+  consumer: [
+    { stream: own, consumer: 'C' },
+    { stream: foreign, consumer: `${marker}C` },
+  ],
   trend: trendKinds.flatMap((kind) =>
     trendIds[kind].map((id) => ({ trend: { kind, id, range: kind === 'account' ? 'day' : 'minutes' } })),
   ),
@@ -71,6 +75,7 @@ const watches = (Object.keys(isTrend) as TopicName[]).flatMap((topic) =>
     {},
     ...filters.stream,
     ...(topic.startsWith('run') ? filters.run : []),
+    ...(topic === 'balances' ? filters.consumer : []),
     ...filters.trend.slice(0, isTrend[topic] ? undefined : 1),
   ].map((filter) => ({
     topic,

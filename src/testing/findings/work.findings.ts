@@ -20,6 +20,7 @@ const thresholds = {
   'paused-after': 20_000,
   'ack-floor-after': 30_000,
   'failed-within': 40_000,
+  'lost-within': 40_000,
 };
 vi.setConfig({ maxConcurrency: 50 });
 const concurrently = { concurrent: true, timeout: 300_000 };
@@ -329,6 +330,25 @@ const consumerProofs: readonly Proof[] = [
     },
   ],
   [
+    'consumerNotDelivering',
+    'P3',
+    'CHOKED',
+    {},
+    async (app, name) => {
+      await app.stream(name);
+      await app.publish(name, 20, 'x'.repeat(500_000));
+      const requests: Msg[] = [];
+      app.connection.subscribe('choked', { callback: (_, message) => void requests.push(message) });
+      await app.consumer(name, {
+        deliver_subject: 'choked',
+        ack_policy: 'none',
+        flow_control: true,
+        idle_heartbeat: 5 * second,
+      });
+      return () => app.every(200, () => requests.splice(0).forEach(ack));
+    },
+  ],
+  [
     'consumerPaused',
     'P3',
     'PAUSED',
@@ -383,7 +403,7 @@ const consumerProofs: readonly Proof[] = [
     'consumerExpiring',
     'P1',
     'EXPIRING',
-    { maxAge: { duration: 30_000 } },
+    { limit: 'max_age' },
     async (app, name) => {
       await withBacklog(app, name, {}, { max_age: 30 * second });
       app.every(500, () => app.connection.publish(name, 'x'));
@@ -403,7 +423,7 @@ const consumerProofs: readonly Proof[] = [
   ],
   [
     'consumerOverrun',
-    'P2',
+    'P3',
     'BULKY',
     { limit: 'max_bytes' },
     async (app, name) => {

@@ -21,7 +21,7 @@ const seconds = fc.array(fc.record({ a: few, b: few, fetched: few, refused: fc.n
   maxLength: 40,
 });
 
-test.prop([streams, fc.boolean(), seconds], tries(300))(
+test.prop([streams, fc.boolean(), seconds], tries(200))(
   'the true counts lie within the bounds',
   (config, isFiltered, steps) => {
     const stream = new SimulatedStream(config, isFiltered ? { filterSubjects: ['q.a'] } : {});

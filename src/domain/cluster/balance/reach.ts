@@ -31,8 +31,8 @@ export class Reach {
   unclaimed: LossSpell | null = null;
   #round: Round | null = null;
   #storedBefore = 0;
-  /** Removed and not explained, and the most that was removed in one round while that has been so. */
-  #surplus = { count: 0, largest: 0 };
+  /** Removed and not explained, and the most that was finished in a round since just before. `null`: unknown. */
+  #surplus: { readonly count: number; readonly largest: number } | null = null;
 
   /** `null`: not all of its consumers are known. */
   enter(latest: StreamReading, consumers: readonly ConsumerLedger[] | null): void {
@@ -79,11 +79,13 @@ export class Reach {
     const setting = removingSetting(before.stream, now.stream, 0);
     const { consumers } = now;
     const isSameSet = consumers.length === before.consumers.length && consumers.every((one) => one.since <= before.at);
-    const count = isSameSet ? Math.max(0, this.#surplus.count + removed - (now.finished - before.finished)) : 0;
-    const largest = count === 0 ? 0 : Math.max(this.#surplus.largest, removed);
+    const finished = Math.abs(now.finished - before.finished);
+    const known = isSameSet ? this.#surplus : null;
+    const count = known === null ? 0 : Math.max(0, known.count + removed - (now.finished - before.finished));
+    const largest = Math.max(count === 0 ? 0 : (known?.largest ?? 0), finished);
     // The stream and its consumers are read apart, so a round at each end may be in one count and not in the other.
     const proven = excess(count, 2 * largest);
-    this.#surplus = { count: count - proven, largest };
+    this.#surplus = isSameSet ? { count: count - proven, largest } : null;
     const keepsAll =
       now.stream.config.retention === 'workqueue' ||
       (isSameSet && consumers.some(({ latest }) => readsEverySequence(latest)));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, clockSkew } from '../../../testing/builders';
 import { consumerKeyOf, readerOn, TrendRecorder } from '../../../testing/trends';
+import { worker } from '../../../testing/work-states';
 import { serverMs } from '../../base/time';
 import type { ReportedConsumer } from '../../replies/jsz';
 import { consumerList, type ConsumerList } from './consumer-list';
@@ -51,4 +52,14 @@ it('the last delivery is by the engine’s clock, and an idle consumer’s row s
   const first = listOf(recorder);
   expect(rowOf(first).lastDelivery).toBe(at(-60_000));
   expect(rowOf(listOf(recorder.run(30, idle), first))).toBe(rowOf(first));
+});
+
+it.each([
+  ['with a job in hand', 'unacknowledged', { ackPending: 1 }, {}],
+  ['whose worker has died', 'idle', { ackPending: 50, waiting: 0 }, {}],
+  ['that waits to be removed', 'leftOver', { pending: 40, waiting: 0 }, { durable: false }],
+  ['of a sleeping MQTT device', 'asleep', { pending: 40, waiting: 0 }, { deliverSubject: '$MQTT.sub.a' }],
+])('a consumer %s is %s', (_, kind, figures, config) => {
+  const recorder = new TrendRecorder().run(60, () => withReader(worker(figures, config, 'c')));
+  expect(rowOf(listOf(recorder)).drain).toEqual({ kind });
 });

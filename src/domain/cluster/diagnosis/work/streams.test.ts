@@ -291,3 +291,19 @@ it('a mirror’s skipped messages stay a problem when the new upstream passes it
   watch.keep(work({ S: mirror({}, passed), UP: { ...recreated, ...passed } }), 60_000);
   expect(watch.find('upstreamRecreated')).toMatchObject({ phase: 'open', values: { position: 100 } });
 });
+
+it.each([
+  [10, { limit: 'default_max_consumers', max: 10 }],
+  [11, undefined],
+])('the server’s default of 10 consumers, with %i of them: %o', (count, values) => {
+  const limits = { duplicateWindow: 0, maxAckPending: 0, maxRequestBatch: 0, maxConsumers: 10 };
+  const withLimits = (one: Observation) =>
+    ('reply' in one && 'totals' in one.reply
+      ? { ...one, reply: { ...one.reply, totals: { ...one.reply.totals, limits } } }
+      : one) as Observation;
+  const state = (ms: number) => ({
+    observations: stream({ consumers: ephemerals(count, 1) })(ms, ms).observations.map(withLimits),
+  });
+  const finding = new Watch(workRules).keep(state, 30_000).find('streamConsumerLimit');
+  expect(finding?.values).toEqual(values && expect.objectContaining(values));
+});

@@ -124,6 +124,15 @@ describe('a limit that removes messages unread', () => {
     expect(new Watch(workRules).keep(state, minute).find('consumerOverrun')?.values).toMatchObject({ lost: 30 });
   });
 
+  it('is found by the work queue where a filter hides it from the consumer', () => {
+    const stream = new SimulatedStream({ ...queue, maxMessagesPerSubject: 20 }, onlyA).publish(1, 'q.b').publish(20);
+    const state = stream.running((one, second) => second === 20 && one.publish(15));
+    expect(new Watch(workRules).keep(state, minute).find('messagesDiscarded')).toMatchObject({
+      severity: 'P2',
+      values: { messages: 15 },
+    });
+  });
+
   it('is told from a purge', async () => {
     const watch = new Watch(workRules);
     const state = new SimulatedStream({ maxMessages: 1000 })

@@ -1,0 +1,47 @@
+import { second, workClient, type WorkClient } from '../src/testing/findings/work-client';
+import { expectCleanInBothThemes } from './support/axe';
+import { goTo, openHealthy } from './support/console';
+import { expect, test } from './support/test';
+import { startWorld, type World } from './support/world';
+
+const polled = { timeout: 60_000 };
+
+let world: World;
+let app: WorkClient;
+
+test.beforeAll(async () => {
+  world = await startWorld();
+  app = await workClient(world.cluster, 3);
+});
+test.afterAll(async () => {
+  await app.close();
+  await world.dispose();
+});
+
+test('both pages account for a work queue that loses jobs in three ways', { tag: '@verify' }, async ({ page }) => {
+  test.setTimeout(240_000);
+  const line = (name: string) => page.getByTestId(`balance-${name}`);
+  await app.stream('CHORES', { subjects: ['chores.>'], retention: 'workqueue', max_msgs_per_subject: 20 });
+  await app.consumer('CHORES', { filter_subject: 'chores.a', ack_wait: second });
+  await app.publish('chores.b', 7);
+  await app.publish('chores.a', 20);
+  await openHealthy(page, world);
+  await goTo(page, 'streams/APP/CHORES');
+  await expect(line('unreachable')).toHaveText('7', polled);
+
+  await app.publish('chores.a', 20);
+  await expect(line('discarded')).toHaveText('20', polled);
+  app.pull('CHORES', 20, () => undefined);
+  await expect(line('unheld')).toHaveText('20', polled);
+  await expectCleanInBothThemes(page, 'balance-stream');
+
+  await page.getByRole('link', { name: 'worker' }).first().click();
+  await expect(page.getByTestId('consumer-title')).toBeVisible();
+  await app.publish('chores.a', 5);
+  await expect(line('failed')).toHaveText(/^5/, polled);
+  await expectCleanInBothThemes(page, 'balance-consumer');
+
+  await goTo(page, 'overview');
+  await expect(page.getByText('has lost messages to a stream limit').first()).toBeVisible(polled);
+  await expectCleanInBothThemes(page, 'balance-finding');
+});
