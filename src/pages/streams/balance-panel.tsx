@@ -92,7 +92,7 @@ function Line({ name, isFound = false, children }: BalanceLineProps) {
   return (
     <div className={clsx('flex justify-between gap-4 border-t border-line py-1', isFound && 'font-medium')}>
       <dt className={isFound ? undefined : 'text-text-2'}>{t(`balance:line.${name}`)}</dt>
-      <dd data-testid={`balance-${name}`} className={clsx('text-right tabular-nums', isFound && 'text-warn')}>
+      <dd data-testid={`balance-${name}`} className={clsx('text-right tabular-nums', isFound && 'text-warn-ink')}>
         {children}
       </dd>
     </div>

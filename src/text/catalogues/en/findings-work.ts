@@ -66,13 +66,13 @@ export default {
     avoid: 'Do not only widen a filter: a consumer may not go back to messages that it has passed.',
   },
   messagesDiscarded: {
-    title_one: '{{subject}} is removing messages that no consumer got',
-    title_other: '{{subject}} are removing messages that no consumer got',
+    title_one: '{{subject}} has removed messages that no consumer got',
+    title_other: '{{subject}} have removed messages that no consumer got',
     evidence:
-      '{{name}} has removed at least {{messages}} more messages since {{since}} than its consumers finished with. Its subjects: {{subjects}}. Its consumers’ filters: {{filters}}',
+      '{{name}} has removed at least {{messages}} more messages since {{since}} than its consumers finished with. Setting that can have removed them: {{limit}}. Its subjects: {{subjects}}. Its consumers’ filters: {{filters}}',
     risk: 'Their publishers got acknowledgements, but the messages may have reached nobody.',
     steps:
-      'Compare its subjects with its consumers’ filters. An interest stream drops at once what no filter matches.\nOther possible causes are its limits, repeated purges, or consumers that come and go between two polls.\nIf the messages are needed, add a consumer for their subjects.',
+      'Check that it has a working consumer for each of its subjects.\nA limit removes messages that wait too long, and an interest stream drops at once what no filter matches.\nOther possible causes are a purge, or consumers that come and go between two polls.',
     avoid: 'Do not expect a new consumer to receive the removed messages.',
   },
   streamConsumerLimit: {

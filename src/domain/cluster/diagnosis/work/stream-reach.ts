@@ -29,7 +29,7 @@ export function outOfReach(): FindingRule {
       return {
         code: 'messagesDiscarded',
         severity,
-        values: { ...values, messages, since: { time: since } },
+        values: { ...values, messages, limit: setting ?? (isQueue ? [] : 'retention'), since: { time: since } },
         since,
         causedBy,
       };
