@@ -120,7 +120,7 @@ async function compareStreams(page: Page, comparison: Comparison, { streams, con
         'Last seq': state.last_seq,
         'Last seq note': lastTime(info),
         'Deleted msgs': state.num_deleted ?? 0,
-        'Lost msgs': lost.get(path)!,
+        'Lost on disk': lost.get(path)!,
       },
     });
     await openStreamTab(page, 'Configuration');

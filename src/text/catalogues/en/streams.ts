@@ -41,7 +41,7 @@ export default {
   apiLevel: 'API level',
   deleted: 'Deleted',
   deletedMessages: 'Deleted msgs',
-  lostMessages: 'Lost msgs',
+  lostMessages: 'Lost on disk',
   lostHint:
     'Messages that the leader could not read back from its disk, as of when this page opened. Unknown without access to the account, or if the stream has very many deleted messages.',
   consumers: 'Consumers',

@@ -39,7 +39,7 @@ export default {
   apiLevel: 'API 级别',
   deleted: '已删除',
   deletedMessages: '已删除消息',
-  lostMessages: '丢失消息',
+  lostMessages: '磁盘上丢失',
   lostHint: '领导者无法从磁盘读回的消息，为打开此页面时的数据。无法访问该账户或此流的已删除消息过多时，此值未知。',
   consumers: '消费者',
   storage: '存储',

@@ -1,0 +1,88 @@
+import '../engine/websocket';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Msg } from 'nats.ws';
+import { expect, onTestFinished, test } from 'vitest';
+import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import type { MessageBalance } from '../../domain/cluster/balance/balance';
+import { watchFindings } from '../findings/prove';
+import { second, workClient, type WorkClient } from '../findings/work-client';
+
+const shapes = ['limits', 'workqueue', 'interest'].flatMap((retention) =>
+  [false, true].map((isFiltered) => ({ name: `${retention}${isFiltered ? 'Filtered' : ''}`, retention, isFiltered })),
+);
+
+/** 200 messages a second, read in batches with some NAKs, and far from the limits. */
+async function startWork(app: WorkClient, { name, retention, isFiltered }: (typeof shapes)[number]) {
+  const { connection } = app;
+  await app.stream(name, { subjects: [`${name}.*`], retention, max_msgs: 12_000, max_msgs_per_subject: 11_000 });
+  await app.consumer(name, { ack_wait: 3 * second, ...(isFiltered && { filter_subject: `${name}.a` }) });
+  let deliveries = 0;
+  const handle = (message: Msg) => void message.respond((deliveries += 1) % 500 === 0 ? '-NAK' : '');
+  connection.subscribe(`inbox.${name}`, { callback: (_, message) => handle(message) });
+  const pull = JSON.stringify({ batch: 400, no_wait: true });
+  app.every(700, () =>
+    connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${name}.worker`, pull, { reply: `inbox.${name}` }),
+  );
+  app.every(20, () => {
+    for (let sent = 0; sent < 4; sent += 1) connection.publish(`${name}.a`, 'x');
+  });
+}
+
+/** A stream and its consumers are never read at the same instant, and a new leader's figures differ from the old one's. */
+test.each(['2.15', '2.10'] as const)(
+  'busy consumers lose nothing in elections and a crash on %s',
+  { timeout: 400_000 },
+  async (line) => {
+    const names = ['n1', 'n2', 'n3'];
+    const cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, topology: 'one', names });
+    onTestFinished(() => cluster.dispose());
+    await cluster.waitUntilHealthy();
+    const app = await workClient(cluster, 3);
+    onTestFinished(() => app.close());
+    for (const shape of shapes) await startWork(app, shape);
+    const watches = [];
+    for (const login of [cluster.logins.admin, cluster.logins.app]) {
+      const { page } = await watchFindings(cluster, { credentials: { kind: 'password', ...login } });
+      onTestFinished(() => page.close());
+      const streams = await page.watch('streams').until((rows) => rows.length === shapes.length, 'the streams', 60_000);
+      for (const { key: stream } of streams) {
+        // As on the stream's page, which has its consumers polled every 2 s.
+        page.watch('consumers', { stream });
+        for (const filter of [{ stream }, { stream, consumer: 'worker' }])
+          watches.push({ user: login.user, watch: page.watch('balances', filter) });
+      }
+    }
+
+    const victim = names.find((name) => name !== app.connection.info?.server_name)!;
+    for (let round = 0; round < 10; round += 1) {
+      await sleep(10_000);
+      if (round === 6) await cluster.kill(victim);
+      else if (round === 7) await cluster.start(victim);
+      else
+        for (const { name } of shapes) {
+          const group = round % 2 === 0 ? `STREAM.LEADER.STEPDOWN.${name}` : `CONSUMER.LEADER.STEPDOWN.${name}.worker`;
+          app.connection.publish(`$JS.API.${group}`, '', { reply: 'unread' });
+        }
+    }
+
+    for (const { user, watch } of watches) {
+      const all = watch.patches.flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance));
+      const what = `${user}: ${all[0]?.key.replaceAll('\n', ' ')}`;
+      const most = (read: (one: MessageBalance) => number | undefined) => Math.max(...all.map((one) => read(one) ?? 0));
+      expect
+        .soft(
+          most((one) => one.acknowledged.most),
+          what,
+        )
+        .toBeGreaterThan(2000);
+      const found = {
+        removedUnread: most((one) => one.removedUnread.least),
+        failed: most((one) => one.failed.least),
+        ahead: most((one) => (one.kind === 'consumer' ? one.ahead : 0)),
+        discarded: most((one) => (one.kind === 'stream' ? one.discarded?.least : 0)),
+      };
+      expect.soft(found, what).toEqual({ removedUnread: 0, failed: 0, ahead: 0, discarded: 0 });
+    }
+  },
+);
