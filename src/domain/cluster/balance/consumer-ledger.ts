@@ -35,22 +35,13 @@ export class ConsumerLedger {
   #unheld: Bounds;
 
   constructor(public latest: ConsumerReading) {
-    const { row, stamp, config, outstanding } = latest;
+    const { row, stamp, outstanding } = latest;
     this.since = stamp.at;
     this.#outstandingAtFirst = outstanding;
     this.#proof = startProof(latest);
     this.#givenUpBefore = approximate(row.redelivered);
     this.#deliveredAt = localTime(row.delivered.lastActive, stamp);
     this.#unheld = this.#unheldAt(latest);
-    if (row.created === null || !hasMaxDeliver(config)) return;
-    // Nothing tells when they failed, except that it was after the creation.
-    const since = localTime(row.created, stamp);
-    this.givenUp = extendSpell(null, {
-      since,
-      lastAt: since,
-      count: excess(row.redelivered, outstanding),
-      setting: null,
-    });
   }
 
   /** Figures cannot be compared across a re-creation, a reset or a change of the filter. */

@@ -5,7 +5,7 @@ import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { consumerList, type ConsumerList } from '../../../domain/cluster/trends/consumer-list';
 import type { ConsumerRow } from '../../../domain/cluster/trends/consumer-row';
 import { consumersBehind, type ConsumersBehind } from '../../../domain/cluster/trends/consumers-behind';
-import { TrendHistory } from '../../../domain/cluster/trends/history';
+import type { TrendHistory } from '../../../domain/cluster/trends/history';
 import { rowTrendOf, trendOf } from '../../../domain/cluster/trends/read';
 import type { RowTrend, Trend, TrendKind, TrendQuery } from '../../../domain/cluster/trends/trend';
 import { atMostOne, noRows } from '../../session/engine-view';

@@ -1,7 +1,7 @@
 /** The balance of a stream's or consumer's messages. */
 export default {
   title: 'Message balance',
-  unknown: 'Not known until its leader has reported.',
+  unknown: 'Unknown until its leader has reported.',
   starting: 'Counting starts with the next poll.',
   noLoss: 'No lost or stranded message was found.',
   partial: 'Not everything that reads from this stream can be seen.',
@@ -31,7 +31,7 @@ export default {
     discarded: 'Removed before any consumer finished',
     waiting: 'Waiting for delivery',
     outstanding: 'Waiting for an ack',
-    unheld: 'Of those, held by nobody',
+    unheld: 'Of those, held by no client',
     unreachable: 'Within no consumer’s reach',
     writes: 'New messages',
   },

@@ -70,7 +70,7 @@ export default {
     title_other: '{{subject}} have removed messages that no consumer got',
     evidence:
       '{{name}} has removed at least {{messages}} more messages since {{since}} than its consumers finished with. Setting that can have removed them: {{limit}}. Its subjects: {{subjects}}. Its consumers’ filters: {{filters}}',
-    risk: 'Their publishers got acknowledgements, but the messages may have reached nobody.',
+    risk: 'Their publishers got acknowledgements, but the messages may have reached no client.',
     steps:
       'Check that it has a working consumer for each of its subjects.\nA limit removes messages that wait too long, and an interest stream drops at once what no filter matches.\nOther possible causes are a purge, or consumers that come and go between two polls.',
     avoid: 'Do not expect a new consumer to receive the removed messages.',
@@ -153,7 +153,7 @@ export default {
     title_one: '{{subject}} has no subscriber',
     title_other: '{{subject}} have no subscriber',
     evidence:
-      '{{name}} pushes to {{deliverSubject}} and finds no subscription that it may use. Unprocessed: {{unprocessed}}. Held by nobody: {{unheld}}.',
+      '{{name}} pushes to {{deliverSubject}} and finds no subscription that it may use. Unprocessed: {{unprocessed}}. Held by no client: {{unheld}}.',
     risk: 'No messages are delivered.',
     steps:
       'Check in Clients whether its application is connected.\nIf it is not, start it.\nIf it is, its queue group may differ from the consumer’s deliver_group ({{deliverGroup}}): both must be the same, or both unset. Or its user may not be allowed to subscribe to {{deliverSubject}}.',
@@ -163,7 +163,7 @@ export default {
     title_one: '{{subject}} is delivering nothing, and no pull is waiting',
     title_other: '{{subject}} are delivering nothing, and no pull is waiting',
     evidence:
-      'Nothing was delivered from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}. Held by nobody: {{unheld}}.',
+      'Nothing was delivered from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}. Held by no client: {{unheld}}.',
     risk: 'Its messages are not being processed.',
     steps:
       'Check in Clients whether its application is connected, and start it if not.\nIf it is, its pulls may be refused: look for status 409 or 400 in its log. The next message may be larger than a pull’s max_bytes, or a pull may exceed max_batch or max_expires, or lack its priority group.\nIf it is meant to run only now and then, set io.nats.monitor.no-pulls-after in the consumer’s metadata, for example to 25h.',
@@ -176,7 +176,7 @@ export default {
       'Nothing was delivered from {{name}} for at least {{still}}, although a client is there. Unprocessed: {{unprocessed}}. Outstanding acks: {{outstanding}} of {{max}}.',
     risk: 'Its messages are not being processed.',
     steps:
-      'Check its client. It may be frozen, or may not answer flow control requests.\nCheck whether another client is pinned, or rate_limit_bps is very low.\nOtherwise step down the consumer’s leader. That also corrects a wrong count of unprocessed messages.',
+      'Check its client. It may be frozen, or may not respond to flow control requests.\nCheck whether another client is pinned, or rate_limit_bps is very low.\nOtherwise step down the consumer’s leader. That also corrects a wrong count of unprocessed messages.',
     avoid: 'Do not delete and re-create the consumer: it would lose its position.',
   },
   consumerPaused: {
@@ -281,7 +281,7 @@ export default {
     title_one: '{{subject}} has messages that reached max_deliver',
     title_other: '{{subject}} have messages that reached max_deliver',
     evidence:
-      'Recently failed messages of {{name}}: at least {{failed}}, the last at {{last}}. Its max_deliver is {{deliveries}}. Latest known sequences: {{sequences}}',
+      'Recently failed messages of {{name}}: at least {{failed}}, the latest by {{last}}. Its max_deliver is {{deliveries}}. Latest known sequences: {{sequences}}',
     risk: 'These messages were not acknowledged, and are not delivered again.',
     steps:
       'Open Failed messages on the consumer’s page. It lists them if Conclave receives the account’s advisories.\nFind in the clients’ logs why they failed.\nOnce that is fixed, publish them again.',

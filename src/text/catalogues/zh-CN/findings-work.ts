@@ -1,3 +1,4 @@
+// oxlint-disable max-lines -- one entry for each code of the family
 export default {
   streamFull: {
     title_other: '{{subject}} 已满，正在拒绝消息',

@@ -1,5 +1,6 @@
 import { approximate } from '../../../base/count';
 import type { ConsumerKey } from '../../../base/ids';
+import { excess } from '../../balance/bounds';
 import type { FindingRule } from '../finding-rule';
 import type { FailureAdvisory } from '../rule-input';
 import { standstillIds } from './consumer-flow';
@@ -16,12 +17,15 @@ export function maxDeliver(): FindingRule {
     // Advisories reach only the consumer's account. The balance needs none.
     const spell = sources.balances.consumerLedgers.get(row.key)?.givenUp;
     const counted = spell && spell.lastAt >= from ? spell : null;
+    // All failures of a new consumer are recent, also those from before its first poll.
+    const isNew = row.created !== null && one.local(row.created) >= from;
+    const early = isNew ? excess(row.redelivered, row.ackPending) : 0;
     const created = row.created ?? -Infinity;
     const told = advisories.get(row.key)?.filter(({ at, time }) => at >= from && (time ?? Infinity) >= created) ?? [];
-    const lastAt = told.at(-1)?.at ?? counted?.lastAt ?? null;
+    const lastAt = told.at(-1)?.at ?? counted?.lastAt ?? (early > 0 ? one.stamp.at : null);
     if (lastAt === null) return null;
     const values = {
-      failed: Math.max(told.length, counted?.count ?? 0),
+      failed: Math.max(told.length, counted?.count ?? 0, early),
       deliveries: approximate(limit),
       last: { time: lastAt },
       sequences: told.slice(-5).map(({ sequence }) => sequence),

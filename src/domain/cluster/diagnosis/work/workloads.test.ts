@@ -77,7 +77,8 @@ describe('subjects without a consumer', () => {
   it('stay when the filter is widened too late, however busy the queue is', () => {
     const state = new SimulatedStream(queue, onlyA).running((one, second) => {
       if (second === 50) one.consumer = {};
-      return second <= 2 ? both(one) : one.ack(one.publish(20).fetch());
+      if (second <= 2) both(one);
+      else one.ack(one.publish(20).fetch());
     });
     expect(raisedBy(state, 7 * minute)).toEqual(['P2 messagesUnreachable']);
   });
