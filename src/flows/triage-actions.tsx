@@ -35,6 +35,7 @@ export function TriageActions({ incident }: { readonly incident: Incident }) {
     if (ok) setAsked(null);
   };
   const { triage, severity } = incident;
+  if (triage?.kind === 'intended') return null;
   const isAdvice = severity === 'advice';
   const items = [
     triage === null &&

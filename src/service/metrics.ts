@@ -1,5 +1,5 @@
 import type { LocalMs } from '../domain/base/time';
-import { isProblem, leadFinding, type Incident } from '../domain/cluster/diagnosis/incident';
+import { isIntended, isProblem, leadFinding, type Incident } from '../domain/cluster/diagnosis/incident';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { StreamHealth } from '../domain/cluster/model/health';
 import { isInLameDuck, isResponding } from '../domain/cluster/model/presence';
@@ -118,7 +118,7 @@ function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): rea
 }
 
 function incidentMetrics(incidents: readonly Incident[]): readonly Metric[] {
-  const ongoing = incidents.filter(({ phase }) => phase !== 'resolved');
+  const ongoing = incidents.filter((one) => one.phase !== 'resolved' && !isIntended(one));
   const problems = ongoing.filter(isProblem).map(({ severity }) => severity);
   const open = ongoing.flatMap(({ findings }) => findings.filter(({ phase }) => phase === 'open'));
   // A finding with two causes is in two incidents.

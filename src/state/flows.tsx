@@ -6,7 +6,7 @@ import type { Command } from '../domain/actions/commands/command';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { BucketKind } from '../domain/base/bucket-names';
 import type { AccountId, ConsumerKey, ServerName, StreamKey } from '../domain/base/ids';
-import type { Incident } from '../domain/cluster/diagnosis/incident';
+import type { Incident, IntendRequest, WithdrawIntentRequest } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { Run } from '../domain/runs/run';
@@ -49,6 +49,7 @@ export interface Flows {
   readonly CancelMute?: ComponentType<{ readonly server: ServerName }>;
   /** Acknowledges, mutes or accepts an incident. */
   readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
+  readonly IntentButton?: ComponentType<{ readonly request: IntendRequest | WithdrawIntentRequest }>;
   readonly LossActions?: ComponentType<{ readonly incident: Incident }>;
   /** Saves the list of expected assets. `replaces`: how many entries that changes; `null` for the first list. */
   readonly SaveExpected?: ComponentType<{
@@ -117,6 +118,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   AccountActions: asks('connectAccount'),
   AccountSignIn: asks('query:consumerDetail'),
   TriageActions: asks('triage'),
+  IntentButton: asks('triage'),
   LossActions: asks('triage'),
   SaveExpected: asks('editExpected'),
   ExpectedAssetActions: asks('editExpected'),

@@ -4,13 +4,16 @@ import {
   type CloseLossRequest,
   type Incident,
   type IncidentTriageRequest,
+  type IntendRequest,
   type PlannedStopRequest,
   type RecognitionRequest,
   type TriageDecision,
+  type WithdrawIntentRequest,
 } from '../../domain/cluster/diagnosis/incident';
+import type { Intent } from '../../domain/cluster/diagnosis/intent';
 import type { Loss } from '../../domain/cluster/losses/loss';
 import { ofAccount, ofCluster } from '../access';
-import { byKind, list, localTime, server, shape, text } from '../arguments/fields';
+import { byKind, list, localTime, server, shape, text, whole } from '../arguments/fields';
 import { operation, topic, typed } from '../declare';
 
 const setAside = { reason: text, until: localTime };
@@ -20,7 +23,8 @@ export const diagnosisContract = {
   /** What is wrong now or was just resolved, one row for each cause. Includes advice. */
   'watch:incidents': topic<Incident>(ofAccount('wall', 'read')),
   'watch:losses': topic<Loss>(ofAccount('viewer', 'read')),
-  /** Acknowledges, mutes or accepts an incident. */
+  'watch:intents': topic<Intent>(ofCluster('viewer')),
+  /** Acknowledges, mutes or accepts an incident, or marks a finding as intended. */
   triage: operation({
     access: ofCluster('operator'),
     args: v.union([
@@ -31,6 +35,8 @@ export const diagnosisContract = {
       shape<PlannedStopRequest>({ server, mute: v.nullable(v.object({ ...setAside, assets: list(text) })) }),
       shape<CloseLossRequest>({ incident: text, close: v.object({ reason: text, seenAt: localTime }) }),
       shape<RecognitionRequest>({ cluster: v.picklist(['rebuilt', 'another']) }),
+      shape<IntendRequest>({ intend: text, code: text, count: whole }),
+      shape<WithdrawIntentRequest>({ withdraw: text }),
     ]),
     value: typed<null>(),
     audit: {
@@ -40,8 +46,9 @@ export const diagnosisContract = {
           return mute === null ? { kind: 'serverUnmute', name } : { kind: 'serverMute', name, until: mute.until };
         }
         if ('cluster' in request) return { kind: request.cluster === 'rebuilt' ? 'clusterRebuilt' : 'clusterAnother' };
-        // An id may contain the key of a stream, whose parts are lines.
-        const name = request.incident.replace(':\n', ':').replaceAll('\n', '/');
+        if ('intend' in request) return { kind: 'findingIntend', name: inOneLine(request.intend) };
+        if ('withdraw' in request) return { kind: 'triageWithdraw', name: inOneLine(request.withdraw) };
+        const name = inOneLine(request.incident);
         if ('close' in request)
           return { kind: 'incidentClose', name, reason: request.close.reason.slice(0, maxReasonLength) };
         const { decision } = request;
@@ -51,3 +58,8 @@ export const diagnosisContract = {
     },
   }),
 };
+
+/** An id may contain the key of a stream, whose parts are lines. */
+function inOneLine(id: string): string {
+  return id.replace(':\n', ':').replaceAll('\n', '/');
+}

@@ -34,6 +34,7 @@ const order: readonly TopicName[] = [
   'consumersBehind',
   'expectedAssets',
   'losses',
+  'intents',
   'rowTrends',
 ];
 /** Topics that are still sent to a hidden page. */

@@ -62,6 +62,7 @@ const isTrend: Record<TopicName, boolean> = {
   ...{ consumersBehind: false, trend: true, rowTrends: true, activity: false, advisoryCoverage: false },
   losses: false,
   balances: false,
+  intents: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
   topology: false,

@@ -1,5 +1,5 @@
 import { compareSeverity } from '../../domain/cluster/diagnosis/finding';
-import { isProblem, isSetAside, type Incident } from '../../domain/cluster/diagnosis/incident';
+import { isIntended, isProblem, isSetAside, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 
 /** What a wall does about the open incidents. */
@@ -14,7 +14,9 @@ export interface Attention {
 export function attentionOf(incidents: readonly Incident[], verdict: HealthMark): Attention {
   const problems = incidents.filter(isProblem).toSorted(compareIncidents);
   const isUrgent = ({ severity, triage }: Incident) => severity === 'P1' || (severity === 'P2' && triage === null);
-  const isExpected = incidents.some((incident) => incident.phase === 'open' && isSetAside(incident));
+  const isExpected = incidents.some(
+    (incident) => incident.phase === 'open' && isSetAside(incident) && !isIntended(incident),
+  );
   return { problems, isAlarm: problems.some(isUrgent) || (verdict === 'crit' && !isExpected) };
 }
 

@@ -1,6 +1,7 @@
 import type { Diagnosis } from '../../domain/cluster/diagnosis/diagnosis';
 import type { Finding, FindingSubject } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
+import { subjectKey } from '../../domain/cluster/diagnosis/subjects';
 
 /** Findings with the same id or the same code are about the same kind of trouble: either may change while it lasts. */
 export interface TroubleKind {
@@ -28,10 +29,11 @@ export class OpenFindings {
     return this.#open.filter((finding) => isSameKind(finding, kind));
   }
 
-  /** By a key that outlasts a restart, which a name need not. */
+  /** By their keys. */
   subjectsOf({ id, subjects }: Finding): ReadonlyMap<string, FindingSubject> {
     const byKey =
-      this.#subjects.get(id) ?? new Map((this.details?.allSubjects(id) ?? subjects).map((one) => [keyOf(one), one]));
+      this.#subjects.get(id) ??
+      new Map((this.details?.allSubjects(id) ?? subjects).map((one) => [subjectKey(one), one]));
     this.#subjects.set(id, byKey);
     return byKey;
   }
@@ -40,22 +42,5 @@ export class OpenFindings {
   mayBeAbout(finding: Finding, key: string): boolean {
     const subjects = this.subjectsOf(finding);
     return subjects.has(key) || subjects.size < finding.count;
-  }
-}
-
-function keyOf(subject: FindingSubject): string {
-  switch (subject.kind) {
-    case 'server':
-      return subject.server;
-    case 'meta':
-      return subject.domain;
-    case 'stream':
-      return subject.stream;
-    case 'consumer':
-      return subject.consumer;
-    case 'account':
-      return subject.account;
-    case 'cluster':
-      return '';
   }
 }

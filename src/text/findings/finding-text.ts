@@ -3,6 +3,7 @@ import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import { conclaveCodes } from '../../domain/cluster/diagnosis/conclave/codes';
 import { expectedCodes } from '../../domain/cluster/diagnosis/expected/codes';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
+import type { Intent } from '../../domain/cluster/diagnosis/intent';
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
 import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
@@ -61,6 +62,10 @@ export function findingHeadline(t: Translate, finding: Finding): FindingHeadline
   return { problem: asSentence(problem), name, text: withLabel(asSentence(problem), literal(name)) };
 }
 
+export function intentTitle(t: Translate, { code, name }: Pick<Intent, 'code' | 'name'>): string {
+  return t(messageOf({ code, values: {} }, 'title'), { subject: fullName(name), count: 1 });
+}
+
 export interface GuideStep {
   readonly text: string;
   readonly aids: readonly StepAid[];
@@ -83,7 +88,7 @@ function textOf(t: Translate, finding: Finding, part: keyof FindingText, noun?: 
   return t(messageOf(finding, part), { ...Object.fromEntries(formatted), ...subjects, count });
 }
 
-function messageOf({ code, values }: Finding, part: keyof FindingText): MessageKey {
+function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: keyof FindingText): MessageKey {
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
   if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;

@@ -40,8 +40,8 @@ export function summariseIncident(t: Translate, incident: Incident) {
 
 export function triageText(t: Translate, triage: Triage): string {
   const by = triage.by === null ? '' : t('incidents:triage.by', { user: literal(triage.by) });
-  if (triage.kind === 'acknowledged')
-    return joinFacts([t('incidents:triage.acknowledged', { time: formatMoment(triage.at) }), by]);
+  if (triage.kind === 'acknowledged' || triage.kind === 'intended')
+    return joinFacts([t(`incidents:triage.${triage.kind}`, { time: formatMoment(triage.at) }), by]);
   return joinFacts([
     t(`incidents:triage.${triage.kind}`, { time: formatMoment(triage.until) }),
     by,

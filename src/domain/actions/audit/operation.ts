@@ -37,6 +37,7 @@ const natures = {
   incidentAcknowledge: 'own',
   incidentMute: 'own',
   incidentAccept: 'own',
+  findingIntend: 'own',
   incidentClose: 'own',
   clusterRebuilt: 'own',
   clusterAnother: 'own',

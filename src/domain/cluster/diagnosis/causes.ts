@@ -36,6 +36,7 @@ export function groupByCause(findings: readonly Finding[], cleared: readonly Fin
 /** What was wrong long before is not a consequence, unless both are about the same thing. */
 function explains(cause: Finding, finding: Finding): boolean {
   if (cause.severity === 'advice' || finding.severity === 'advice') return false;
+  if (cause.intent !== undefined || finding.intent !== undefined) return false;
   const isSameAsset = cause.subjects[0].kind !== 'server' && cause.subjects[0].name === finding.subjects[0].name;
   return finding.firstSeen >= cause.firstSeen - lateCause || (isSameAsset && cause.phase === 'open');
 }

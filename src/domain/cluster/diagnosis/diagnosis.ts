@@ -5,6 +5,8 @@ import type { ClusterModel } from '../model/cluster-model';
 import { compareSeverity, type Finding } from './finding';
 import type { ScheduledRule } from './finding-rule';
 import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
+import { IntendedParts } from './intended-parts';
+import type { Intents } from './intent';
 import { allowForLateness, latenessOf, type Lateness } from './lateness';
 import type { RuleInput, RuleSources } from './rule-input';
 
@@ -17,6 +19,9 @@ const pollsPerTurn = 5;
 
 interface RunningRule extends ScheduledRule {
   tracks: FindingTracks;
+  readonly parts: IntendedParts;
+  /** The raised tracks, divided by what is intended. */
+  raised: FindingTracks;
   findings: readonly Finding[];
   unlisted: number;
   ranAt: LocalMs | null;
@@ -36,10 +41,19 @@ export class Diagnosis {
   #judged: LocalMs | null = null;
   /** The servers that were late for that poll. */
   #late: readonly ServerName[] = [];
+  #intents: Intents = new Map();
 
   /** A rule that throws keeps its findings, and does not stop the others. */
   constructor(rules: readonly ScheduledRule[], onError: (error: unknown) => void) {
-    this.#rules = rules.map((rule) => ({ ...rule, tracks: new Map(), findings: [], unlisted: 0, ranAt: null }));
+    this.#rules = rules.map((rule) => ({
+      ...rule,
+      tracks: new Map(),
+      parts: new IntendedParts(),
+      raised: new Map(),
+      findings: [],
+      unlisted: 0,
+      ranAt: null,
+    }));
     this.#onError = onError;
   }
 
@@ -61,13 +75,25 @@ export class Diagnosis {
     if (due.length === 0) return;
     const input = { ruleErrors: this.#rules.flatMap(({ error }) => error ?? []), ...sources };
     for (const running of this.#share(due, sources.model)) this.#run(running, input, lateness);
+    this.#gather();
+  }
+
+  /** Takes effect at once, without waiting for the rules. */
+  intend(intents: Intents): void {
+    if (intents === this.#intents) return;
+    this.#intents = intents;
+    for (const running of this.#rules) this.#list(running);
+    this.#gather();
+  }
+
+  #gather(): void {
     this.findings = keepIdentity(this.findings, this.#rules.flatMap(({ findings }) => findings).sort(worstFirst));
     this.unlisted = this.#rules.reduce((sum, { unlisted }) => sum + unlisted, 0);
   }
 
-  /** A finding itself carries only the first few, because it is sent to pages. `null`: it is not tracked. */
+  /** A finding itself carries only the first few, because it is sent to pages. `null`: it is not raised. */
   allSubjects(id: string): Finding['subjects'] | null {
-    return this.#rules.find(({ tracks }) => tracks.has(id))?.tracks.get(id)?.candidate.subjects ?? null;
+    return this.#rules.find(({ raised }) => raised.has(id))?.raised.get(id)?.candidate.subjects ?? null;
   }
 
   /** In a large cluster the slow rules take turns, so that no poll stalls the engine. */
@@ -92,13 +118,20 @@ export class Diagnosis {
       running.error = String(error);
       this.#onError(error);
     }
-    const raised = [...running.tracks.values()].filter((track) => track.raised).map(findingOf);
+    this.#list(running);
+  }
+
+  #list(running: RunningRule): void {
+    const tracks = [...running.tracks.values()].filter((track) => track.raised);
+    const parts = running.parts.divide(tracks, this.#intents);
+    running.raised = new Map(parts.map((part) => [part.candidate.id, part]));
+    const raised = parts.map(findingOf);
     const listed = new Set(running.findings.map(({ id }) => id));
     running.findings = raised
-      .sort(worstFirst)
+      .sort((a, b) => Number('intent' in a) - Number('intent' in b) || worstFirst(a, b))
       .filter(
-        ({ id, severity }, rank) =>
-          listed.has(id) || rank < maxFindingsPerRule[severity === 'P1' ? 'critical' : 'other'],
+        ({ id, severity, intent }, rank) =>
+          intent !== undefined || listed.has(id) || rank < maxFindingsPerRule[severity === 'P1' ? 'critical' : 'other'],
       );
     running.unlisted = raised.length - running.findings.length;
   }

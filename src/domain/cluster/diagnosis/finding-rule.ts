@@ -12,9 +12,11 @@ export type RuleResult =
   /** The data is missing, or comes from servers that are not responding: neither good nor bad. */
   | { readonly kind: 'unknown'; readonly id: string };
 
-export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subjects' | 'values'> {
+export interface FindingCandidate extends Pick<Finding, 'id' | 'code' | 'severity' | 'subjects' | 'values' | 'intent'> {
   /** Default: the number of `subjects`. List all of a P1 or P2, so that the webhook can tell new ones from old. */
   readonly count?: number;
+  /** What is true of each of `subjects` alone, so that a part of the group can have its own evidence. */
+  readonly members?: readonly Pick<FindingCandidate, 'severity' | 'values' | 'since'>[];
   readonly causedBy?: readonly string[];
   /** When the problem began, if the data shows it. */
   readonly since?: LocalMs | null;

@@ -21,6 +21,8 @@ export interface Finding {
   readonly lastSeen: LocalMs;
   /** When the evidence was received, if it is polled less often than the rule runs. */
   readonly asOf?: LocalMs;
+  /** Set if it is intended for all its subjects: the id of the first one's intent. */
+  readonly intent?: string;
   /** `quiet`: recovered, but not for long enough to be cleared. */
   readonly phase: 'open' | 'quiet';
 }

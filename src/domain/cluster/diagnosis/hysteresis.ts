@@ -65,9 +65,22 @@ function better(track: FindingTrack): FindingTrack | null {
 }
 
 export function findingOf({ candidate, firstSeen, lastSeen, good }: FindingTrack): Finding {
-  const { id, code, severity, values, asOf, causedBy = [], count = candidate.subjects.length } = candidate;
+  const { id, code, severity, values, asOf, intent, causedBy = [], count = candidate.subjects.length } = candidate;
   const [first, ...others] = candidate.subjects;
   const subjects = [first, ...others.slice(0, maxNamedSubjects - 1)] as const;
   const phase = good > 0 ? 'quiet' : 'open';
-  return { id, code, severity, subjects, count, causedBy, values, firstSeen, lastSeen, phase, ...(asOf && { asOf }) };
+  return {
+    id,
+    code,
+    severity,
+    subjects,
+    count,
+    causedBy,
+    values,
+    firstSeen,
+    lastSeen,
+    phase,
+    ...(asOf && { asOf }),
+    ...(intent && { intent }),
+  };
 }

@@ -1,6 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import { compareSeverity, type Finding, type Severity } from './finding';
+import type { Intent } from './intent';
 
 /** One cause with all its findings, from the first of them until the cluster has recovered. */
 export interface Incident {
@@ -42,8 +43,10 @@ export interface IncidentExtent {
   readonly critical: readonly string[];
 }
 
+export type Triage = IncidentTriage | (Intent & { readonly planned?: never });
+
 /** What a person has decided about an incident, and how bad it was then. */
-export type Triage = TriageDecision &
+type IncidentTriage = TriageDecision &
   IncidentExtent & {
     readonly by: string | null;
     readonly at: LocalMs;
@@ -60,7 +63,26 @@ export interface PlannedStop {
   readonly assets: readonly string[];
 }
 
-export type TriageRequest = IncidentTriageRequest | PlannedStopRequest | CloseLossRequest | RecognitionRequest;
+export type TriageRequest =
+  | IncidentTriageRequest
+  | PlannedStopRequest
+  | CloseLossRequest
+  | RecognitionRequest
+  | IntendRequest
+  | WithdrawIntentRequest;
+
+/** Marks a finding as intended for each of its subjects. */
+export interface IntendRequest {
+  readonly intend: string;
+  /** What the person has seen. It is refused if the finding has become another, or has grown. */
+  readonly code: string;
+  readonly count: number;
+}
+
+export interface WithdrawIntentRequest {
+  /** The id of an intent, or of a finding to withdraw all that cover it. */
+  readonly withdraw: string;
+}
 
 /** Gives up the messages that an incident reports as lost. */
 export interface CloseLossRequest {
@@ -113,6 +135,10 @@ export function isSetAside({ triage }: Incident): boolean {
   return triage !== null && triage.kind !== 'acknowledged';
 }
 
+export function isIntended({ triage }: Incident): boolean {
+  return triage?.kind === 'intended';
+}
+
 /** Whether an incident counts as a problem right now. */
 export function isProblem(incident: Incident): boolean {
   return incident.phase === 'open' && incident.severity !== 'advice' && !isSetAside(incident);
@@ -120,7 +146,9 @@ export function isProblem(incident: Incident): boolean {
 
 export function countProblems(incidents: readonly Incident[], unlisted: number): ProblemCount {
   const severities = incidents.filter(isProblem).map(({ severity }) => severity);
-  const setAside = incidents.filter((one) => one.phase === 'open' && one.severity !== 'advice' && isSetAside(one));
+  const setAside = incidents.filter(
+    (one) => one.phase === 'open' && one.severity !== 'advice' && isSetAside(one) && !isIntended(one),
+  );
   const worst = severities.toSorted(compareSeverity)[0] ?? null;
   return { count: severities.length, worst, setAside: setAside.length, unlisted };
 }

@@ -32,3 +32,21 @@ export function serverDownId(server: ServerName): string {
 export function routeBrokenId(cluster: ClusterName | null): string {
   return `routeBroken:${cluster ?? ''}`;
 }
+
+/** Outlasts a restart, which a name need not. */
+export function subjectKey(subject: FindingSubject): string {
+  switch (subject.kind) {
+    case 'server':
+      return subject.server;
+    case 'meta':
+      return subject.domain;
+    case 'stream':
+      return subject.stream;
+    case 'consumer':
+      return subject.consumer;
+    case 'account':
+      return subject.account;
+    case 'cluster':
+      return '';
+  }
+}

@@ -5,9 +5,13 @@ import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { compareSeverity, severities } from './finding';
 import { maxReasonLength, type Incident, type IncidentExtent, type Triage } from './incident';
 import type { Incidents } from './incident-board';
+import { intendableCodes } from './intent';
 import { isForeseen } from './planned-stop';
 
-/** Decisions by the id of an incident's cause. A mute outlasts its incident, so that one that comes and goes stays muted. */
+/**
+ * Decisions by the id of an incident's cause, and intents by their own. A mute outlasts its incident, so that one that
+ * comes and goes stays muted.
+ */
 export type TriageList = ReadonlyMap<string, Triage>;
 
 /** After a start, the slower rules need this long to find their incidents again (ms). */
@@ -18,6 +22,7 @@ export function pruneTriage(list: TriageList, incidents: Incidents, now: LocalMs
   if (list.size === 0) return list;
   const byCause = new Map([...incidents.values()].map((incident) => [incident.findings[0].id, incident]));
   const kept = [...list].filter(([id, triage]) => {
+    if (triage.kind === 'intended') return true;
     if (triage.kind !== 'acknowledged') return now < triage.until;
     const incident = byCause.get(id);
     if (incident === undefined) return now - startedAt < rediscovery;
@@ -43,9 +48,11 @@ function covers(then: IncidentExtent, incident: Incident): boolean {
 
 export function withTriage(incidents: Incidents, list: TriageList): Incidents {
   const decided = [...incidents].map(([id, incident]) => {
-    const saved = list.get(incident.findings[0].id);
+    const [cause] = incident.findings;
+    const saved = list.get(cause.intent ?? cause.id);
     const isCovered =
-      saved && (saved.planned ? isForeseen(saved.planned, incident, incidents.values()) : covers(saved, incident));
+      saved?.kind === 'intended' ||
+      (saved && (saved.planned ? isForeseen(saved.planned, incident, incidents.values()) : covers(saved, incident)));
     const triage = isCovered ? saved : null;
     return [id, triage === incident.triage ? incident : { ...incident, triage }] as const;
   });
@@ -64,6 +71,15 @@ const entry = v.tuple([
   v.string(),
   v.variant('kind', [
     v.object({ kind: v.literal('acknowledged'), ...common }),
+    v.object({
+      kind: v.literal('intended'),
+      id: v.string(),
+      code: v.picklist(intendableCodes),
+      name: v.string(),
+      by: common.by,
+      at: time,
+      severity: common.severity,
+    }),
     v.object({
       kind: v.picklist(['muted', 'accepted']),
       reason: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(maxReasonLength)),

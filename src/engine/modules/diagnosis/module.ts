@@ -4,12 +4,15 @@ import {
   countProblems,
   type CloseLossRequest,
   type IncidentTriageRequest,
+  type IntendRequest,
   type PlannedStopRequest,
   type ProblemCount,
   type RecognitionRequest,
   type TriageRequest,
+  type WithdrawIntentRequest,
 } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
+import { canBeIntended, intentId, intentsCovering } from '../../../domain/cluster/diagnosis/intent';
 import { isOver, mutedServersOf } from '../../../domain/cluster/diagnosis/planned-stop';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../../../domain/cluster/diagnosis/rules';
@@ -77,7 +80,11 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     );
   }
 
-  readonly topics: TopicReaders = { incidents: () => this.incidents, losses: () => this.#losses.open };
+  readonly topics: TopicReaders = {
+    incidents: () => this.incidents,
+    intents: () => this.#triage.intents,
+    losses: () => this.#losses.open,
+  };
 
   readonly operations: Partial<OpHandlers> = {
     triage: async (request, { page }) => {
@@ -97,6 +104,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
       losses: [...this.#losses.open.values()],
       unrecognised: this.#deps.storage.stranger?.missing ?? null,
     };
+    this.#diagnosis.intend(this.#triage.intents);
     this.#diagnosis.observe(this.sources);
     const { findings, unlisted } = this.#diagnosis;
     const incidents = advanceIncidents(this.incidents, findings, model);
@@ -130,9 +138,29 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   }
 
   #apply(request: TriageRequest, by: string | null): Promise<boolean> {
+    if ('intend' in request) return this.#intend(request, by);
+    if ('withdraw' in request) return this.#withdraw(request);
     if ('server' in request) return this.planStop(request, by);
     if ('cluster' in request) return this.#answer(request);
     return 'close' in request ? this.#close(request) : this.#decide(request, by);
+  }
+
+  async #intend({ intend, ...seen }: IntendRequest, by: string | null): Promise<boolean> {
+    const finding = this.#diagnosis.findings.find(({ id }) => id === intend);
+    if (!finding || !canBeIntended(finding) || finding.code !== seen.code || finding.count > seen.count) return false;
+    const { code, severity } = finding;
+    const common = { kind: 'intended', code, severity, by, at: this.#deps.clock.now() } as const;
+    const intents = this.allSubjects(intend)?.map((one) => ({ ...common, id: intentId(code, one), name: one.name }));
+    return this.#triage.decideAll(new Map(intents?.map((one) => [one.id, one])));
+  }
+
+  async #withdraw({ withdraw }: WithdrawIntentRequest): Promise<boolean> {
+    const { intents } = this.#triage;
+    if (intents.has(withdraw)) return this.#triage.decide(withdraw, null);
+    const finding = this.#diagnosis.findings.find(({ id }) => id === withdraw);
+    if (finding === undefined) return false;
+    const covering = this.allSubjects(withdraw)?.flatMap((one) => intentsCovering(intents, finding, one));
+    return this.#triage.decideAll(new Map(covering?.map(({ id }) => [id, null])));
   }
 
   async #answer({ cluster }: RecognitionRequest): Promise<boolean> {

@@ -1,6 +1,8 @@
+import { keepMapIdentity } from '../../../domain/base/equality';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { Triage } from '../../../domain/cluster/diagnosis/incident';
 import type { Incidents } from '../../../domain/cluster/diagnosis/incident-board';
+import type { Intents } from '../../../domain/cluster/diagnosis/intent';
 import { pruneTriage, readTriage, type TriageList } from '../../../domain/cluster/diagnosis/triage';
 import { Serial } from '../../../lib/serial';
 import { withTimeout } from '../../../lib/waiting';
@@ -17,8 +19,10 @@ const readPeriod: DurationMs = 20_000;
 /** A busy disk can take seconds to sync a file, and a change that is reported as failed would still take effect (ms). */
 const changeTimeout: DurationMs = 15_000;
 
-/** The acknowledged, muted and accepted incidents of a cluster, kept in its documents. */
+/** The acknowledged, muted and accepted incidents of a cluster and what is intended in it, kept in its documents. */
 export class TriageBook {
+  /** Keeps its identity while nothing changes. */
+  intents: Intents = new Map();
   readonly #deps: TriageBookDeps;
   readonly #startedAt: LocalMs;
   #list: TriageList = new Map();
@@ -48,9 +52,15 @@ export class TriageBook {
 
   /** Resolves with whether the decision was stored. `null` withdraws it. */
   decide(cause: string, triage: Triage | null): Promise<boolean> {
-    const entry = readTriage([[cause, triage]]);
-    if (triage !== null && entry.size === 0) return Promise.resolve(false);
-    return this.#change((list) => new Map([...[...list].filter(([id]) => id !== cause), ...entry]));
+    return this.decideAll(new Map([[cause, triage]]));
+  }
+
+  /** Stores all or none. */
+  decideAll(decisions: ReadonlyMap<string, Triage | null>): Promise<boolean> {
+    const made = [...decisions].filter(([, triage]) => triage !== null);
+    const entries = readTriage(made);
+    if (entries.size < made.length) return Promise.resolve(false);
+    return this.#change((list) => new Map([...[...list].filter(([id]) => !decisions.has(id)), ...entries]));
   }
 
   #change(change: (stored: TriageList) => TriageList): Promise<boolean> {
@@ -60,6 +70,8 @@ export class TriageBook {
       const changed = change(stored);
       if (changed !== stored) await own.write(kind, [...changed]);
       this.#list = changed;
+      const intents = [...changed.values()].filter((one) => one.kind === 'intended');
+      this.intents = keepMapIdentity(this.intents, new Map(intents.map((one) => [one.id, one])));
       return true;
     };
     const done = this.#changes.run(async () => {

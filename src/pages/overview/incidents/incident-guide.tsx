@@ -3,6 +3,7 @@ import { useEffect, useId, useRef } from 'react';
 import { findAddressed } from '../../../domain/cluster/diagnosis/concern';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { canBeIntended } from '../../../domain/cluster/diagnosis/intent';
 import { needsPerson } from '../../../domain/cluster/diagnosis/lasting';
 import { useIncidents } from '../../../state/cluster/use-incidents';
 import { useDocumentFlows, useFlows } from '../../../state/flows';
@@ -94,6 +95,7 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
             <p className="w-full text-text-2">{triageText(t, incident.triage)}</p>
           )}
           {mayTriage && LossActions !== undefined && needsPerson(incident) && <LossActions incident={incident} />}
+          {incident.phase !== 'resolved' && !consequence && <IntentAction finding={leadFinding(incident)} />}
           <CopySummary incident={incident} isLive={isLive} />
           {incident.phase !== 'resolved' && TriageActions !== undefined && <TriageActions incident={incident} />}
         </footer>
@@ -111,6 +113,13 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
       </div>
     </aside>
   );
+}
+
+function IntentAction({ finding }: { readonly finding: Finding }) {
+  const { IntentButton } = useFlows();
+  const { id, code, count, intent } = finding;
+  if (IntentButton === undefined || !canBeIntended(finding)) return null;
+  return <IntentButton request={intent === undefined ? { intend: id, code, count } : { withdraw: id }} />;
 }
 
 function Title({ incident, consequence }: { readonly incident: Incident; readonly consequence: Finding | undefined }) {

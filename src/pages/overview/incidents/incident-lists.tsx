@@ -1,8 +1,9 @@
 import * as v from 'valibot';
-import { isSetAside, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
+import { isIntended, isSetAside, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
 import { searchChoice, usePageSearch } from '../../../state/use-page-search';
 import { useTranslation } from '../../../ui/translate';
 import { IncidentRows, type IncidentRowsProps } from './incident-rows';
+import { IntentList } from './intent-list';
 
 const frame = '@container rounded-panel border border-line bg-panel';
 
@@ -26,16 +27,17 @@ export function ProblemList({ problems, ...props }: IncidentRowsProps & { readon
   );
 }
 
-/** What needs no attention now: muted and accepted incidents, and advice. */
+/** What needs no attention now: muted and accepted incidents, what is intended, and advice. */
 export function QuietLists(props: IncidentRowsProps) {
   const { t } = useTranslation();
   const open = props.incidents.filter(({ phase }) => phase === 'open');
   const [{ open: wanted }] = usePageSearch(search);
-  const setAside = open.filter(isSetAside);
+  const setAside = open.filter((one) => isSetAside(one) && !isIntended(one));
   const advice = open.filter((one) => one.severity === 'advice' && !isSetAside(one));
   return (
     <>
       <Folded {...props} incidents={setAside} title={t('incidents:setAside', { count: setAside.length })} />
+      <IntentList className={frame} />
       <Folded
         {...props}
         incidents={advice}

@@ -63,6 +63,7 @@ export default {
     incidentAcknowledge: 'Acknowledge incident',
     incidentMute: 'Mute incident',
     incidentAccept: 'Accept incident',
+    findingIntend: 'Mark as intended',
     incidentClose: 'Close incident',
     clusterRebuilt: 'Confirm rebuilt cluster',
     clusterAnother: 'Confirm another cluster',

@@ -108,7 +108,7 @@ export default {
   },
   accepted: {
     open: 'Accept…',
-    title: 'Accept this as intended',
+    title: 'Accept this until a review',
     effect: 'It is not counted or reported, and returns on the review date or if it becomes worse.',
     period: 'Review in',
     confirm: 'Accept',
@@ -144,6 +144,7 @@ export default {
   },
   withdraw: { acknowledged: 'Withdraw acknowledgement', muted: 'Unmute', accepted: 'Withdraw acceptance' },
   triage: {
+    intended: 'Marked as intended {{time}}',
     acknowledged: 'Acknowledged {{time}}',
     muted: 'Muted until {{time}}',
     accepted: 'Accepted until review on {{time}}',
@@ -167,5 +168,11 @@ export default {
     account_other: '{{count}} accounts',
     cluster_one: '{{count}} cluster',
     cluster_other: '{{count}} clusters',
+  },
+  intended: {
+    mark: 'This is intended',
+    withdraw: 'No longer intended',
+    list: 'Intended ({{count}})',
+    effect: 'What is intended is not counted or reported when it returns, unless it is more severe.',
   },
 } as const;

@@ -61,6 +61,7 @@ export default {
     incidentAcknowledge: '认领故障',
     incidentMute: '静默故障',
     incidentAccept: '接受故障',
+    findingIntend: '标记为符合预期',
     incidentClose: '关闭故障',
     clusterRebuilt: '确认集群已重建',
     clusterAnother: '确认是另一个集群',

@@ -96,7 +96,7 @@ export default {
   },
   accepted: {
     open: '接受…',
-    title: '接受为预期状态',
+    title: '在复查前接受',
     effect: '它不计数也不通知，到复查日期或变得更严重时会重新出现。',
     period: '复查间隔',
     confirm: '接受',
@@ -130,6 +130,7 @@ export default {
   },
   withdraw: { acknowledged: '撤销认领', muted: '取消静默', accepted: '撤销接受' },
   triage: {
+    intended: '已于 {{time}} 标记为符合预期',
     acknowledged: '已于 {{time}} 认领',
     muted: '静默至 {{time}}',
     accepted: '已接受，{{time}} 复查',
@@ -147,5 +148,11 @@ export default {
     consumer_other: '{{count}} 个消费者',
     account_other: '{{count}} 个账户',
     cluster_other: '{{count}} 个集群',
+  },
+  intended: {
+    mark: '这符合预期',
+    withdraw: '不再符合预期',
+    list: '符合预期（{{count}}）',
+    effect: '符合预期的情况再次出现时不计数也不通知，除非变得更严重。',
   },
 } as const;

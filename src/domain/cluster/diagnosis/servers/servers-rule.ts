@@ -60,11 +60,15 @@ export function serversRule(id: string, judge: (judged: Judged, input: RuleInput
     if (worst === undefined) return [];
     if (!isCurrent) return unknown(id);
     const [server, complaint] = worst;
-    const alike = others.filter(([, { code }]) => code === complaint.code).map(([name]) => serverSubject(name));
+    const alike = others.filter(([, { code }]) => code === complaint.code);
     return bad({
       ...complaint,
       id,
-      subjects: [serverSubject(server), ...alike],
+      subjects: [serverSubject(server), ...alike.map(([name]) => serverSubject(name))],
+      members: [worst, ...alike].map(([name, { severity, values }]) => ({
+        severity,
+        values: { ...values, server: name },
+      })),
       values: { ...complaint.values, server },
     });
   };

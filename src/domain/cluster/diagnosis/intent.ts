@@ -1,0 +1,70 @@
+import type { LocalMs } from '../../base/time';
+import type { FindingCode } from './codes';
+import { compareSeverity, type Finding, type FindingSubject, type Severity } from './finding';
+import { subjectKey } from './subjects';
+
+/** What a design can call for. Their rules list all subjects, and their titles need no values. */
+export const intendableCodes = [
+  'streamFull',
+  'streamNearlyFull',
+  'streamFullSoon',
+  'streamDropsSoon',
+  'workQueueNoConsumer',
+  'interestNoConsumer',
+  'streamConsumerLimit',
+  'streamLagging',
+  'messagesUnreachable',
+  'messagesDiscarded',
+  'consumerMissed',
+  'consumerUnbound',
+  'consumerNoPulls',
+  'consumerPaused',
+  'consumerBehind',
+  'consumerRedelivering',
+  'consumerMaxWaiting',
+  'consumerExpiring',
+  'consumerOverrun',
+  'consumerMaxDeliver',
+  'storageReserved',
+  'connectionChurn',
+  'apiErrors',
+] as const satisfies readonly FindingCode[];
+
+/** A person has said that one kind of finding about one subject is meant to be. It lasts until it is withdrawn. */
+export interface Intent {
+  readonly kind: 'intended';
+  readonly id: string;
+  readonly code: FindingCode;
+  /** Of the subject. */
+  readonly name: string;
+  /** Nothing worse is covered. */
+  readonly severity: Severity;
+  readonly by: string | null;
+  readonly at: LocalMs;
+}
+
+export type Intents = ReadonlyMap<string, Intent>;
+
+/** Whoever intends a state also intends the way there. */
+const leadsTo: Readonly<Partial<Record<FindingCode, FindingCode>>> = {
+  streamNearlyFull: 'streamFull',
+  streamFullSoon: 'streamFull',
+};
+
+export function canBeIntended({ code }: Pick<Finding, 'code'>): boolean {
+  return intendableCodes.some((one) => one === code);
+}
+
+export function intentId(code: FindingCode, subject: FindingSubject): string {
+  return `intended:${code}:${subjectKey(subject)}`;
+}
+
+export function intentsCovering(
+  intents: Intents,
+  { code, severity }: Pick<Finding, 'code' | 'severity'>,
+  subject: FindingSubject,
+): readonly Intent[] {
+  return [code, leadsTo[code]]
+    .flatMap((one) => (one && intents.get(intentId(one, subject))) ?? [])
+    .filter((intent) => compareSeverity(severity, intent.severity) >= 0);
+}

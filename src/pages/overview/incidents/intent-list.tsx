@@ -1,0 +1,50 @@
+import { useState } from 'react';
+import type { Intent } from '../../../domain/cluster/diagnosis/intent';
+import { useRows } from '../../../state/engine/use-topic';
+import { useFlows } from '../../../state/flows';
+import { useMay } from '../../../state/sign-in/use-person';
+import { intentTitle } from '../../../text/findings/finding-text';
+import { joinSentences } from '../../../text/locale';
+import { useTranslation } from '../../../ui/translate';
+import { triageText } from '../../../widgets/findings/incident-text';
+
+/** All that is marked as intended, newest first, whether or not it is found at the moment. */
+export function IntentList({ className }: { readonly className: string }) {
+  const { t } = useTranslation();
+  const { rows } = useRows('intents', useMay('watch:intents') ? {} : null);
+  const [isOpen, setOpen] = useState(false);
+  if (rows.length === 0) return null;
+  return (
+    <details className={className} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary className="type-section cursor-pointer px-3 py-2">
+        {t('incidents:intended.list', { count: rows.length })}
+      </summary>
+      <p className="px-3 pb-2 text-text-2">
+        {joinSentences([t('incidents:intended.effect'), t('incidents:triage.scope')])}
+      </p>
+      {isOpen && (
+        <ul>
+          {rows
+            .toSorted((a, b) => b.at - a.at)
+            .map((intent) => (
+              <Row key={intent.id} intent={intent} />
+            ))}
+        </ul>
+      )}
+    </details>
+  );
+}
+
+function Row({ intent }: { readonly intent: Intent }) {
+  const { t } = useTranslation();
+  const { IntentButton } = useFlows();
+  return (
+    <li data-testid="intent" className="flex flex-wrap items-center gap-x-3 border-t border-line px-3 py-1.5">
+      <span className="min-w-0 flex-1 basis-52 wrap-anywhere">
+        {intentTitle(t, intent)}
+        <span className="type-small block text-text-2">{triageText(t, intent)}</span>
+      </span>
+      {IntentButton !== undefined && <IntentButton request={{ withdraw: intent.id }} />}
+    </li>
+  );
+}
