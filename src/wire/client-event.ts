@@ -34,8 +34,15 @@ export const refusedLoginEvent = family<RefusedLogin>('AUTH.ERR', (value) => {
     client: field(event, 'client', (client) => eventClient(client, server.version, 'refused')),
     reason: optional(event, 'reason', shortText, null),
     waited: start === null || stop === null ? null : stop - start,
+    ...(field(event, 'client', isProbe) && { isProbe: true }),
   };
 });
+
+/** A server learns each of these from CONNECT, and `rtt` even from an empty one. */
+function isProbe(value: unknown): boolean {
+  const client = fields(value);
+  return client['client_type'] === 'nats' && !['rtt', 'user', 'name', 'lang', 'jwt'].some((key) => key in client);
+}
 
 /** The requests that change something, by the type of their response. */
 const actions = {

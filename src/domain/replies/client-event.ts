@@ -25,6 +25,8 @@ export interface RefusedLogin {
   readonly reason: string | null;
   /** From the start of the connection to its refusal. */
   readonly waited: DurationMs | null;
+  /** It sent something other than CONNECT. */
+  readonly isProbe?: true;
 }
 
 /** An advisory that only its own account receives. It does not name that account. */

@@ -146,8 +146,9 @@ export class ClientActivity {
     else this.#happened(account, decoded.value, receivedAt);
   }
 
-  #refused({ server, client, reason, waited }: RefusedLogin, at: LocalMs): void {
-    const count = this.refusedSignIns.push({ at, user: client.user, address: client.address, waited });
+  #refused({ server, client, reason, waited, isProbe }: RefusedLogin, at: LocalMs): void {
+    const { user, address } = client;
+    const count = this.refusedSignIns.push({ at, user, address, waited, ...(isProbe && { isProbe }) });
     if (count > maxRefusedSignIns) this.refusedSignIns.shift();
     const thread = threadOf('loginRefused', client.user, client.address, reason);
     this.#deps.history.activity.log.add(

@@ -2,7 +2,8 @@
 export default {
   accountFull: {
     title: '{{TheAccount}} is full and rejecting messages',
-    evidence: '{{used}} of {{limit}} is used ({{setting}}), counting every replica. Another message does not fit.',
+    evidence:
+      '{{used}} of {{limit}} is used ({{setting}}), counting every replica. Another message of the usual size does not fit.',
     risk: 'Every stream and bucket under this limit rejects writes, however much room it has itself.',
     steps:
       'Open the account’s page, then sort its streams by size.\nIf the servers have room, raise the limit in the account’s JWT, or in the configuration of every server and reload it.\nOtherwise purge or delete what is no longer needed, or lower the largest streams’ limits.',
@@ -116,7 +117,7 @@ export default {
   signInsFailing: {
     title: '{{subject}} is refusing the sign-ins of many users',
     evidence: 'At least {{refused}} refused in the last minute. Users: {{users}}. Addresses: {{addresses}}.',
-    risk: 'If these are your applications, they cannot connect or reconnect. If not, someone is trying credentials.',
+    risk: 'If these are your applications, they cannot connect or reconnect. If not, someone may be trying credentials.',
     steps:
       'Open Activity to see the refused clients.\nIf they are yours, check the latest change to users, passwords or account JWTs, and the auth callout service if there is one.\nIf they are not, block their addresses in the firewall.',
     avoid: 'Do not restart servers or kick clients: they may not be able to sign in again.',
@@ -128,5 +129,14 @@ export default {
     steps:
       'Open Activity to see the client’s name and library.\nIf it is yours, give it valid credentials. If not, block its address in the firewall.',
     avoid: 'Do not change the user’s password before you know which other applications use it.',
+  },
+  clientPortProbed: {
+    title: 'Connections to {{subject}} keep ending without a sign-in',
+    evidence:
+      'At least {{refused}} in the last {{window}} sent something other than CONNECT. Addresses: {{addresses}}.',
+    risk: 'No user was refused, but the servers log each as an authentication error. Possible causes: a load balancer’s HTTP or TLS probes, a port scanner, or a client with the wrong port or TLS mode.',
+    steps:
+      'Find out what runs at these addresses.\nIf it is a load balancer, point its probes at /healthz on the monitoring port.',
+    avoid: 'Do not block these addresses yet: a load balancer also carries your clients.',
   },
 } as const;

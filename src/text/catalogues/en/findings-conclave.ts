@@ -27,7 +27,7 @@ export default {
   apiUnavailable: {
     title: 'The JetStream API of {{subject}} does not list streams',
     evidence: 'The connection works, but STREAM.LIST keeps failing: {{reason}}',
-    risk: 'Most likely the meta group has no leader, so nothing can be created or changed. Streams that have a quorum still take messages.',
+    risk: 'Creating and changing streams may fail too. Possible causes: the meta group has no leader, the API is overloaded, or the user’s permissions have changed. Streams that have a quorum still take messages.',
     steps:
       'Run nats stream ls as the same user, and check its permissions if that is denied.\nStart the servers that are down, with their own names and data.\nTo see the meta group, give Conclave the monitoring ports or a system user.',
     avoid: 'Do not restart servers that still respond.',

@@ -97,7 +97,7 @@ export default {
     avoid: 'Do not create streams or consumers in bulk.',
   },
   metaLogLarge: {
-    title: 'The log of the meta group is not being compacted',
+    title: 'The log of the meta group has grown large',
     evidence: 'Size on {{leader}} since its last snapshot: {{size}}. Entries: {{entries}}.',
     risk: 'A server takes longer to restart and to catch up.',
     steps:

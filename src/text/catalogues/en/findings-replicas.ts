@@ -4,7 +4,7 @@ export default {
     title_one: '{{subject}} is unavailable',
     title_other: '{{subject}} are unavailable',
     evidence: 'No replica is on a responding server. Missing: {{servers}}.',
-    risk: 'Nothing can be read or written. Messages in file storage are still on the missing servers’ disks.',
+    risk: 'Nothing can be read or written. Messages in file storage return with the missing servers, if their disks are intact.',
     steps:
       'Start the missing servers with their own names and disks. Only this loses nothing.\nIf only the machine is lost, start a server with the same name on its disk, or on a copy of its store directory.\nLast resort, if the disk is permanently lost: remove the server. Every stream that was only there is created again, empty.\nIf you have a backup, delete the empty stream and restore it. Messages newer than the backup are lost.',
     avoid: 'Do not remove a server whose disk may still be readable: if it returns afterwards, it deletes its data.',

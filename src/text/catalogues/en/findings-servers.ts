@@ -5,22 +5,23 @@ export default {
     evidence: 'No shutdown was announced.',
     risk: 'Its replicas are out of service, and its clients have to reconnect.',
     steps:
-      'Check the process on {{subject}}.\nFind out from its log what happened.\nRestart it with the same server name and data directory.',
-    avoid: 'Do not remove it from the cluster or wipe its disk.',
+      'Check the process on {{subject}}.\nFind out from its log what happened.\nRestart it with the same server name and data directory.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
+    avoid: 'Do not remove it from the cluster or wipe its disk while its data may still be needed.',
   },
   serverAbsent: {
     title: '{{subject}} is not responding',
     evidence: 'It is a peer of the meta group or was seen earlier, and has not responded since Conclave connected.',
     risk: 'Its replicas are out of service. Streams that exist only there may be missing from the lists.',
     steps:
-      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, remove it on its Maintenance page. For a server without JetStream, accept this incident instead.',
+      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, remove it on its Maintenance page. For a server without JetStream, accept this incident instead.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
     avoid: 'Do not remove it while its disk may still hold the only replica of a stream.',
   },
   serverStopped: {
     title: '{{subject}} is stopped',
     evidence: 'It announced its shutdown.',
     risk: 'Its replicas are out of service.',
-    steps: 'Start it with the same server name and data directory.',
+    steps:
+      'Start it with the same server name and data directory.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
     avoid: 'Do not stop another server until this one is back.',
   },
   serverUnheard: {
@@ -85,6 +86,7 @@ export default {
     avoid: 'Do not remove this name from the cluster: that would remove the real server too.',
   },
   storageFull: {
+    rejecting: '{{server}} is full and rejecting messages',
     title_one: '{{subject}} is running out of storage',
     title_other: '{{subject}} are running out of storage',
     evidence: '{{server}} uses {{used}} of {{limit}} ({{share}}).',
@@ -94,6 +96,7 @@ export default {
     avoid: 'Do not add streams or replicas there, and do not delete files in the data directory.',
   },
   memoryStoreFull: {
+    rejecting: 'The memory storage of {{server}} is full and rejecting messages',
     title_one: '{{subject}} is running out of memory storage',
     title_other: '{{subject}} are running out of memory storage',
     evidence: '{{server}} uses {{used}} of {{limit}} ({{share}}).',
@@ -177,10 +180,10 @@ export default {
   apiErrors: {
     title: 'JetStream API requests keep failing on {{subject}}',
     evidence: '{{server}} rejects {{share}} of its requests. Errors per minute: {{rate}}.',
-    risk: 'An application is probably retrying something that cannot succeed, which also loads the servers.',
+    risk: 'Failed requests load the servers too. Possible causes: an application retries what cannot succeed or looks up what does not exist, or the cluster lacks a leader or resources.',
     steps:
       'Look on the Accounts page for the account whose API errors grow.\nFind the failing request with “nats events --js-advisory” in that account.\nFix the application, or create what it is asking for.',
-    avoid: 'Do not restart servers: the requests come from clients.',
+    avoid: 'Do not restart servers before you know which requests fail.',
   },
   clientsStalled: {
     title_one: '{{subject}} keeps stalling publishers',
@@ -192,11 +195,11 @@ export default {
     avoid: 'Do not add publishers to make up for it.',
   },
   connectionChurn: {
-    title: 'Clients keep reconnecting to {{subject}}',
+    title: 'Many new connections keep arriving at {{subject}}',
     evidence: 'New connections per minute on {{server}}: {{rate}}.',
     risk: 'Each connection costs a handshake and authentication, and its subscriptions have to reach the other servers.',
     steps:
-      'Open Closed on the Clients page to see who connects and why the connections end.\nLet each application keep one connection open.',
+      'Open Closed on the Clients page to see who connects and why the connections end.\nIf they are applications, let each keep one connection open.\nIf they are a load balancer’s probes, point those at /healthz on the monitoring port.',
     avoid: 'Do not lower max_connections against it: that refuses other clients too.',
   },
   certificateExpiring: {

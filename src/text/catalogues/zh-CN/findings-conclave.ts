@@ -26,7 +26,7 @@ export default {
   apiUnavailable: {
     title: '{{subject}} 的 JetStream API 无法列出流',
     evidence: '连接正常，但 STREAM.LIST 持续失败：{{reason}}',
-    risk: '很可能是元数据组没有领导者，因此无法创建或更改任何内容。仍有法定人数的流可以继续接收消息。',
+    risk: '创建和更改流也可能失败。可能的原因：元数据组没有领导者、API 过载，或用户的权限已更改。仍有法定人数的流可以继续接收消息。',
     steps:
       '请以同一用户运行 nats stream ls；如果被拒绝，请检查其权限。\n请用原有的名称和数据启动已宕机的服务器。\n要查看元数据组，请为 Conclave 提供监控端口或系统用户。',
     avoid: '不要重启仍有响应的服务器。',

@@ -95,7 +95,7 @@ export default {
     avoid: '不要批量创建流或消费者。',
   },
   metaLogLarge: {
-    title: '元数据组的日志未被压缩',
+    title: '元数据组的日志过大',
     evidence: '{{leader}} 上自最近一次快照以来的大小：{{size}}。条目数：{{entries}}。',
     risk: '服务器重启和追赶所需的时间会变长。',
     steps:

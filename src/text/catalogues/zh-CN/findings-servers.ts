@@ -3,22 +3,24 @@ export default {
     title: '{{subject}} 无响应',
     evidence: '未通告关闭。',
     risk: '其副本无法提供服务，其客户端必须重新连接。',
-    steps: '检查 {{subject}} 上的进程。\n从日志中查明发生了什么。\n请使用相同的服务器名称和数据目录重启。',
-    avoid: '不要将其从集群移除，也不要清空其磁盘。',
+    steps:
+      '检查 {{subject}} 上的进程。\n从日志中查明发生了什么。\n请使用相同的服务器名称和数据目录重启。\n它离开后新加入集群的服务器：{{joined}}。这可能是使用新名称的替代者。若是如此，且其原有数据已永久丢失，请改为在“维护”页面移除 {{subject}}。',
+    avoid: '只要可能还需要其数据，就不要将其从集群移除，也不要清空其磁盘。',
   },
   serverAbsent: {
     title: '{{subject}} 无响应',
     evidence: '它是元数据组的对等节点或此前出现过，但自 Conclave 连接以来从未响应。',
     risk: '其副本无法提供服务。仅存在于其上的流可能不会出现在列表中。',
     steps:
-      '请检查进程及其日志。\n请使用相同的服务器名称和数据目录启动。\n若它不会再恢复，请在“维护”页面将其移除。对于未启用 JetStream 的服务器，请改为接受此故障。',
+      '请检查进程及其日志。\n请使用相同的服务器名称和数据目录启动。\n若它不会再恢复，请在“维护”页面将其移除。对于未启用 JetStream 的服务器，请改为接受此故障。\n它离开后新加入集群的服务器：{{joined}}。这可能是使用新名称的替代者。若是如此，且其原有数据已永久丢失，请改为在“维护”页面移除 {{subject}}。',
     avoid: '若其磁盘上可能还存有某个流的唯一副本，不要移除它。',
   },
   serverStopped: {
     title: '{{subject}} 已停止',
     evidence: '已通告关闭。',
     risk: '其副本无法提供服务。',
-    steps: '请使用相同的服务器名称和数据目录启动。',
+    steps:
+      '请使用相同的服务器名称和数据目录启动。\n它离开后新加入集群的服务器：{{joined}}。这可能是使用新名称的替代者。若是如此，且其原有数据已永久丢失，请改为在“维护”页面移除 {{subject}}。',
     avoid: '此服务器恢复前，不要停止其他服务器。',
   },
   serverUnheard: {
@@ -82,6 +84,7 @@ export default {
     avoid: '不要从集群移除此名称：那样会把真正的服务器一并移除。',
   },
   storageFull: {
+    rejecting: '{{server}} 已满，正在拒绝消息',
     title_other: '{{subject}} 的存储即将耗尽',
     evidence: '{{server}} 已用 {{used}}，共 {{limit}}（{{share}}）。',
     risk: '达到此上限后，服务器会拒绝其所有文件存储流的消息，其上的多副本流也会失去领导者。磁盘本身可能更早写满：NATS 不报告磁盘大小。',
@@ -90,6 +93,7 @@ export default {
     avoid: '不要在其上添加流或副本，也不要删除数据目录中的文件。',
   },
   memoryStoreFull: {
+    rejecting: '{{server}} 的内存存储已满，正在拒绝消息',
     title_other: '{{subject}} 的内存存储即将耗尽',
     evidence: '{{server}} 已用 {{used}}，共 {{limit}}（{{share}}）。',
     risk: '达到此上限后，服务器会拒绝其所有内存存储流的消息。',
@@ -162,10 +166,10 @@ export default {
   apiErrors: {
     title: '{{subject}} 上的 JetStream API 请求持续失败',
     evidence: '{{server}} 拒绝了 {{share}} 的请求。每分钟错误数：{{rate}}。',
-    risk: '很可能有应用在反复重试不可能成功的操作，这也会加重服务器负载。',
+    risk: '失败的请求也会加重服务器负载。可能的原因：应用在重试不可能成功的操作或查询不存在的对象，或集群缺少领导者或资源。',
     steps:
       '请在“账户”页面查找 API 错误数在增长的账户。\n请在该账户中用“nats events --js-advisory”找出失败的请求。\n请修复该应用，或创建它所请求的对象。',
-    avoid: '不要重启服务器：这些请求来自客户端。',
+    avoid: '在弄清哪些请求失败之前，不要重启服务器。',
   },
   clientsStalled: {
     title_other: '{{subject}} 持续阻滞发布者',
@@ -175,10 +179,11 @@ export default {
     avoid: '不要靠增加发布者来弥补。',
   },
   connectionChurn: {
-    title: '客户端反复连接 {{subject}}',
+    title: '{{subject}} 持续收到大量新连接',
     evidence: '{{server}} 上每分钟新建 {{rate}} 个连接。',
     risk: '每个连接都需要握手和认证，其订阅还要传播到其他服务器。',
-    steps: '请在“客户端”页面打开“已关闭”，查看是谁在连接以及连接为何结束。\n请让每个应用保持一个长连接。',
+    steps:
+      '请在“客户端”页面打开“已关闭”，查看是谁在连接以及连接为何结束。\n如果是应用，请让每个应用保持一个长连接。\n如果是负载均衡器的探测，请将其指向监控端口的 /healthz。',
     avoid: '不要为此降低 max_connections：其他客户端也会被拒绝。',
   },
   certificateExpiring: {

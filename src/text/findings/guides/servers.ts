@@ -9,6 +9,11 @@ const onHosts =
   (finding) =>
     steps.map((tasks) => tasks.flatMap((task) => host(task, subjectServers(finding))));
 
+/** Adds a last step if a server with a new name has joined meanwhile. */
+const orReplaced =
+  (guide: Guide): Guide =>
+  (finding) => [...guide(finding), 'joined' in finding.values ? pages(finding) : null];
+
 const renewCertificate: Guide = (finding) => [
   [],
   subjectServers(finding).flatMap((server) => repair({ kind: 'serverReload', server })),
@@ -16,9 +21,9 @@ const renewCertificate: Guide = (finding) => [
 const upgrade: Guide = () => [screens('streams'), screens('servers')];
 
 export const serverGuides: Guides<(typeof serverCodes)[number]> = {
-  serverSilent: onHosts(['status'], ['log'], ['restart']),
-  serverAbsent: (finding) => [...onHosts(['status', 'log'], ['start'])(finding), pages(finding)],
-  serverStopped: onHosts(['start']),
+  serverSilent: orReplaced(onHosts(['status'], ['log'], ['restart'])),
+  serverAbsent: orReplaced((finding) => [...onHosts(['status', 'log'], ['start'])(finding), pages(finding)]),
+  serverStopped: orReplaced(onHosts(['start'])),
   serverUnheard: () => [screens('topology')],
   serverLeaving: onHosts(['start']),
   serverUnhealthy: onHosts(['log', 'disk'], ['restart']),

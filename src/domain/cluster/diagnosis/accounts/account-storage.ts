@@ -76,10 +76,11 @@ function judge(store: Store, input: RuleInput): Pick<FindingCandidate, 'code' | 
   const { thresholds, model, isRaised } = input;
   const free = limit - used;
   const isNear = isNearLimit(used / limit, id, input);
-  // Servers refuse the message that would exceed the limit, so the usage stops just short of it.
-  if (free <= 0 || (isNear && free < largestMessage(streams)))
-    return { code: 'accountFull', severity: 'P1', values: {} };
   const window = thresholdFor(thresholds, 'account-growth-window');
+  // Far from the limit, large messages count only in a stream that has been growing.
+  const writers = streams.filter((one) => isNear || roomOf(one, model.now, isRaised(id) ? Infinity : window) > free);
+  // Servers refuse the message that would exceed the limit, so the usage stops just short of it.
+  if (free <= 0 || free < largestMessage(writers)) return { code: 'accountFull', severity: 'P1', values: {} };
   const horizon = thresholdFor(thresholds, 'account-full-within') * (isRaised(id) ? 1.5 : 1);
   if (growth * horizon >= free && streams.reduce((sum, one) => sum + roomOf(one, model.now, window), 0) >= free) {
     const values = { left: { duration: free / growth }, hourly: { bytes: growth * 3_600_000 } };

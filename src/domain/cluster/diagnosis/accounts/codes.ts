@@ -15,4 +15,5 @@ export const accountCodes = [
   'authCalloutDown',
   'signInsFailing',
   'signInsRefused',
+  'clientPortProbed',
 ] as const;

@@ -80,6 +80,15 @@ const slow = (index: number) => ({ ...fourUsers(index), waited: 2001 });
 
 const cases: readonly RuleCase[] = [
   {
+    code: 'clientPortProbed',
+    severity: 'advice',
+    says: /sent something other than CONNECT/,
+    good: noRefusals,
+    bad: refusing(500, () => ({ user: null, isProbe: true })),
+    unknown: noSurvey,
+    harmless: { 'wrong passwords': refusing(500, fourUsers) },
+  },
+  {
     code: 'accountFull',
     severity: 'P1',
     says: /^Account APP is full and rejecting messages \| 100.* of 100.* is used \(max_file\)/,

@@ -24,8 +24,8 @@ export function signIns(): FindingRule {
   /** Refusals until then belong to a general failure, and do not count against their users afterwards. */
   let explainedUntil = -Infinity;
   return (input) => {
-    const refusals = input.refusedSignIns();
-    if (refusals === null) return asUnknown([...general, ...single]);
+    const refusals = input.refusedSignIns()?.filter(({ isProbe }) => !isProbe);
+    if (refusals === undefined) return asUnknown([...general, ...single]);
     const window = thresholdFor(input.thresholds, 'refused-sign-ins-window');
     const recent = within(refusals, window, input);
     const wasDown = general.some((one) => one.kind === 'unknown' || one.candidate.code === 'authCalloutDown');
@@ -36,6 +36,18 @@ export function signIns(): FindingRule {
     return [...general, ...single];
   };
 }
+
+/** Servers report whatever does not speak NATS as a failed authentication. */
+export const clientPortProbed: FindingRule = (input) => {
+  const id = 'clientPortProbed';
+  const all = input.refusedSignIns();
+  if (all === null) return unknown(id);
+  const window = thresholdFor(input.thresholds, 'refused-sign-ins-window');
+  const probes = within(all, window, input).filter(({ isProbe }) => isProbe);
+  if (probes.length < thresholdFor(input.thresholds, 'refused-sign-ins') * (input.isRaised(id) ? 0.8 : 1)) return [];
+  const values = { refused: probes.length, window: { duration: window }, addresses: addressesOf(probes) };
+  return bad({ id, code: id, severity: 'advice', subjects: [clusterSubject(input.model)], values });
+};
 
 function within(refusals: readonly RefusedSignIn[], time: DurationMs, { model }: RuleInput) {
   return refusals.filter(({ at }) => Math.abs(model.now - at) <= time);

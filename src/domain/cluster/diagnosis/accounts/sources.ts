@@ -32,4 +32,6 @@ export interface RefusedSignIn {
   readonly address: string | null;
   /** From the start of the connection to its refusal. */
   readonly waited: DurationMs | null;
+  /** It sent something other than CONNECT. */
+  readonly isProbe?: true;
 }

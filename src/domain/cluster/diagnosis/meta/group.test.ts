@@ -197,7 +197,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'metaLogLarge',
     severity: 'P3',
-    says: /^The log of the meta group is not being compacted \| Size on n1 .*: 100 MiB\. Entries: 9\.$/,
+    says: /^The log of the meta group has grown large \| Size on n1 .*: 100 MiB\. Entries: 9\.$/,
     good: snapshot(40),
     bad: snapshot(40, 1000, 100 * 2 ** 20),
     unknown: leaderless,

@@ -37,6 +37,14 @@ const cases: readonly RuleCase[] = [
       'a limit of zero': reporting({ totals: { maxStorage: 0 } }),
     },
   },
+  {
+    ...common,
+    code: 'storageFull',
+    when: 'beyond its limit',
+    severity: 'P1',
+    says: /^n3 is full and rejecting messages/,
+    bad: stored(101),
+  },
   { ...common, code: 'storageFull', when: 'at 90 %', severity: 'P2', says: /90/, bad: stored(90) },
   { ...common, code: 'storageFull', when: 'at 80 %', severity: 'P3', says: /80/, bad: stored(80) },
   {
@@ -123,7 +131,7 @@ const cases: readonly RuleCase[] = [
     ...common,
     code: 'connectionChurn',
     severity: 'advice',
-    says: 'Clients keep reconnecting to n3 | New connections per minute on n3: 600.',
+    says: 'Many new connections keep arriving at n3 | New connections per minute on n3: 600.',
     bad: loaded((elapsed) => ({ varz: { totalConnections: 3 + elapsed / 100 } })),
     clearsWithin: 100_000,
   },

@@ -6,6 +6,7 @@ import { bad, unknown, type FindingRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import { routeBrokenId, serverDownId, serverSubject } from '../subjects';
 import { cleanStops } from './clean-stops';
+import { Newcomers } from './newcomers';
 import { restartLoopId } from './restart-loop';
 import { routeEvidence } from './route-evidence';
 import type { ServerVerdict } from './servers-rule';
@@ -19,8 +20,10 @@ export function serverDown(): FindingRule {
   const failedRuns = new Map<ServerName, ServerId | null>();
   const isCleanStop = cleanStops();
   const routesTo = routeEvidence();
-  return (input) =>
-    [...input.model.servers.values()].flatMap((server) => {
+  const newcomers = new Newcomers();
+  return (input) => {
+    newcomers.observe(input.model);
+    return [...input.model.servers.values()].flatMap((server) => {
       const { name, health, presence } = server;
       const id = serverDownId(name);
       const routes = presence.kind === 'silent' ? routesTo(name, presence.since, input) : {};
@@ -28,10 +31,15 @@ export function serverDown(): FindingRule {
       if (verdict === 'unknown') return unknown(id);
       if (verdict === 'good') return health === null && failedRuns.get(name) === server.id ? unknown(id) : [];
       if (verdict.code === 'writeError') failedRuns.set(name, server.id);
-      const values = verdict.code === 'serverSilent' ? routes : verdict.values;
+      const joined = verdict.since == null ? [] : newcomers.since(verdict.since, server, input.model);
+      const values = {
+        ...(verdict.code === 'serverSilent' ? routes : verdict.values),
+        ...(joined.length > 0 && { joined }),
+      };
       const subjects = [serverSubject(name)] as const;
       return bad({ id, subjects, causedBy: [restartLoopId(name)], raiseAfter: 1, ...verdict, values });
     });
+  };
 }
 
 /** `null`: it is responding, and not leaving. */

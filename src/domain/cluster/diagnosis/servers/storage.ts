@@ -44,6 +44,8 @@ function nearlyFull(
     if (server.totals === null) return 'unknown';
     const fill = read(server.totals);
     if (fill === null) return 'good';
+    // A server still takes the message that crosses its limit, and none after it.
+    if (fill.weight >= 1) return { code, severity: 'P1', ...fill, values: { ...fill.values, isRejecting: 1 } };
     const severity = levels.find(([, name]) => fill.weight >= threshold(name))?.[0];
     if (severity === undefined && !reaches(fill.weight, 'storage-warn')) return 'good';
     const { used, limit } = fill.values;
