@@ -13,6 +13,7 @@ export type UnreachableConsumerRule =
   | 'nameNotSendable'
   | 'notSupported'
   | 'negativeNotTaken'
+  | 'flowHeartbeatOutOfRange'
   | 'backoffNeedsMoreDeliveries'
   | 'filterOutsideStream'
   | 'nameInUse'

@@ -58,7 +58,8 @@ export interface ConsumerCase {
 export function consumerContext({ home, before }: ConsumerCase, limits: Limits, version: string): ConsumerContext {
   const known = parseVersion(version);
   const stream = effectiveStream(hostStreams[home].stream, { version: known, find: () => null, serverLimits: null });
-  const effective = (config: ConsumerConfig) => effectiveConsumer(config, { stream, limits, serverLimits: null });
+  const effective = (config: ConsumerConfig) =>
+    effectiveConsumer(config, { version: known, stream, limits, serverLimits: null });
   const all = [...hostStreams[home].consumers, ...(before === null ? [] : [before])];
   return {
     version: known,

@@ -4,6 +4,7 @@ import type { ReportedStreamConfig, SourceFacts, StreamState } from '../../repli
 import { isStuck, type Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
 import type { HealthMark, ReplicaModel, ServerHealth, StreamModel } from './cluster-model';
+import { upstreamStalledAfter } from './upstream-silence';
 
 /** The health of a stream's replicas. */
 export type StreamHealth =
@@ -103,7 +104,7 @@ export interface IntakeInput {
 export function intakeOf({ config, state, upstreams, ledFor }: IntakeInput): IntakeStatus {
   if (config?.sealed === true) return 'sealed';
   if (config !== null && state !== null && isFull(config, state)) return 'full';
-  return upstreams.some((upstream) => isStalled(upstream, ledFor)) ? 'stalled' : 'open';
+  return upstreams.some((upstream) => isStalled(config, upstream, ledFor)) ? 'stalled' : 'open';
 }
 
 /** Whether a message of average size would be rejected. With `discard: old` it would displace others instead. */
@@ -117,15 +118,8 @@ function reaches(value: Count, limit: Limit): boolean {
   return limit !== 'unlimited' && compare(value, limit) >= 0;
 }
 
-/**
- * The consumer on an upstream sends a heartbeat every second, and is recreated after ten seconds without one
- * (`sourceHealthCheckInterval`).
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L3090
- */
-export const upstreamStalledAfter: DurationMs = 10_000;
-
-function isStalled({ active, error }: SourceFacts, ledFor: DurationMs | null): boolean {
-  return error !== null || (active ?? ledFor ?? Infinity) > upstreamStalledAfter;
+function isStalled(config: ReportedStreamConfig | null, link: SourceFacts, ledFor: DurationMs | null): boolean {
+  return link.error !== null || (link.active ?? ledFor ?? Infinity) > upstreamStalledAfter(config, link);
 }
 
 /** After starting, and during leader changes, a server reports itself unhealthy for some seconds (ms). */

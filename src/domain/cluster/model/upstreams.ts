@@ -3,7 +3,7 @@ import type { StreamKey } from '../../base/ids';
 import type { DurationMs } from '../../base/time';
 import type { SourceFacts } from '../../replies/jsz';
 import type { StreamModel } from './cluster-model';
-import { upstreamStalledAfter } from './health';
+import { upstreamStalledAfter } from './upstream-silence';
 
 /** A mirror or source relationship, as reported by the receiving stream's leader. */
 export interface UpstreamLink {
@@ -40,20 +40,13 @@ export interface UpstreamLinks {
 export function upstreamLinksOf(stream: StreamModel, streams: readonly StreamModel[]): UpstreamLinks {
   const near = streams.filter(({ account, domain }) => account === stream.account && domain === stream.domain);
   const keys = new Map(near.map(({ name, key }) => [String(name), key]));
-  const isReported = ({ group }: StreamModel) => group.leadership.kind === 'led';
   const into = upstreamsOf(stream).map(([kind, facts]) =>
-    upstreamLink(
-      kind,
-      facts,
-      facts.name,
-      facts.external === undefined ? (keys.get(facts.name) ?? null) : null,
-      isReported(stream),
-    ),
+    upstreamLink(kind, facts, facts.name, facts.external === undefined ? (keys.get(facts.name) ?? null) : null, stream),
   );
   const outOf = near.flatMap((other) =>
     upstreamsOf(other)
       .filter(([, { name, external }]) => name === stream.name && external === undefined)
-      .map(([kind, facts]) => upstreamLink(kind, facts, other.name, other.key, isReported(other))),
+      .map(([kind, facts]) => upstreamLink(kind, facts, other.name, other.key, other)),
   );
   return { into, outOf };
 }
@@ -67,18 +60,19 @@ function upstreamsOf({ mirror, sources }: StreamModel): readonly (readonly [Upst
 
 function upstreamLink(
   kind: UpstreamLink['kind'],
-  { lag, active, error, external }: SourceFacts,
+  facts: SourceFacts,
   name: string,
   stream: StreamKey | null,
-  isReported: boolean,
+  { group, config }: StreamModel,
 ): UpstreamLink {
-  const state = isReported ? stateOf(lag, active, error) : 'unknown';
+  const { lag, active, error, external } = facts;
+  const state = group.leadership.kind === 'led' ? stateOf(facts, upstreamStalledAfter(config, facts)) : 'unknown';
   const isKnown = lag !== 0 || state === 'even';
   return { kind, name, stream, external: external ?? null, lag: isKnown ? lag : null, active, error, state };
 }
 
-function stateOf(lag: Count, active: DurationMs | null, error: string | null): UpstreamState {
+function stateOf({ lag, active, error }: SourceFacts, stalledAfter: DurationMs): UpstreamState {
   if (error !== null) return 'failing';
-  if (active === null || active > upstreamStalledAfter) return 'silent';
+  if (active === null || active > stalledAfter) return 'silent';
   return lag === 0 ? 'even' : 'behind';
 }

@@ -1,6 +1,7 @@
 import type { Count, Limit } from '../../base/count';
 import type { DurationNs } from '../../base/time';
 import { minute, second } from '../schema/duration';
+import { hasFix } from '../schema/release';
 import { cappedBy, limitsFor } from '../stream/context';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
@@ -11,7 +12,7 @@ import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
  */
 export function effectiveConsumer(
   config: ConsumerConfig,
-  { stream, limits, serverLimits }: Pick<ConsumerContext, 'stream' | 'limits' | 'serverLimits'>,
+  { stream, limits, serverLimits, version }: Pick<ConsumerContext, 'stream' | 'limits' | 'serverLimits' | 'version'>,
 ): ConsumerConfig {
   const name = nameOfConsumer(config);
   const flows = config.ackPolicy === 'flow_control';
@@ -29,12 +30,17 @@ export function effectiveConsumer(
     maxAckPending: maxAckPending(config, stream.consumerLimits?.maxAckPending ?? 0, defaultAckPending),
     inactiveThreshold: atLeastZero(config.inactiveThreshold) || (stream.consumerLimits?.inactiveThreshold ?? 0),
     flowControl: config.flowControl || flows,
-    heartbeat: flows ? second : atLeastZero(config.heartbeat),
+    heartbeat: flows ? flowHeartbeat(config, version) : atLeastZero(config.heartbeat),
     priorityTimeout:
       config.priorityPolicy === 'pinned_client' && config.priorityTimeout <= 0
         ? 2 * minute
         : atLeastZero(config.priorityTimeout),
   };
+}
+
+/** Older servers replace whatever is given. */
+function flowHeartbeat({ heartbeat }: ConsumerConfig, version: ConsumerContext['version']): DurationNs {
+  return heartbeat > 0 && hasFix(version, [14, 11], [15, 4]) ? heartbeat : second;
 }
 
 const atLeastZero = (value: Count): Count => (value < 0 ? 0 : value);

@@ -20,16 +20,16 @@ const stream = streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 });
 const world = { version: parseVersion('2.15.1'), stream, consumers: [], limits: null, serverLimits: null };
 const any = anyConfig(consumerFields);
 const effective = (given: Partial<ConsumerConfig>, limits: Limits | null = null, of = stream) =>
-  effectiveConsumer(consumerConfig(given), { stream: of, limits, serverLimits: null });
+  effectiveConsumer(consumerConfig(given), { version: world.version, stream: of, limits, serverLimits: null });
 
 describe('the effective configuration', () => {
   test.prop([any])('is idempotent', (config) => {
-    const once = effectiveConsumer(config, { stream, limits: null, serverLimits: null });
-    expect(effectiveConsumer(once, { stream, limits: null, serverLimits: null })).toEqual(once);
+    const once = effectiveConsumer(config, { version: world.version, stream, limits: null, serverLimits: null });
+    expect(effectiveConsumer(once, { version: world.version, stream, limits: null, serverLimits: null })).toEqual(once);
   });
 
   test.prop([any])('raises no warnings about overridden or doubtful limits', (config) => {
-    const once = effectiveConsumer(config, { stream, limits: null, serverLimits: null });
+    const once = effectiveConsumer(config, { version: world.version, stream, limits: null, serverLimits: null });
     const rules = validateConsumer(once, { ...world, edited: null }).map(({ rule }) => rule);
     for (const rule of ['limitBelowMinusOne', 'flowHeartbeatOverruled', 'ackWaitOverruled'] as const)
       expect(rules).not.toContain(rule);
@@ -38,7 +38,7 @@ describe('the effective configuration', () => {
   it('has defaults within the server and account limits', () => {
     const serverLimits = limitsOf({ maxAckPending: 500, maxRequestBatch: 100 });
     const filled = (given: Partial<ConsumerConfig>) =>
-      effectiveConsumer(consumerConfig(given), { stream, limits: null, serverLimits });
+      effectiveConsumer(consumerConfig(given), { version: world.version, stream, limits: null, serverLimits });
     expect(filled({ ackPolicy: 'explicit' })).toMatchObject({ maxAckPending: 500, maxRequestBatch: 100 });
     expect(filled({ ackPolicy: 'explicit', maxAckPending: 'unlimited' })).toMatchObject({ maxAckPending: 'unlimited' });
     expect(filled({ ackPolicy: 'explicit', deliverSubject: 'to.me' })).toMatchObject({ maxRequestBatch: 0 });

@@ -1,6 +1,6 @@
 import { compare } from '../../base/count';
 import { deepEqual } from '../../base/equality';
-import { second } from '../schema/duration';
+import { minute, second } from '../schema/duration';
 import { hasFix } from '../schema/release';
 import { overlapBetween } from '../schema/subjects';
 import type { ConsumerContext } from './context';
@@ -44,8 +44,9 @@ function checkFlow(given: ConsumerConfig, config: ConsumerConfig, problems: Cons
   const waits = config.ackWait !== 0 || config.backoff.length > 0;
   problems.when(waits, 'flowWithAckWait', [config.backoff.length > 0 ? 'backoff' : 'ackWait', 'ackPolicy']);
   problems.when(config.maxDeliver !== 'unlimited', 'flowWithMaxDeliver', ['maxDeliver', 'ackPolicy']);
-  const overruled = given.heartbeat !== 0 && given.heartbeat !== second;
+  const overruled = given.heartbeat !== 0 && given.heartbeat !== config.heartbeat;
   problems.when(overruled, 'flowHeartbeatOverruled', 'heartbeat');
+  problems.when(config.heartbeat < second || config.heartbeat > minute, 'flowHeartbeatOutOfRange', 'heartbeat');
 }
 
 /**
@@ -70,7 +71,8 @@ export function checkPriority(config: ConsumerConfig, problems: ConsumerProblemC
 const validGroup = /^[a-zA-Z0-9/_=-]{1,16}$/;
 
 /**
- * Each message in a work queue may have only one consumer. Clustered servers enforce this only on creation.
+ * Each message in a work queue may have only one consumer. Before 2.14.11 and 2.15.4, clustered servers enforce this
+ * only on creation.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_cluster.go#L9748
  */
 export function checkWorkQueue(
@@ -83,16 +85,17 @@ export function checkWorkQueue(
   if (edited === null) checkNewOfQueue(config, problems);
   const own = filtersOf(config);
   if (edited !== null && deepEqual(own, filtersOf(edited))) return;
+  const isEnforced = edited === null || hasFix(context.version, [14, 11], [15, 4]);
   for (const { name, config: other } of context.consumers) {
     if (name === nameOfConsumer(config) || other.direct || other.sourcing) continue;
-    if (own.length === 0 && edited === null) {
+    if (own.length === 0 && isEnforced) {
       problems.add('workQueueSecondUnfiltered', 'filterSubject', { consumer: name });
       return;
     }
     const overlap = overlapBetween(orAll(own), orAll(filtersOf(other)));
     if (overlap === null) continue;
     const parameters = { subject: overlap.own, consumer: name, other: overlap.other };
-    const rule = edited === null ? 'workQueueFilterTaken' : 'workQueueFilterShared';
+    const rule = isEnforced ? 'workQueueFilterTaken' : 'workQueueFilterShared';
     problems.add(rule, ['filterSubject', 'filterSubjects'], parameters);
   }
 }

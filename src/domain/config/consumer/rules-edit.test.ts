@@ -13,7 +13,8 @@ type Given = Partial<ConsumerConfig>;
 
 const stream = streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 });
 const of = (given: Given) => consumerConfig({ durableName: 'C', ackPolicy: 'explicit', ...given });
-const effective = (given: Given) => effectiveConsumer(of(given), { stream, limits: null, serverLimits: null });
+const effective = (given: Given) =>
+  effectiveConsumer(of(given), { version: null, stream, limits: null, serverLimits: null });
 
 /** The problems with changing one consumer configuration into another, as rule and field. */
 function report(before: Given, after: Given, more: Partial<ConsumerContext> = {}): readonly string[] {
@@ -142,6 +143,14 @@ describe('changing a filter on a work queue', () => {
     const all = { name: consumerName('ALL'), config: of({ durableName: 'ALL' }) };
     const beside = { stream: queue, consumers: [all] };
     expect(report({ filterSubject: 's.a' }, { filterSubject: 's.b' }, beside)).toEqual(shared);
+  });
+
+  it.each(['2.14.11', '2.15.4'])('is an error on %s if it overlaps', (version) => {
+    const context = { stream: queue, consumers: [other], version: parseVersion(version) };
+    expect(report({ filterSubject: 's.a' }, { filterSubject: 's.*' }, context)).toEqual([
+      'workQueueFilterTaken filterSubject',
+    ]);
+    expect(report({ filterSubject: 's.a' }, {}, context)).toEqual(['workQueueSecondUnfiltered filterSubject']);
   });
 
   it('is not reported if it overlaps no other consumer or stays the same', () => {

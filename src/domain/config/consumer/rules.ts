@@ -39,6 +39,7 @@ export const consumerRules = {
   flowWithAckWait: serverError(10221),
   flowWithMaxDeliver: serverError(10222),
   flowHeartbeatOverruled: warningOnly,
+  flowHeartbeatOutOfRange: serverError(10052),
   limitBelowMinusOne: warningOnly,
 
   deliverToWildcard: serverError(10079),

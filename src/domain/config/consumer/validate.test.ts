@@ -40,6 +40,13 @@ it('a different consumer with the same name is rejected, but an identical one is
 });
 
 describe('version-dependent rules', () => {
+  it.each(['2.14.11', '2.15.4'])('%s keeps a flow control heartbeat of up to a minute', (version) => {
+    const rules = (heartbeat: number) =>
+      rulesOf(tryOf({ ackPolicy: 'flow_control', deliverSubject: 'to.me', heartbeat }), version);
+    expect([0, second, 60 * second].flatMap(rules)).toEqual([]);
+    for (const heartbeat of [second - 1, 61 * second]) expect(rules(heartbeat)).toEqual(['flowHeartbeatOutOfRange']);
+  });
+
   it('a reserved subject is rejected by patch releases that reserve it, and accepted earlier', () => {
     const tried = tryOf({ deliverSubject: '$JS.EVENT.A' });
     expect(problemsOf(tried, '2.14.10')).toMatchObject([{ rule: 'deliverSubjectReserved', code: 10112 }]);

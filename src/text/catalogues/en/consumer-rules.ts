@@ -33,6 +33,7 @@ export default {
   flowWithAckWait: 'The ack policy Flow control cannot be combined with an ack wait or backoff.',
   flowWithMaxDeliver: 'The ack policy Flow control cannot be combined with a delivery limit.',
   flowHeartbeatOverruled: 'With the ack policy Flow control, the server uses a heartbeat of 1 second.',
+  flowHeartbeatOutOfRange: 'With the ack policy Flow control, the heartbeat must be between 1 second and 1 minute.',
 
   deliverToWildcard: '{{subject}} contains wildcards. The delivery subject must be a literal subject.',
   deliverSubjectInvalid: '{{subject}} is not a valid subject.',

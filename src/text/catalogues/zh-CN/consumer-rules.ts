@@ -29,6 +29,7 @@ export default {
   flowWithAckWait: '确认策略“流量控制”不能与确认等待时间或退避同时使用。',
   flowWithMaxDeliver: '确认策略“流量控制”不能与最大投递次数同时使用。',
   flowHeartbeatOverruled: '确认策略为“流量控制”时，服务器会使用 1 秒的心跳。',
+  flowHeartbeatOutOfRange: '确认策略为“流量控制”时，心跳必须在 1 秒到 1 分钟之间。',
 
   deliverToWildcard: '{{subject}} 包含通配符。投递主题不能含有通配符。',
   deliverSubjectInvalid: '{{subject}} 不是有效的主题。',

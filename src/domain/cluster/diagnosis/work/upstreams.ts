@@ -1,11 +1,11 @@
 import { isRecord } from '../../../../lib/is-record';
 import { approximate, subtract } from '../../../base/count';
-import { domainName, streamKey, streamName } from '../../../base/ids';
+import { consumerKey, consumerName, domainName, streamKey, streamName } from '../../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
 import type { SourceFacts } from '../../../replies/jsz';
 import type { ClusterModel, StreamModel } from '../../model/cluster-model';
-import { upstreamStalledAfter } from '../../model/health';
 import { isOutOfService } from '../../model/presence';
+import { durablesOf, missedHeartbeats, upstreamHeartbeat, upstreamStalledAfter } from '../../model/upstream-silence';
 import type { FindingRule } from '../finding-rule';
 import { routeBrokenId, serverDownId } from '../subjects';
 import type { Case } from './case';
@@ -20,7 +20,7 @@ export function labelOf({ name, external }: SourceFacts): string {
   return external === undefined ? name : `${name} (${external})`;
 }
 
-export function isInContact({ error, active }: SourceFacts, within = upstreamStalledAfter): boolean {
+function isInContact({ error, active }: SourceFacts, within: DurationMs): boolean {
   return error === null && active !== null && active < within;
 }
 
@@ -46,7 +46,16 @@ const recoveredAfter: DurationMs = 30_000;
  * Three missed heartbeats. A link whose deliveries do not arrive gets a new consumer every ten seconds, which resets its
  * `active`, so it is hardly ever silent for longer.
  */
-const silentAfter: DurationMs = 3000;
+function silentAfter(model: ClusterModel, stream: StreamModel, link: SourceFacts, limit: DurationMs): DurationMs {
+  const heartbeats = durablesOf(stream.config, link).map((name) => {
+    const upstream = upstreamOf(model, stream, link);
+    const consumer = upstream && model.consumers.get(consumerKey(upstream.key, consumerName(name)));
+    const nanoseconds = consumer?.config?.other['idle_heartbeat'];
+    return typeof nanoseconds === 'number' ? nanoseconds / 1e6 : upstreamHeartbeat.longest;
+  });
+  if (heartbeats.length > 0) return missedHeartbeats * Math.max(...heartbeats);
+  return Math.min(limit, missedHeartbeats * upstreamHeartbeat.usual);
+}
 
 interface Outage {
   readonly upstream: string;
@@ -62,7 +71,7 @@ export function upstreamStalled(): FindingRule {
     const links = linksOf(row);
     if (links.length === 0 || row.intake === 'full' || row.intake === 'sealed') return null;
     const limit = one.threshold('seen-critical');
-    const broken = links.filter((link) => !isInContact(link, Math.min(limit, silentAfter)));
+    const broken = links.filter((link) => !isInContact(link, silentAfter(model, row, link, limit)));
     const judged = broken.filter((link) => !isDown(upstreamOf(model, row, link)));
     const link = judged.find((other) => labelOf(other) === earlier?.upstream) ?? judged[0];
     if (link === undefined && broken.length > 0) return 'unknown';
@@ -121,7 +130,7 @@ export function upstreamLag(): FindingRule {
     if (links.length === 0) return null;
     const worst = links.reduce((furthest, link) => (link.lag > furthest.lag ? link : furthest));
     // Without contact, the lag is that of the last message received.
-    if (!isInContact(worst)) return 'unknown';
+    if (!isInContact(worst, upstreamStalledAfter(row.config, worst))) return 'unknown';
     const lag = Math.max(approximate(worst.lag), mirrorGap(one.model, row));
     if (lag === 0 || !one.reaches(lag, one.threshold('lag-critical'))) return null;
     const isDue = earlier !== undefined && stamp.at - earlier.at >= one.threshold('sustained-for');

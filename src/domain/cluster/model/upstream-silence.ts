@@ -1,0 +1,29 @@
+import { isRecord } from '../../../lib/is-record';
+import type { DurationMs } from '../../base/time';
+import type { ReportedStreamConfig, SourceFacts } from '../../replies/jsz';
+
+/**
+ * The consumer that a server creates on an upstream sends a heartbeat every second. From 2.14.11 and 2.15.4 on, a
+ * durable one may take a minute.
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/stream.go#L3446-L3460
+ */
+export const upstreamHeartbeat = { usual: 1000, longest: 60_000 } as const;
+export const missedHeartbeats = 3;
+const checkInterval: DurationMs = 10_000;
+
+/** The durable consumers through which a stream reads an upstream, which may be its source more than once. */
+export function durablesOf(config: ReportedStreamConfig | null, link: SourceFacts): readonly string[] {
+  return [config?.other['mirror'], config?.other['sources']]
+    .flat()
+    .filter(isRecord)
+    .flatMap(({ name, external, consumer }) => {
+      const api = isRecord(external) ? external['api'] : '';
+      const durable = isRecord(consumer) ? consumer['name'] : null;
+      return name === link.name && api === (link.external ?? '') && typeof durable === 'string' ? durable : [];
+    });
+}
+
+/** The longest that a working link can be silent, as far as the receiving stream shows. */
+export function upstreamStalledAfter(config: ReportedStreamConfig | null, link: SourceFacts): DurationMs {
+  return durablesOf(config, link).length > 0 ? missedHeartbeats * upstreamHeartbeat.longest : checkInterval;
+}
