@@ -50,6 +50,8 @@ export interface Flows {
   /** Acknowledges, mutes or accepts an incident. */
   readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
   readonly IntentButton?: ComponentType<{ readonly request: IntendRequest | WithdrawIntentRequest }>;
+  /** The message that blocks a consumer, and its likely workers. */
+  readonly HoldUp?: ComponentType<{ readonly consumer: ConsumerKey }>;
   readonly LossActions?: ComponentType<{ readonly incident: Incident }>;
   /** Saves the list of expected assets. `replaces`: how many entries that changes; `null` for the first list. */
   readonly SaveExpected?: ComponentType<{
@@ -119,6 +121,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   AccountSignIn: asks('query:consumerDetail'),
   TriageActions: asks('triage'),
   IntentButton: asks('triage'),
+  HoldUp: asks('clients'),
   LossActions: asks('triage'),
   SaveExpected: asks('editExpected'),
   ExpectedAssetActions: asks('editExpected'),

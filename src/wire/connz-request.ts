@@ -12,6 +12,7 @@ export interface ConnzPage extends ServerFilter {
   readonly state?: 'open' | 'closed' | 'all';
   /** Requires `account`. Closed connections are not filtered by it. */
   readonly subject?: string;
+  readonly withSubscriptions?: true;
   /** Largest or latest first; `stop` is for closed connections. Default: by `cid`. */
   readonly sort?: 'pending' | 'stop';
 }
@@ -33,6 +34,7 @@ export function connzBody(options: ConnzOptions): string {
     sort: options.sort,
     acc: options.account,
     filter_subject: options.subject,
+    subscriptions_detail: options.withSubscriptions,
     state,
     ...filter(options),
   });

@@ -57,5 +57,13 @@ function connectionFacts(value: unknown, version: string): ConnectionFacts {
     inBytes: optional(connection, 'in_bytes', counter, 0),
     outBytes: optional(connection, 'out_bytes', counter, 0),
     subscriptions: optional(connection, 'subscriptions', size, 0),
+    ...('subscriptions_list_detail' in connection && {
+      subscribed: rows(connection, 'subscriptions_list_detail', subscription),
+    }),
   };
+}
+
+function subscription(value: unknown) {
+  const read = (name: string) => optional(fields(value), name, textOrNull, null);
+  return { subject: read('subject'), group: read('qgroup') };
 }

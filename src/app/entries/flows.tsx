@@ -44,6 +44,7 @@ const flows: Required<Flows> = {
   ServerActions: part(async () => (await import('../../flows/actions')).ServerActions),
   StreamActions: part(async () => (await import('../../flows/stream-actions')).StreamActions),
   TriageActions: part(async () => (await import('../../flows/triage-actions')).TriageActions),
+  HoldUp: part(async () => (await import('../../flows/hold-up/hold-up')).HoldUp),
   IntentButton: part(async () => (await import('../../flows/intent-button')).IntentButton),
   UnfinishedRestores: part(async () => (await import('../../flows/restore/unfinished-restores')).UnfinishedRestores),
   UnpinAction: part(async () => (await import('../../flows/consumer-controls')).UnpinAction),

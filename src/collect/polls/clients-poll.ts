@@ -1,4 +1,4 @@
-import type { AccountId, ServerId, ServerName } from '../../domain/base/ids';
+import type { ServerId, ServerName } from '../../domain/base/ids';
 import { localMs, type LocalMs } from '../../domain/base/time';
 import {
   isSubjectFilter,
@@ -64,7 +64,7 @@ export async function pollClients(deps: ClientsPollDeps, query: ClientQuery): Pr
   return ok({
     at: deps.clock.now(),
     unresponsive: results.flatMap(({ name, share }) => (share.ok ? [] : [name])),
-    clients: shares.flatMap(({ replies, at }) => clientsOf(deps, replies, at)).sort(byName),
+    clients: shares.flatMap(({ replies, at }) => clientsOf(deps, replies, at, query)).sort(byName),
     isCut: shares.some(({ isCut }) => isCut),
     total: shares.reduce<number | null>((sum, { total }) => (sum === null || total === null ? null : sum + total), 0),
   });
@@ -103,7 +103,7 @@ function byName(a: Client, b: Client): number {
 
 async function readShare(ask: AskPage, query: ClientQuery, limit: number): Promise<Result<Share, PollFailure>> {
   const { state, account, subject } = query;
-  if (state === 'open' && subject !== null) return readSubscribers(ask, account, subject, limit);
+  if (state === 'open' && subject !== null) return readSubscribers(ask, query, subject, limit);
   const scope = { state, ...(account === null ? {} : { account }) };
   // By `cid`, so that the same connections are read each time. Those with equal pending bytes come in random order.
   const first = await ask({ ...scope, limit, ...(state === 'closed' ? { sort: 'stop' } : {}) });
@@ -121,7 +121,7 @@ async function readShare(ask: AskPage, query: ClientQuery, limit: number): Promi
 /** Older servers do not apply the subject to their `total`, so only a full page shows that there may be more. */
 async function readSubscribers(
   ask: AskPage,
-  account: AccountId | null,
+  { account, withGroups }: ClientQuery,
   subject: string,
   limit: number,
 ): Promise<Result<Share, PollFailure>> {
@@ -134,7 +134,7 @@ async function readSubscribers(
   let room = limit;
   for (const one of accounts.slice(0, maxAccountsSearched)) {
     if (room <= 0) break;
-    const reply = await ask({ account: one, subject, limit: room });
+    const reply = await ask({ account: one, subject, limit: room, ...(withGroups && { withSubscriptions: true }) });
     if (!reply.ok) return reply;
     replies.push(reply.value);
     room -= reply.value.connections.length;
@@ -147,15 +147,19 @@ function clientsOf(
   { transport, isAccountConnection }: ClientsPollDeps,
   replies: readonly ConnzReply[],
   at: LocalMs,
+  { subject }: ClientQuery,
 ): readonly Client[] {
   const clients = new Map<number, Client>();
   for (const { server, connections } of replies) {
-    for (const connection of connections) {
+    for (const { subscribed, ...connection } of connections) {
       const { cid, started, lastActive, stopped } = connection;
       const until = stopped ?? server.time;
       const isMain = transport.server?.id === server.id && transport.server.clientId === cid;
       clients.set(cid, {
         ...connection,
+        ...(subscribed && {
+          queueGroups: subscribed.filter((one) => one.subject === subject).map(({ group }) => group ?? ''),
+        }),
         server: server.name,
         isOwn: stopped === null && (isMain || isAccountConnection(server.id, cid)),
         idle: lastActive === null ? null : Math.max(until - lastActive, 0),

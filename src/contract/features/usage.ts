@@ -18,6 +18,7 @@ export const usageContract = {
       server: v.nullable(server),
       account: v.nullable(account),
       subject: v.nullable(text),
+      withGroups: v.exactOptional(v.literal(true)),
     }),
     value: typed<Result<ClientList, PollFailure>>(),
     audit: 'readsOnly',

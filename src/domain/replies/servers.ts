@@ -172,6 +172,8 @@ export interface ConnectionFacts {
   readonly inBytes: Count;
   readonly outBytes: Count;
   readonly subscriptions: number;
+  /** Only if requested. */
+  readonly subscribed?: readonly { readonly subject: string | null; readonly group: string | null }[];
 }
 
 /** What newer servers report as the user of a client that sent a token. */

@@ -84,19 +84,26 @@ function jszPath(options: Options): string {
 }
 
 const withSubjects = v.object({
-  connections: v.array(v.object({ subscriptions_list: v.optional(v.array(v.string())) })),
+  connections: v.array(
+    v.object({
+      subscriptions_list: v.optional(v.array(v.string())),
+      subscriptions_list_detail: v.optional(v.array(v.object({ subject: v.string() }))),
+    }),
+  ),
 });
 
 /** The port has no filter by subject. */
-function connz({ filter_subject: subject, state = 0, ...rest }: Options): Endpoint {
+function connz({ filter_subject: subject, subscriptions_detail: isDetailed, state = 0, ...rest }: Options): Endpoint {
   const options = { ...rest, state: ['open', 'closed', 'all'][Number(state)] ?? 'open' };
   if (typeof subject !== 'string') return { path: pathOf('connz', options), reshape: null };
   return {
-    path: pathOf('connz', { ...options, subs: true, limit: maxSearchedConnections }),
+    path: pathOf('connz', { ...options, subs: isDetailed === true ? 'detail' : true, limit: maxSearchedConnections }),
     reshape(all) {
       if (!v.is(withSubjects, all)) return null;
       const found = all.connections.filter((one) =>
-        one.subscriptions_list?.some((own) => subjectsOverlap(own, subject)),
+        (one.subscriptions_list ?? one.subscriptions_list_detail?.map((own) => own.subject))?.some((own) =>
+          subjectsOverlap(own, subject),
+        ),
       );
       const limit = Number(rest['limit']);
       return { data: { total: found.length, limit, connections: found.slice(0, limit) } };

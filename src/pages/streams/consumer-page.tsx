@@ -183,6 +183,7 @@ interface ConsumerBodyProps {
 }
 
 function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
+  const { HoldUp } = useFlows();
   const detail = answer?.ok === true ? answer.value : null;
   const failure = answer === null || answer.ok ? null : answer.error;
   const facts = detail?.facts ?? null;
@@ -190,6 +191,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
     <>
       {isPaused && <ConsumerPaused facts={facts} />}
       <ConsumerStats consumer={consumer} facts={facts} />
+      {HoldUp !== undefined && <HoldUp consumer={consumer.key} />}
       {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
       <BalancePanel stream={consumer.stream} consumer={consumer.name} />
       <History consumer={consumer} />

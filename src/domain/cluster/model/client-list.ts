@@ -12,6 +12,8 @@ export interface ClientQuery {
   readonly account: AccountId | null;
   /** Only open connections with a subscription that overlaps this subject. It may contain wildcards. */
   readonly subject: string | null;
+  /** Also reads `queueGroups`, for which servers send all subscriptions of the matching connections. */
+  readonly withGroups?: true;
 }
 
 /** The name that Conclave gives each of its connections. */
@@ -20,7 +22,9 @@ export const conclaveClientName = 'conclave';
 export const allOpenConnections: ClientQuery = { state: 'open', server: null, account: null, subject: null };
 
 /** A client's or leaf node's connection. "In" is what the server received from it. */
-export interface Client extends ConnectionFacts {
+export interface Client extends Omit<ConnectionFacts, 'subscribed'> {
+  /** Of its subscriptions to exactly the query's subject. `''`: in no group. */
+  readonly queueGroups?: readonly string[];
   readonly server: ServerName;
   /** One of Conclave's own connections. */
   readonly isOwn: boolean;

@@ -2,6 +2,7 @@ import { Ban, Check } from 'lucide-react';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { isLossCode } from '../../../domain/cluster/losses/loss';
+import { useFlows } from '../../../state/flows';
 import { describeFinding, guideSteps } from '../../../text/findings/finding-text';
 import { joinSentences } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
@@ -25,6 +26,8 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
   const { t } = useTranslation();
   const shown = consequence ?? leadFinding(incident);
   const others = consequence ? [] : incident.findings.filter((one) => one !== shown);
+  const { HoldUp } = useFlows();
+  const [subject] = shown.subjects;
   const isOpen = shown.phase === 'open';
   const isProviders = useIsProviders(incident);
   // What must not be done for a critical consequence matters as much as for the cause.
@@ -38,6 +41,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
       )}
       {isOpen && !isProviders && (
         <>
+          {isLive && HoldUp !== undefined && subject.kind === 'consumer' && <HoldUp consumer={subject.consumer} />}
           <StepList steps={guideSteps(t, shown)} />
           <Section title={t('incidents:guide.avoid')}>
             {[...new Set(warned.map((one) => describeFinding(t, one).avoid))].map((avoid) => (

@@ -175,4 +175,21 @@ export default {
     list: 'Intended ({{count}})',
     effect: 'What is intended is not counted or reported when it returns, unless it is more severe.',
   },
+  holdUp: {
+    blocked: 'Blocked at message {{sequence}} on {{subject}}',
+    possibly: 'Possibly blocked at message {{sequence}} on {{subject}}',
+    oldest: 'It is this consumer’s first message after the ack floor.',
+    doubt:
+      'It is this consumer’s first message after the ack floor, but may have been skipped or have reached max_deliver.',
+    range: 'The oldest message that awaits an ack has a sequence from {{from}} to {{to}}.',
+    open: 'Open message',
+    pullers: 'Servers do not report who pulls. Likely workers, among the account’s clients that receive messages:',
+    subscribers: 'Subscribed to its deliver subject:',
+    nobody: 'No likely worker was seen among the account’s clients.',
+    unread: 'The account’s clients could not be read.',
+    partial: 'Not all connections were read.',
+    clients: 'Show clients',
+    mismatch: 'The queue groups do not match. The consumer’s deliver_group: {{own}}. Its subscribers: {{groups}}.',
+    noGroup: 'no group',
+  },
 } as const;
