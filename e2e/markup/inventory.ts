@@ -99,7 +99,10 @@ export const inventory = {
   'totals.uniqueTag': 'uniqueTag',
   'varz.settings': 'featureFlag',
   'expiringOperators.name': 'featureFlag',
+  // `hold-up.e2e.ts` puts markup into it.
+  'subscribed.group': null,
   // Never shown.
+  'subscribed.subject': null,
   'advisory.id': null,
   'advisory.type': null,
   'event.id': null,

@@ -11,11 +11,13 @@ export interface BlockedRange {
   readonly isCertain: boolean;
 }
 
+type Progress = Pick<ConsumerModel, 'config' | 'ackFloor' | 'ackPending' | 'delivered'>;
+
 /** Each takes a request. */
 const maxFilters = 16;
 
 /** `null`: nothing is known to await an ack. */
-export function blockedRange({ config, ackFloor, ackPending, delivered }: ConsumerModel): BlockedRange | null {
+export function blockedRange({ config, ackFloor, ackPending, delivered }: Progress): BlockedRange | null {
   if (config === null || compare(ackPending, 0) <= 0) return null;
   const { deliverPolicy, filterSubjects, maxDeliver, other } = config;
   const start = other['opt_start_seq'];

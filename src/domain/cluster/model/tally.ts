@@ -2,6 +2,7 @@ import { bucketOf, type BucketKind } from '../../base/bucket-names';
 import type { ServerName } from '../../base/ids';
 import type { HealthMark, StreamModel } from './cluster-model';
 import { failureGroups, type FailureGroup } from './failure-groups';
+import { conditionMark } from './health';
 import { isUnreported } from './replica-size';
 import { isReplicated } from './votes';
 
@@ -136,7 +137,8 @@ function count(rows: StreamsByKey): StreamTally {
 
 function countHealth(sum: Sum, stream: StreamModel): void {
   sum.streams += 1;
-  sum.marks.add(stream.mark);
+  // A full stream counts through its finding, which may be intended.
+  sum.marks.add(stream.intake === 'full' && stream.mark === 'warn' ? conditionMark[stream.health] : stream.mark);
   if (stream.health === 'unreachable') sum.unreachable.push(stream);
   if (stream.health === 'unknown') sum.unknown += 1;
   if (stream.health === 'noQuorum') sum.noQuorum += 1;

@@ -23,7 +23,7 @@ describeLines('2.10')('a consumer configuration round-trips through nats-server 
   const home = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 });
   const serverLimits = null;
   const stream = effectiveStream(home, { version: known, find: () => null, serverLimits });
-  const context = { stream, limits: testbedLimits.APP, serverLimits };
+  const context = { version: known, stream, limits: testbedLimits.APP, serverLimits };
   const effective = (config: ConsumerConfig) => effectiveConsumer(config, context);
 
   beforeAll(async () => {

@@ -1,4 +1,4 @@
-import { isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { isIntended, isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { useIncidents } from '../../../state/cluster/use-incidents';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
@@ -12,9 +12,9 @@ import { PageLayout, type WallPageProps } from './page-layout';
 /** Problems first, then what is muted, accepted, recovering or just resolved, then advice. */
 export function FindingsPage({ cluster: { problems, summary } }: WallPageProps) {
   const { t } = useTranslation();
-  const incidents = useIncidents().rows.toSorted(
-    (a, b) => Number(isProblem(b)) - Number(isProblem(a)) || compareIncidents(a, b),
-  );
+  const incidents = useIncidents()
+    .rows.filter((one) => !isIntended(one))
+    .toSorted((a, b) => Number(isProblem(b)) - Number(isProblem(a)) || compareIncidents(a, b));
   const isReading = summary.reading !== null || summary.readingConsumers !== null;
   if (problems === null || (problems.count === 0 && isReading))
     return <PageLayout page="findings" sentence={t('wall:findings.checking')} hasNoRows />;
@@ -45,6 +45,6 @@ export function FindingsPage({ cluster: { problems, summary } }: WallPageProps) 
 /** `null` for a problem that nobody has dealt with. */
 function standingOf(t: Translate, { severity, phase, triage }: Incident): string | null {
   if (severity === 'advice') return t('wall:findings.advice');
-  if (phase !== 'open') return '';
+  if (phase !== 'open' || triage?.kind === 'intended') return '';
   return triage && t(`wall:${triage.kind}`);
 }

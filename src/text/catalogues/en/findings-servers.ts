@@ -6,7 +6,7 @@ export default {
     risk: 'Its replicas are out of service, and its clients have to reconnect.',
     steps:
       'Check the process on {{subject}}.\nFind out from its log what happened.\nRestart it with the same server name and data directory.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
-    avoid: 'Do not remove it from the cluster or wipe its disk while its data may still be needed.',
+    avoid: 'Do not remove it from the cluster or wipe its disk.',
   },
   serverAbsent: {
     title: '{{subject}} is not responding',
