@@ -130,6 +130,8 @@ export function anOperator() {
     const all = Object.entries({ ...jwts, [system.id]: await system.jwt() });
     return `operator: ${await encodeOperator('OP', operator, { system_account: system.id }, expiring(seconds))}
 system_account: ${system.id}
+# Clients that connect together sign in one thread, which can take longer than the default of 2 s.
+authorization { timeout: 30 }
 resolver: MEMORY
 resolver_preload: { ${all.map((entry) => entry.join(': ')).join(', ')} }
 `;
