@@ -7,7 +7,7 @@ export default {
     evidence: '{{name}} has reached its {{limit}}: {{used}} of {{max}}. Its discard policy is New.',
     risk: 'New messages are rejected, and are lost unless their publishers try again. In a bucket, writes fail.',
     steps:
-      'On the stream’s page, look for consumers that have not processed its messages.\nRaise {{limit}} with Edit on the stream’s page, if its servers and account have room.\nOr free up space: get the consumers working, or purge what is no longer needed.',
+      'On the stream’s page, look for consumers that have not processed its messages.\nRaise {{limit}} with Edit on the stream’s page, if its servers and account have room.\nOr free up space: get the consumers working, or purge what is no longer needed.\nIf it is meant to be full, as a semaphore is, choose This is intended.',
     avoid: 'Do not switch to discarding old messages unless they may be lost unread.',
   },
   streamNearlyFull: {

@@ -135,6 +135,11 @@ function resultOf(id: string, members: Suspect[], causes: readonly string[] = []
     severity,
     subjects: [first.subject, ...others.map(({ subject }) => subject)],
     values: { ...values, name: first.name },
+    members: [first, ...others].map((one) => ({
+      severity: one.verdict.severity,
+      values: { ...one.verdict.values, name: one.name },
+      since: one.since,
+    })),
     causedBy: [...causes, ...causedBy],
     since,
     raiseAfter: 1,
