@@ -44,6 +44,8 @@ export default defineConfig({
       { extends: true, test: { name: 'console', include: [wholeConsole] } },
       // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: cores + 1 } },
+      // `npm run verify workloads`: applications that know what became of their messages.
+      { extends: true, test: { name: 'workloads', include: ['src/**/*.workloads.ts'], maxConcurrency: 50 } },
       // `npm run check:repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
       // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build. They print times.

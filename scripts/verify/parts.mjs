@@ -115,8 +115,16 @@ export const parts = {
     what: 'Real failures raise their findings in time, and repairs clear them (needs Linux on amd64, unshare, prlimit)',
     ...onServers('findings'),
   },
+  'workloads/generated': {
+    what: '240 random workloads: losses and refusals are found, healthy ones are quiet, true counts are within bounds',
+    ...onServers('workloads', 'generated.workloads'),
+  },
+  'workloads/known': {
+    what: 'Losses that hide behind good figures are found, and planned waits raise no alarm',
+    ...onServers('workloads', 'known.workloads'),
+  },
   quiet: {
-    what: 'Half an hour of traffic with a rolling restart raises no false finding',
+    what: 'Half an hour of traffic and hard but healthy workloads with a rolling restart raises no false finding',
     ...onServers('findings', 'quiet.findings'),
     env: { CONCLAVE_QUIET_MINUTES: process.env['CONCLAVE_QUIET_MINUTES'] ?? '30' },
   },

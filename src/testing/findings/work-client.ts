@@ -1,4 +1,5 @@
 import type { Msg } from 'nats.ws';
+import type { LoginName } from '../../../scripts/cluster/accounts.mjs';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 
@@ -10,9 +11,9 @@ export function monitor(settings: Readonly<Record<string, string>>) {
   return { metadata: Object.fromEntries(entries) };
 }
 
-/** An application in the account APP. Each stream has its name as its subject, and its consumer is `worker`. */
-export async function workClient(cluster: Cluster, replicas: number) {
-  const connection = await connectAs(cluster, 'app');
+/** An application, by default in the account APP. Each stream has its name as its subject, and its consumer is `worker`. */
+export async function workClient(cluster: Cluster, replicas: number, login: LoginName = 'app') {
+  const connection = await connectAs(cluster, login);
   const timers = new Set<NodeJS.Timeout>();
 
   async function request(subject: string, body: object | string): Promise<Readonly<Record<string, unknown>>> {

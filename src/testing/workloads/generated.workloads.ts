@@ -1,0 +1,94 @@
+import { randomInt } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import { Random } from '../asset-config/random';
+import type { WorkClient } from '../findings/work-client';
+import { combinations, consumerConfig, streamConfig } from './combinations';
+import { emptyDiary, type Diary } from './diary';
+import { Judge } from './judge';
+import { noteRemovals, readStream, startPublisher } from './publisher';
+import { Shift } from './shift';
+import { startStage, thresholds } from './stage';
+import { startWitness } from './witness';
+import { startWorker } from './worker';
+
+const seed = Number(process.env['CONCLAVE_WORKLOAD_SEED'] ?? randomInt(2 ** 31));
+const count = 240;
+/** So few that findings are never grouped, and each has its own severity. */
+const perAccount = 2;
+/** The accounts that are also watched by a user of their own. */
+const ownWatches = 20;
+/** In ms. Workers go on after the publishers, so that the last reports are of streams at rest. */
+const [trafficMs, restMs] = [150_000, 35_000];
+
+async function create(app: WorkClient, { combination }: Diary) {
+  const { name, readers } = combination;
+  await app.stream(name, streamConfig(combination));
+  for (const one of readers)
+    await app.api(`CONSUMER.CREATE.${name}.${one.name}`, { stream_name: name, config: consumerConfig(name, one) });
+}
+
+/** The removals in the diary are those that a read of each message shows. */
+async function expectComplete(app: WorkClient, diary: Diary) {
+  const kept = async () => {
+    await noteRemovals(app, diary);
+    return diary.published.filter(({ removed }) => removed === undefined).map(({ seq }) => seq);
+  };
+  const { name } = diary.combination;
+  const [before, read, after] = [await kept(), await readStream(app, name), await kept()];
+  expect.soft(before, name).toEqual(expect.arrayContaining([...read]));
+  expect.soft(read, name).toEqual(expect.arrayContaining(after));
+}
+
+test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 600_000 }, async () => {
+  const accounts = Array.from({ length: count / perAccount }, (_, index) => `A${index}`);
+  const { cluster, clientOf, credentialsOf } = await startStage(accounts);
+  onTestFinished(() => cluster.dispose());
+  console.log(`CONCLAVE_WORKLOAD_SEED=${seed} on nats-server ${cluster.version}`);
+  const diaries = combinations(new Random(seed), count, cluster.version).map(emptyDiary);
+  const workloads: { account: string; app: WorkClient; diary: Diary }[] = [];
+  for (const account of accounts) {
+    const app = await clientOf(account);
+    onTestFinished(() => app.close());
+    workloads.push(...diaries.splice(0, perAccount).map((diary) => ({ account, app, diary })));
+  }
+  for (const { app, diary } of workloads) await create(app, diary);
+
+  async function watchAs(user: string) {
+    const { page, follow } = await startWitness(cluster, { thresholds, credentials: credentialsOf(user) });
+    onTestFinished(() => {
+      page.close();
+      expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
+    });
+    const own = workloads.filter(({ account }) => user === 'admin' || account === user);
+    return Promise.all(
+      own.map(async ({ diary }) => ({ diary, ...(await follow(diary.combination.name, diary.workers.length)) })),
+    );
+  }
+  const [system = [], ...others] = await Promise.all(['admin', ...accounts.slice(0, ownWatches)].map(watchAs));
+
+  const [publishing, working] = [new Shift(), new Shift()];
+  const traffic = { from: Date.now(), to: Date.now() + trafficMs };
+  for (const [index, { app, diary }] of workloads.entries()) {
+    for (const worker of diary.workers) startWorker(app, diary.combination.name, worker, working);
+    startPublisher(app, diary, new Random(seed + index + 1), publishing);
+    working.after(index * 8, () => working.repeat(2000, () => noteRemovals(app, diary)));
+  }
+  await sleep(trafficMs);
+  await publishing.end();
+  await sleep(restMs);
+  const end = Date.now();
+  await working.end();
+  const levels = Object.entries({ system, account: others.flat() }).map(([level, watched]) => ({
+    level,
+    heard: watched.map(({ diary, testimony }) => [diary, testimony()] as const),
+  }));
+  await Promise.all(workloads.map(({ app, diary }) => expectComplete(app, diary)));
+
+  for (const { level, heard } of levels) {
+    const judge = new Judge(traffic, end);
+    for (const [diary, testimony] of heard) judge.hear(diary, testimony);
+    console.log([`At the ${level} level:`, judge.summary, ...judge.errors].join('\n'));
+    expect.soft(judge.errors.length, `errors at the ${level} level`).toBe(0);
+  }
+});

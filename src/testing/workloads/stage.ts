@@ -1,0 +1,41 @@
+import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.mjs';
+import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { lines, newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { Thresholds } from '../../domain/session/installation/thresholds';
+import { workClient } from '../findings/work-client';
+
+/** Periods of minutes, shortened for the whole installation. */
+export const thresholds: Thresholds = {
+  'growth-window': 60_000,
+  'sustained-for': 30_000,
+  'no-consumer-after': 30_000,
+  'stalled-after': 20_000,
+  'unbound-after': 30_000,
+  'no-pulls-after': 45_000,
+  'paused-after': 45_000,
+  'ack-floor-after': 60_000,
+  'lost-within': 60_000,
+  'failed-within': 60_000,
+};
+
+/** Three servers with these accounts. None exports anything, so the system user gets no advisories from them. */
+export async function startStage(names: readonly string[], options: Partial<ClusterOptions> = {}) {
+  const wanted = process.env['CONCLAVE_WORKLOAD_LINE'] ?? newestLine;
+  const line = lines.find((one) => one.line === wanted)?.line;
+  if (line === undefined) throw new Error(`CONCLAVE_WORKLOAD_LINE: there is no release line ${wanted}`);
+  const password = crypto.randomUUID();
+  const users = (user: string) => `users: [ { user: ${user}, password: "${password}" } ]`;
+  const blocks = names.map((name) => `${name} { jetstream: enabled, ${users(name)} }`);
+  const text = `accounts {\n"$SYS" { ${users('admin')} }\n${blocks.join('\n')}\n}`;
+  const logins = Object.fromEntries(names.map((user) => [user, { user, password }]));
+  const accounts = { text, logins: { ...logins, admin: { user: 'admin', password } } } as Accounts;
+  const { path: binary } = await ensureNatsServer({ line });
+  const cluster = await startCluster({ binary, names: ['n1', 'n2', 'n3'], accounts, ...options });
+  await cluster.waitUntilHealthy();
+  return {
+    cluster,
+    credentialsOf: (user: string) => ({ kind: 'password', user, password }) as const,
+    clientOf: (account: string) => workClient(cluster, 1, account as LoginName),
+  };
+}

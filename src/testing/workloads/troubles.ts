@@ -1,0 +1,78 @@
+import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
+import type { Severity } from '../../domain/cluster/diagnosis/finding';
+import type { Combination } from './combinations';
+import type { Diary, Span, WorkerDiary } from './diary';
+import { consumerCounts, streamCounts } from './true-counts';
+
+/** Each of these findings would tell of a trouble, at this severity or a worse one. */
+type Tellers = Readonly<Partial<Record<FindingCode, Severity>>>;
+
+/** Something that really went wrong. */
+export interface Trouble {
+  readonly kind: 'removed unread' | 'removed unacknowledged' | 'given up' | 'uncovered' | 'refused' | 'stopped';
+  /** `null`: it is the stream's. */
+  readonly worker: WorkerDiary | null;
+  readonly isSustained: boolean;
+  readonly tellers: Tellers;
+}
+
+const stops: Tellers = { consumerStalled: 'P2', consumerUnbound: 'P2', consumerNoPulls: 'P3', consumerPaused: 'P3' };
+const at = (time: number): Span => ({ from: time, to: time });
+/** As long as a poll of consumers (ms). */
+const step = 15_000;
+
+function removalTellers({ limit, retention }: Combination): Tellers {
+  if (limit === 'age') return { consumerExpiring: 'P1' };
+  if (limit === 'ttl') return { consumerMissed: 'P2' };
+  if (limit === 'rollup' || (limit === 'latest' && retention === 'limits')) return { consumerMissed: 'P3' };
+  return { consumerOverrun: 'P1' };
+}
+
+/** Empty for a healthy workload. `traffic`: while publishers ran. `end`: of the watch. */
+export function troublesOf(diary: Diary, traffic: Span, end: number): readonly Trouble[] {
+  const times = Array.from({ length: (traffic.to - traffic.from) / step + 1 }, (_, n) => traffic.from + n * step);
+
+  /** Sustained: it happened in four different steps. */
+  function growing(trouble: Omit<Trouble, 'isSustained'>, countAt: (time: number) => number): Trouble[] {
+    const rises = times.filter((time) => countAt(time) > countAt(time - step));
+    return countAt(end) === 0 ? [] : [{ ...trouble, isSustained: rises.length >= 4 }];
+  }
+
+  function ofWorker(worker: WorkerDiary): Trouble[] {
+    const counts = (time: number) => consumerCounts(diary, worker, at(time));
+    const records = [...worker.received.values()];
+    const givenUp = (time: number) => records.filter((one) => (one.givenUp?.from ?? Infinity) <= time).length;
+    const tellers = removalTellers(diary.combination);
+    const losses = [
+      ...growing({ kind: 'removed unread', worker, tellers }, (time) => counts(time).removedUnread.least),
+      ...growing({ kind: 'removed unacknowledged', worker, tellers }, (time) =>
+        Math.max(0, counts(time).failed.least - givenUp(time)),
+      ),
+      ...growing({ kind: 'given up', worker, tellers: { consumerMaxDeliver: 'P2' } }, givenUp),
+    ];
+    const hasStoodSince = (time: number) => {
+      const { waiting, outstanding, acknowledged } = counts(time);
+      return waiting.least + outstanding.least > 0 && acknowledged.least === counts(end).acknowledged.most;
+    };
+    if (!hasStoodSince(end - 3 * step)) return losses;
+    // Where messages are lost meanwhile, the finding about that is the one that is asked for.
+    const isSustained = hasStoodSince(end - 8 * step) && losses.length === 0;
+    return [...losses, { kind: 'stopped', worker, isSustained, tellers: stops }];
+  }
+
+  const uncovered: Tellers =
+    diary.combination.retention === 'interest'
+      ? { messagesDiscarded: 'P3' }
+      : { messagesUnreachable: 'P2', messagesDiscarded: 'P2' };
+  return [
+    ...diary.workers.flatMap(ofWorker),
+    ...growing(
+      { kind: 'uncovered', worker: null, tellers: uncovered },
+      (time) => streamCounts(diary, at(time)).uncovered.least,
+    ),
+    ...growing(
+      { kind: 'refused', worker: null, tellers: { streamFull: 'P2' } },
+      (time) => diary.refusedAt.filter((one) => one <= time).length,
+    ),
+  ];
+}

@@ -1,0 +1,113 @@
+import type { Bounds } from '../../domain/cluster/balance/bounds';
+import { ackWait, takes } from './combinations';
+import type { Diary, Published, Span, WorkerDiary } from './diary';
+
+/** For how long a report or a delivery may be on its way on a busy machine (ms). */
+export const transit = 1500;
+
+/** 1: true. 0: false. `maybe`: it happened too close to the report to tell which came first. */
+type Truth = number;
+const maybe: Truth = 0.5;
+const [all, any] = [Math.min, (...truths: Truth[]) => Math.max(0, ...truths)];
+const not = (truth: Truth): Truth => 1 - truth;
+
+function happened(span: Span | undefined, read: Span): Truth {
+  if (span === undefined || span.from > read.to) return 0;
+  return span.to < read.from ? 1 : maybe;
+}
+
+export const flows = [
+  'accepted',
+  'delivered',
+  'acknowledged',
+  'failed',
+  'removedUnread',
+  'waiting',
+  'outstanding',
+  'unheld',
+] as const;
+type Flow = (typeof flows)[number];
+
+/** Where one message was for one consumer when the server read its figures. */
+function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Span): Record<Flow, Truth> {
+  const { received, reader, diedAt } = worker;
+  const record = received.get(message.seq);
+  const accepted = happened(message.accepted, read);
+  const removed = happened(message.removed, read);
+  if (record === undefined) {
+    const never = { delivered: 0, acknowledged: 0, failed: 0, outstanding: 0, unheld: 0 };
+    return { ...never, accepted, removedUnread: removed, waiting: all(accepted, not(removed)) };
+  }
+  const [first] = record.deliveries;
+  const delivered = happened({ from: Math.max(message.accepted.from, first - transit), to: first }, read);
+  const inTime = reader.ackPolicy === 'none' ? 1 : ackedInTime(diary, message, record.acked);
+  const acked = reader.ackPolicy === 'none' ? delivered : happened(record.acked, read);
+  const givenUp = happened(record.givenUp, read);
+  const outstanding = all(delivered, not(acked), not(removed), not(givenUp));
+  const due = Math.max(...record.deliveries) + ackWait;
+  return {
+    accepted,
+    delivered,
+    acknowledged: all(acked, inTime),
+    failed: all(delivered, any(givenUp, all(removed, not(inTime)))),
+    removedUnread: 0,
+    waiting: all(accepted, not(delivered)),
+    outstanding,
+    unheld: diedAt === undefined ? 0 : all(outstanding, happened({ from: due - transit, to: due }, read)),
+  };
+}
+
+/** Whether the ack came before a limit removed the message. */
+function ackedInTime(diary: Diary, message: Published, acked: Span | undefined): Truth {
+  if (acked === undefined) return 0;
+  const wasRemoved = happened(message.removed, acked);
+  return wasRemoved === maybe && !mayBeDisplaced(diary, message, acked) ? 1 : not(wasRemoved);
+}
+
+/** Only time or a later message makes a limit remove one. */
+function mayBeDisplaced({ combination: { limit }, published }: Diary, message: Published, { to }: Span): boolean {
+  if (['none', 'roomy', 'messagesNew', 'bytesNew', 'perSubjectNew'].includes(limit)) return false;
+  if (limit === 'age' || limit === 'ttl') return to - message.accepted.from > 39_000;
+  const later = published.filter(({ seq, accepted }) => seq > message.seq && accepted.from <= to);
+  if (limit === 'messages' || limit === 'bytes') return later.length >= 20;
+  const sameSubject = later.filter(({ subject }) => subject === message.subject);
+  return sameSubject.length >= (limit === 'latest' || limit === 'rollup' ? 1 : 8);
+}
+
+function count(truths: readonly Truth[]): Bounds {
+  return { least: truths.filter((one) => one === 1).length, most: truths.filter((one) => one > 0).length };
+}
+
+function sums(fates: readonly Record<Flow, Truth>[]) {
+  const entries = flows.map((flow) => [flow, count(fates.map((fate) => fate[flow]))]);
+  return Object.fromEntries(entries) as Record<Flow, Bounds>;
+}
+
+/** What a consumer's counts were at some moment of `read`. */
+export function consumerCounts(diary: Diary, worker: WorkerDiary, read: Span) {
+  const own = diary.published.filter(({ subject }) => takes(worker.reader, subject));
+  return sums(own.map((message) => fateOf(diary, worker, message, read)));
+}
+
+export function streamCounts(diary: Diary, read: Span) {
+  const messages = diary.published.map((message) => {
+    const workers = diary.workers.filter(({ reader }) => takes(reader, message.subject));
+    const fates = workers.map((worker) => fateOf(diary, worker, message, read));
+    const accepted = happened(message.accepted, read);
+    const isNeverStored = diary.combination.retention === 'interest' && workers.length === 0;
+    const removed = isNeverStored ? accepted : happened(message.removed, read);
+    const isFinished = any(...fates.map(({ acknowledged }) => acknowledged));
+    const isWanted = any(...fates.flatMap(({ waiting, outstanding }) => [waiting, outstanding]));
+    const [discarded, unreachable] = [all(removed, not(isFinished)), all(accepted, not(removed), not(isWanted))];
+    return { fates, accepted, discarded, unreachable, isUncovered: workers.length === 0 };
+  });
+  const kept = diary.combination.retention === 'limits' ? [] : messages;
+  return {
+    ...sums(messages.flatMap(({ fates }) => fates)),
+    accepted: count(messages.map(({ accepted }) => accepted)),
+    discarded: count(kept.map(({ discarded }) => discarded)),
+    unreachable: count(kept.map(({ unreachable }) => unreachable)),
+    /** Accepted by a work queue or interest stream on a subject that no consumer has. */
+    uncovered: count(kept.filter(({ isUncovered }) => isUncovered).map(({ accepted }) => accepted)),
+  };
+}
