@@ -62,7 +62,8 @@ test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 
     });
     const own = workloads.filter(({ account }) => user === 'admin' || account === user);
     return Promise.all(
-      own.map(async ({ diary }) => ({ diary, ...(await follow(diary.combination.name, diary.workers.length)) })),
+      own.map(async ({ diary }) => {const consumers = diary.workers.map(({ reader }) => reader.name);
+return { diary, ...(await follow(diary.combination.name, consumers)) };}),
     );
   }
   const [system = [], ...others] = await Promise.all(['admin', ...accounts.slice(0, ownWatches)].map(watchAs));

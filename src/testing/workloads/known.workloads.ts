@@ -41,7 +41,7 @@ async function found(stream: string, code: FindingCode, severity: Severity, cons
 async function create(name: string, stream: object, consumer: object = {}) {
   await app.stream(name, stream);
   await app.consumer(name, consumer);
-  const { rows } = await witness.follow(name, 1);
+  const { rows } = await witness.follow(name, ['worker']);
   return (kind: 'stream' | 'consumer') => rows().find((one) => one.kind === kind)!;
 }
 
@@ -175,7 +175,7 @@ describe('known workloads', { concurrent: true, timeout: 300_000 }, () => {
     atEnd(() => site.shift.end().finally(site.app.close));
     const done = vi.fn<() => void>();
     await healthy[workload](site, done);
-    await Promise.all([witness.follow(stream, 0), sleep(watchMs)]);
+    await Promise.all([witness.follow(stream), sleep(watchMs)]);
     expect(done).toHaveBeenCalled();
     expect(witness.told(stream).filter((one) => raises === 'nothing' || isAlarm(one))).toEqual([]);
   });

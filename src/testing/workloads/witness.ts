@@ -38,17 +38,19 @@ export async function startWitness(cluster: Cluster, request: Partial<ConnectReq
     );
   }
 
-  /** Resolves once the stream and this many consumers have a balance, so that all later messages count. */
-  async function follow(name: string, consumers: number) {
+  /** Resolves once the stream and these consumers have a balance, so that all later messages count. */
+  async function follow(name: string, consumers: readonly string[] = []) {
     const find = () => streams.rows().find((one) => one.name === name);
     await streams.until(() => find() !== undefined, `the stream ${name}`, 90_000);
-    const watch = page.watch('balances', { stream: find()!.key });
-    await watch.until((rows) => rows.length > consumers, `the balances of ${name}`, 90_000);
+    const stream = find()!.key;
+const filters = [{ stream }, ...consumers.map((consumer) => ({ stream, consumer }))];
+const watches = filters.map((filter) => page.watch('balances', filter));
+    for (const watch of watches) await watch.until((rows) => rows.length > 0, `the balances of ${name}`, 90_000);
     const testimony = (): Testimony => ({
       told: told(name),
-      balances: watch.patches.flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance)),
+      balances: watches.flatMap(({ patches }) => patches).flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance)),
     });
-    return { rows: () => watch.rows(), testimony };
+    return { rows: () => watches.flatMap((watch) => watch.rows()), testimony };
   }
 
   return { page, incidents, told, follow };
