@@ -17,7 +17,7 @@ const count = 240;
 /** So few that findings are never grouped, and each has its own severity. */
 const perAccount = 2;
 /** The accounts that are also watched by a user of their own. */
-const ownWatches = 20;
+const ownWatches = 12;
 /** In ms. Workers go on after the publishers, so that the last reports are of streams at rest. */
 const [trafficMs, restMs] = [150_000, 35_000];
 
