@@ -6,7 +6,7 @@ import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-
 import type { ConsumerBalance, StreamBalance } from './balance';
 import { ConsumerLedger } from './consumer-ledger';
 import { isUpstream } from './hidden-readers';
-import type { ConsumerReading } from './reading';
+import type { ConsumerReading, StreamReading } from './reading';
 import { StreamLedger } from './stream-ledger';
 import { writesOf } from './writes';
 
@@ -19,6 +19,7 @@ export class BalanceBook {
   version = 0;
   readonly #streams = new Map<StreamKey, StreamLedger>();
   readonly #consumers = new Map<ConsumerKey, ConsumerLedger>();
+  readonly #awaiting = new WeakMap<ConsumerLedger, ConsumerReading>();
   #model: ClusterModel | null = null;
 
   get streamLedgers(): ReadonlyMap<StreamKey, StreamLedger> {
@@ -75,7 +76,8 @@ export class BalanceBook {
       let ledger = this.#consumers.get(row.key);
       ledger?.compareWith(ofStream.latest);
       const isNew = ledger === undefined || stamp.at > ledger.latest.stamp.at;
-      const reading = isNew ? readingOf(row, stamp, ofStream, stateBeside(model, row, stream)) : null;
+      const latest = isNew ? readingOf(row, stamp, ofStream, stateBeside(model, row, stream)) : null;
+      const reading = ledger && latest?.isOneReply === false ? this.#enclosed(ledger, latest, ofStream.latest) : latest;
       if (reading !== null && ledger?.continuesWith(reading) === true) ledger.enter(reading);
       else if (reading !== null) this.#consumers.set(row.key, (ledger = new ConsumerLedger(reading)));
       const siblings = byStream.get(stream.key) ?? [];
@@ -83,6 +85,17 @@ export class BalanceBook {
       byStream.set(stream.key, siblings);
     }
     return byStream;
+  }
+
+  /** A consumer that was reported without its stream waits for the stream's next reading. */
+  #enclosed(ledger: ConsumerLedger, latest: ConsumerReading, streamAfter: StreamReading): ConsumerReading | null {
+    const reading = this.#awaiting.get(ledger) ?? latest;
+    if (streamAfter.stamp.at <= reading.stamp.at) {
+      this.#awaiting.set(ledger, reading);
+      return null;
+    }
+    this.#awaiting.delete(ledger);
+    return { ...reading, streamAfter };
   }
 }
 
@@ -104,6 +117,7 @@ function readingOf(
     pending: approximate(pending),
     outstanding: approximate(ackPending),
     stream,
+    streamAfter: stream,
     isOneReply,
   };
 }

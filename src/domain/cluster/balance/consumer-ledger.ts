@@ -7,6 +7,7 @@ import { hasClient, longestWait } from '../model/consumer-plan';
 import type { ConsumerBalance } from './balance';
 import { between, exactly, excess, less, none, plus, type Bounds } from './bounds';
 import { acceptedFor, firstDeliveries, hasMaxDeliver, hasNoAck, mostFailed } from './flows';
+import { wasOvertaken } from './overtaken';
 import { deliveriesBetween, type ConsumerReading, type StreamReading } from './reading';
 import { mostRemovedAfter, removingSetting, type RemovingSetting } from './removal';
 import { extendSpell, type LossSpell } from './spell';
@@ -18,6 +19,12 @@ export class ConsumerLedger {
   lost: LossSpell | null = null;
   /** The latest that reached `max_deliver`. */
   givenUp: LossSpell | null = null;
+  /** The latest that were displaced while a client had them. */
+  overtaken: LossSpell | null = null;
+  /** The latest reading before which a setting can have removed one of its messages. */
+  removal: { readonly at: LocalMs; readonly setting: RemovingSetting } | null = null;
+  /** The latest reading that showed redeliveries. */
+  redeliveringAt: LocalMs | null = null;
   ahead = 0;
   readonly since: LocalMs;
   readonly #outstandingAtFirst: number;
@@ -53,24 +60,35 @@ export class ConsumerLedger {
 
   enter(now: ConsumerReading): void {
     const before = this.latest;
-    const setting = removingSetting(before.stream, now.stream, floorOf(before.row) ?? 0);
+    const setting = removingSetting(before.stream, now.streamAfter, floorOf(before.row) ?? 0);
     this.#setting = setting ?? (before.pending > 0 ? this.#setting : null);
     const { count: unread, proof } = proveUnread(this.#proof, before, now);
-    const removedUnread = between(unread, mostRemovedAfter(before.stream, now.stream, before.row.delivered.streamSeq));
+    const removedUnread = between(
+      unread,
+      mostRemovedAfter(before.stream, now.streamAfter, before.row.delivered.streamSeq),
+    );
     const delivered = firstDeliveries(before, now, removedUnread);
     // Nobody held them, so nobody can have acknowledged them.
     const isAbandoned = this.#unheld.least > 0 && setting !== null && deliveriesBetween(before, now) === 0;
     const expired = isAbandoned ? excess(before.outstanding, now.outstanding) : 0;
     const givenUp = this.#givenUpBetween(before, now, delivered);
+    const overtaken = wasOvertaken(before, now, setting) ? 1 : 0;
     const times = { since: before.stamp.at, lastAt: now.stamp.at };
     const lost = (isBeforeItsTime(now, this.#setting) ? 0 : unread) + expired;
 
     this.lost = extendSpell(this.lost, { ...times, count: lost, setting: this.#setting });
     this.givenUp = extendSpell(this.givenUp, { ...times, count: givenUp, setting: null });
+    this.overtaken = extendSpell(this.overtaken, { ...times, count: overtaken, setting });
+    if (setting !== null) this.removal = { at: now.stamp.at, setting };
+    if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > delivered.most)
+      this.redeliveringAt = now.stamp.at;
     this.#accepted = plus(this.#accepted, acceptedFor(before, now, delivered, removedUnread));
     this.#delivered = plus(this.#delivered, delivered);
     this.#removedUnread = plus(this.#removedUnread, removedUnread);
-    this.#failed = plus(this.#failed, between(Math.max(expired, givenUp), mostFailed(before, now, delivered)));
+    this.#failed = plus(
+      this.#failed,
+      between(Math.max(expired, givenUp, overtaken), mostFailed(before, now, delivered)),
+    );
     this.#proof = proof;
     const { lastActive } = now.row.delivered;
     if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = localTime(lastActive, now.stamp);

@@ -25,7 +25,9 @@ export function acceptedFor(before: ConsumerReading, now: ConsumerReading, deliv
   if (now.isOneReply && readsEverySequence(before)) return exactly(ofStream);
   const growth = now.pending - before.pending;
   const cap = now.isOneReply ? ofStream : Infinity;
-  return between(Math.min(growth + delivered.least, cap), Math.min(growth + delivered.most + removed.most, cap));
+// A message that the stream had at the last reading may have reached the consumer's figures only since.
+const seen = growth + delivered.most;
+return between(Math.min(growth + delivered.least, cap), Math.max(seen, Math.min(seen + removed.most, cap)));
 }
 
 /** The most that can have stopped being outstanding without an ack. */
@@ -33,7 +35,9 @@ export function mostFailed(before: ConsumerReading, now: ConsumerReading, delive
   const { config, row } = now;
   if (config.ackPolicy === 'none') return 0;
   const finished = excess(before.outstanding + delivered.most, now.outstanding);
-  const removed = mostRemovedAfter(before.stream, now.stream, floorOf(before.row) ?? 0);
+  const removed = mostRemovedAfter(before.stream, now.streamAfter, floorOf(before.row) ?? 0);
+  // The server acknowledges a removed message itself, and most versions let that count for all earlier ones.
+  if (removed > 0 && config.ackPolicy === 'all') return finished;
   if (!hasMaxDeliver(config)) return Math.min(finished, removed);
   return config.maxDeliver === 1 ? finished : Math.min(finished, removed + approximate(row.redelivered));
 }

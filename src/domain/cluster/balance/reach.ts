@@ -1,4 +1,4 @@
-import type { Count } from '../../base/count';
+import { approximate, type Count } from '../../base/count';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { floorOf } from '../model/consumer-floor';
 import { between, excess, none, plus, type Bounds } from './bounds';
@@ -18,6 +18,8 @@ interface Round {
 
 /** An acknowledged message is removed within this time. */
 const removalDelay: DurationMs = 500;
+/** Of a round's acks, this share is allowed to be later all the same. */
+const lateShare = 0.25;
 
 /**
  * A work queue or interest stream should hold what its consumers still need, and remove what they have finished with.
@@ -31,8 +33,8 @@ export class Reach {
   unclaimed: LossSpell | null = null;
   #round: Round | null = null;
   #storedBefore = 0;
-  /** Removed and not explained, and the most that was finished in a round since just before. `null`: unknown. */
-  #surplus: { readonly count: number; readonly largest: number } | null = null;
+  /** Removed and not explained. Negative: finished, and perhaps not removed yet. `null`: unknown. */
+  #surplus: number | null = null;
 
   /** `null`: not all of its consumers are known. */
   enter(latest: StreamReading, consumers: readonly ConsumerLedger[] | null): void {
@@ -79,21 +81,31 @@ export class Reach {
     const setting = removingSetting(before.stream, now.stream, 0);
     const { consumers } = now;
     const isSameSet = consumers.length === before.consumers.length && consumers.every((one) => one.since <= before.at);
-    const finished = Math.abs(now.finished - before.finished);
-    const known = isSameSet ? this.#surplus : null;
-    const count = known === null ? 0 : Math.max(0, known.count + removed - (now.finished - before.finished));
-    const largest = Math.max(count === 0 ? 0 : (known?.largest ?? 0), finished);
-    // The stream and its consumers are read apart, so a round at each end may be in one count and not in the other.
-    const proven = excess(count, 2 * largest);
-    this.#surplus = isSameSet ? { count: count - proven, largest } : null;
     const keepsAll =
       now.stream.config.retention === 'workqueue' ||
       (isSameSet && consumers.some(({ latest }) => readsEverySequence(latest)));
+    const finished = now.finished - before.finished;
+    // The stream and its consumers are read apart, so what they finish meanwhile may be in one count and not in the other.
+    const isQuiet = !keepsAll && consumers.every(({ latest }) => isSettled(latest, now.stream));
+    const unsure = Math.ceil(Math.abs(finished) * (isQuiet ? lateShare : 1));
+    const carried = isSameSet && this.#surplus !== null ? this.#surplus + removed - finished : -Infinity;
+    // What one consumer of an interest stream has finished with may stay for another.
+const isShared = now.stream.config.retention === 'interest' && consumers.length > 1;
+const surplus = Math.max(carried, -unsure - (isShared ? approximate(now.stream.state.messages) : 0));
+    const proven = Math.max(0, surplus - unsure);
+    this.#surplus = isSameSet ? surplus - proven : null;
     this.discarded = plus(this.discarded, between(proven, setting === null && keepsAll ? 0 : removed));
     const isClaimed = consumers.some(({ lost, givenUp }) => isRecent(lost, now.at) || isRecent(givenUp, now.at));
-    if (!isClaimed)
+    // A consumer's own loss does not explain what an interest stream drops outside the filters.
+    if (!isClaimed || !keepsAll)
       this.unclaimed = extendSpell(this.unclaimed, { since: before.at, lastAt: now.at, count: proven, setting });
   }
+}
+
+/** Whether all that a consumer had finished with was removed when the stream was read. Replicas take their time. */
+function isSettled({ row, stamp }: ConsumerReading, stream: StreamReading): boolean {
+  const activeAt = Math.max(row.ackFloor.lastActive ?? 0, row.delivered.lastActive ?? 0);
+  return stream.config.replicas === 1 && stamp.time - activeAt > stamp.at - stream.stamp.at + removalDelay;
 }
 
 function hasPassed({ row, pending, outstanding }: ConsumerReading, sequence: Count): boolean {

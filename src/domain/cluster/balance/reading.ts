@@ -18,7 +18,9 @@ export interface ConsumerReading {
   readonly pending: number;
   readonly outstanding: number;
   readonly stream: StreamReading;
-  /** Both are from one reply, so only an instant lies between them. */
+  /** The stream as it was afterwards, for upper bounds. */
+  readonly streamAfter: StreamReading;
+  /** All are from one reply, so only an instant lies between them. */
   readonly isOneReply: boolean;
 }
 

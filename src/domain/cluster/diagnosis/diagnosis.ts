@@ -11,7 +11,7 @@ import { allowForLateness, latenessOf, type Lateness } from './lateness';
 import type { RuleInput, RuleSources } from './rule-input';
 
 /** The worst and oldest are listed, and stay so. The others are only counted. */
-const maxFindingsPerRule = { critical: 500, other: 50 } as const;
+export const maxFindingsPerRule = { critical: 500, other: 50 } as const;
 
 /** Rows that the slow rules may visit after one poll, unless that would take them longer than their usual five polls. */
 const maxRowsPerPoll = 100_000;

@@ -46,6 +46,7 @@ export interface FailureAdvisory {
   readonly consumer: ConsumerKey;
   readonly sequence: string;
   readonly event: 'maxDeliveries' | 'messageTerminated';
+  readonly why: string | null;
   readonly at: LocalMs;
   readonly time: ServerMs | null;
 }

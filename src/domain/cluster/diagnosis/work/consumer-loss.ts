@@ -3,11 +3,12 @@ import { approximate, type Count } from '../../../base/count';
 import { isSystemMade } from '../../../base/system-streams';
 import type { DurationMs, LocalMs } from '../../../base/time';
 import type { ConsumerLedger } from '../../balance/consumer-ledger';
-import { isRecent } from '../../balance/spell';
+import { isRecent, type LossSpell } from '../../balance/spell';
 import type { ConsumerModel } from '../../model/cluster-model';
 import { isLeftOver, isLongLived, isMqttSession, longestWait } from '../../model/consumer-plan';
 import { compareSeverity } from '../finding';
 import type { FindingRule } from '../finding-rule';
+import { byConsumer, isRemoval, type AdvisoriesOf } from './advisories';
 import { confirmed, type Case, type Verdict } from './case';
 import { standstillIds } from './consumer-flow';
 import { exposureOf } from './exposure';
@@ -28,18 +29,23 @@ type LossCase = Case<ConsumerModel, Watch>;
 
 /** A consumer does not get messages that were meant for it, or soon will not. */
 export function consumerLoss(): FindingRule {
-  return eachConsumer<Watch>('consumerLoss', (one) => {
+  let removalsOf = byConsumer([]);
+  const rule = eachConsumer<Watch>('consumerLoss', (one) => {
     const { row, stream, stamp, sources } = one;
     const ledger = sources.balances.consumerLedgers.get(row.key);
     if (ledger === undefined) return 'unknown';
     if (isLeftOver(row, stamp.time)) return null;
     if (ledger.ahead > 0) return ahead(one, ledger.ahead);
-    const [soon, now] = [threatened(one, ledger), lost(one, ledger)];
+    const [soon, now] = [threatened(one, ledger), lost(one, ledger, ledger.lost) ?? overtaken(one, ledger, removalsOf)];
     const worst = now === null || (soon !== null && compareSeverity(soon.severity, now.severity) < 0) ? soon : now;
     // A bucket replaces and expires its values on purpose.
     if (worst === null || bucketOf(stream.name) !== null) return null;
     return { ...worst, causedBy: standstillIds(row, stream) };
   });
+  return (input) => {
+    removalsOf = byConsumer(input.failedMessages.filter(isRemoval));
+    return rule(input);
+  };
 }
 
 function ahead({ row, stream }: LossCase, by: number): Verdict {
@@ -48,7 +54,7 @@ function ahead({ row, stream }: LossCase, by: number): Verdict {
 }
 
 /** What the balance proves. */
-function lost(one: LossCase, { lost: spell, latest }: ConsumerLedger): Verdict | null {
+function lost(one: LossCase, { latest }: ConsumerLedger, spell: LossSpell | null): Verdict | null {
   if (!isRecent(spell, one.stamp.at, one.threshold('lost-within'))) return null;
   const { setting, count, since, lastAt } = spell;
   const { config, pending, outstanding, stream } = latest;
@@ -64,6 +70,19 @@ function lost(one: LossCase, { lost: spell, latest }: ConsumerLedger): Verdict |
   }
   const code = setting === 'max_age' ? 'consumerExpiring' : 'consumerOverrun';
   return { code, severity: needsAll ? 'P1' : 'P3', values: { ...values, limit: setting }, since };
+}
+
+/** Outstanding messages were removed. Unless it needs redeliveries, its clients may have processed them all the same. */
+function overtaken(one: LossCase, ledger: ConsumerLedger, removalsOf: AdvisoriesOf): Verdict | null {
+  const { latest, removal, redeliveringAt } = ledger;
+  const from = one.stamp.at - one.threshold('lost-within');
+  // Only a later reading tells which setting it was.
+  const told = removalsOf(one.row, from).filter(({ at }) => at < latest.stream.stamp.at);
+  const [first, last] = [told[0], told.at(-1)];
+  const setting = removal !== null && removal.at >= from ? removal.setting : null;
+  const spell = first && last ? { since: first.at, lastAt: last.at, count: told.length, setting } : ledger.overtaken;
+  const verdict = lost(one, ledger, spell);
+  return verdict === null || (redeliveringAt ?? -Infinity) >= from ? verdict : { ...verdict, severity: 'P3' };
 }
 
 /** A consumer that gains on the limit within this time is catching up, as a new one on a full stream does. */

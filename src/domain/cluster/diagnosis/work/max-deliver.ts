@@ -1,14 +1,13 @@
 import { approximate } from '../../../base/count';
-import type { ConsumerKey } from '../../../base/ids';
 import { excess } from '../../balance/bounds';
 import type { FindingRule } from '../finding-rule';
-import type { FailureAdvisory } from '../rule-input';
+import { byConsumer } from './advisories';
 import { standstillIds } from './consumer-flow';
 import { eachConsumer } from './row-rule';
 
 /** Messages have recently reached `max_deliver`. Those that a client terminates are given up on purpose. */
 export function maxDeliver(): FindingRule {
-  let advisories = new Map<ConsumerKey, FailureAdvisory[]>();
+  let advisoriesOf = byConsumer([]);
   const rule = eachConsumer<never>('consumerMaxDeliver', (one) => {
     const { row, stream, model, sources } = one;
     const limit = row.config?.maxDeliver ?? 'unlimited';
@@ -20,8 +19,7 @@ export function maxDeliver(): FindingRule {
     // All failures of a new consumer are recent, also those from before its first poll.
     const isNew = row.created !== null && one.local(row.created) >= from;
     const early = isNew ? excess(row.redelivered, row.ackPending) : 0;
-    const created = row.created ?? -Infinity;
-    const told = advisories.get(row.key)?.filter(({ at, time }) => at >= from && (time ?? Infinity) >= created) ?? [];
+    const told = advisoriesOf(row, from);
     const lastAt = told.at(-1)?.at ?? counted?.lastAt ?? (early > 0 ? one.stamp.at : null);
     if (lastAt === null) return null;
     const values = {
@@ -34,13 +32,7 @@ export function maxDeliver(): FindingRule {
     return { code: 'consumerMaxDeliver', severity: 'P2', values, since, causedBy: standstillIds(row, stream) };
   });
   return (input) => {
-    advisories = new Map();
-    for (const advisory of input.failedMessages) {
-      if (advisory.event !== 'maxDeliveries') continue;
-      const known = advisories.get(advisory.consumer);
-      if (known) known.push(advisory);
-      else advisories.set(advisory.consumer, [advisory]);
-    }
+    advisoriesOf = byConsumer(input.failedMessages.filter(({ event }) => event === 'maxDeliveries'));
     return rule(input);
   };
 }

@@ -1,0 +1,22 @@
+import type { ConsumerKey } from '../../../base/ids';
+import type { ConsumerModel } from '../../model/cluster-model';
+import type { FailureAdvisory } from '../rule-input';
+
+/** A consumer's advisories that were received at `from` or later. They reach only its own account. */
+export type AdvisoriesOf = (consumer: ConsumerModel, from: number) => readonly FailureAdvisory[];
+
+export function byConsumer(advisories: readonly FailureAdvisory[]): AdvisoriesOf {
+  const index = new Map<ConsumerKey, FailureAdvisory[]>();
+  for (const advisory of advisories) {
+    const known = index.get(advisory.consumer);
+    if (known) known.push(advisory);
+    else index.set(advisory.consumer, [advisory]);
+  }
+  return ({ key, created }, from) =>
+    index.get(key)?.filter(({ at, time }) => at >= from && (time ?? Infinity) >= (created ?? 0)) ?? [];
+}
+
+/** The server has terminated an outstanding message, because the stream no longer has it. */
+export function isRemoval({ why }: FailureAdvisory): boolean {
+  return why === 'Unacknowledged message was deleted' || why === 'Message deleted by stream limits';
+}
