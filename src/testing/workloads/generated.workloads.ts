@@ -42,7 +42,8 @@ async function expectComplete(app: WorkClient, diary: Diary) {
 
 test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 600_000 }, async () => {
   const accounts = Array.from({ length: count / perAccount }, (_, index) => `A${index}`);
-  const { cluster, clientOf, credentialsOf } = await startStage(accounts);
+  const exporting = accounts.filter((_, index) => index % 2 === 1);
+  const { cluster, clientOf, credentialsOf } = await startStage(accounts, { heard: exporting });
   onTestFinished(() => cluster.dispose());
   console.log(`CONCLAVE_WORKLOAD_SEED=${seed} on nats-server ${cluster.version}`);
   const diaries = combinations(new Random(seed), count, cluster.version).map(emptyDiary);
@@ -55,15 +56,15 @@ test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 
   for (const { app, diary } of workloads) await create(app, diary);
 
   async function watchAs(user: string) {
-    const { page, follow } = await startWitness(cluster, { thresholds, credentials: credentialsOf(user) });
-    onTestFinished(() => {
-      page.close();
-      expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
-    });
+    const { close, follow } = await startWitness(cluster, { thresholds, credentials: credentialsOf(user) });
+    onTestFinished(close);
     const own = workloads.filter(({ account }) => user === 'admin' || account === user);
     return Promise.all(
-      own.map(async ({ diary }) => {const consumers = diary.workers.map(({ reader }) => reader.name);
-return { diary, ...(await follow(diary.combination.name, consumers)) };}),
+      own.map(async ({ account, diary }) => {
+        const consumers = diary.workers.map(({ reader }) => reader.name);
+        const hasAdvisories = user === account || exporting.includes(account);
+        return { diary, hasAdvisories, ...(await follow(diary.combination.name, consumers)) };
+      }),
     );
   }
   const [system = [], ...others] = await Promise.all(['admin', ...accounts.slice(0, ownWatches)].map(watchAs));
@@ -73,7 +74,7 @@ return { diary, ...(await follow(diary.combination.name, consumers)) };}),
   for (const [index, { app, diary }] of workloads.entries()) {
     for (const worker of diary.workers) startWorker(app, diary.combination.name, worker, working);
     startPublisher(app, diary, new Random(seed + index + 1), publishing);
-    working.after(index * 8, () => working.repeat(2000, () => noteRemovals(app, diary)));
+    working.after(index * 12, () => working.repeat(3000, () => noteRemovals(app, diary)));
   }
   await sleep(trafficMs);
   await publishing.end();
@@ -82,13 +83,13 @@ return { diary, ...(await follow(diary.combination.name, consumers)) };}),
   await working.end();
   const levels = Object.entries({ system, account: others.flat() }).map(([level, watched]) => ({
     level,
-    heard: watched.map(({ diary, testimony }) => [diary, testimony()] as const),
+    heard: watched.map(({ diary, testimony, hasAdvisories }) => [diary, testimony(), hasAdvisories] as const),
   }));
   await Promise.all(workloads.map(({ app, diary }) => expectComplete(app, diary)));
 
   for (const { level, heard } of levels) {
     const judge = new Judge(traffic, end);
-    for (const [diary, testimony] of heard) judge.hear(diary, testimony);
+    for (const one of heard) judge.hear(...one);
     console.log([`At the ${level} level:`, judge.summary, ...judge.errors].join('\n'));
     expect.soft(judge.errors.length, `errors at the ${level} level`).toBe(0);
   }

@@ -1,13 +1,13 @@
 import { consumerPlace } from '../../domain/base/ids';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
-import type { Bounds } from '../../domain/cluster/balance/bounds';
+import { plus, type Bounds } from '../../domain/cluster/balance/bounds';
 import { compareSeverity } from '../../domain/cluster/diagnosis/finding';
 import { describeCombination } from './combinations';
 import type { Diary, Span } from './diary';
-import { troublesOf, type Trouble } from './troubles';
+import { step, troublesOf, type Trouble } from './troubles';
 import { consumerCounts, flows, streamCounts, transit } from './true-counts';
 import { whyUnrevealed } from './unrevealed';
-import { isAlarm, type Testimony, type Told } from './witness';
+import { isAlarm, type Statement, type Testimony, type Told } from './witness';
 
 /** Compares what Conclave said with what happened, workload by workload. */
 export class Judge {
@@ -29,21 +29,21 @@ export class Judge {
     return sorted.map(([what, count]) => `${String(count).padStart(7)} ${what}`).join('\n');
   }
 
-  hear(diary: Diary, { told, balances }: Testimony): void {
+  hear(diary: Diary, { told, statements }: Testimony, hasAdvisories: boolean): void {
     const troubles = troublesOf(diary, this.traffic, this.end);
     const sustained = troubles.filter(({ isSustained }) => isSustained);
-    const lasting = sustained.length > 0 ? 'with a sustained trouble' : 'with a brief trouble';
+    const lasting = sustained.length > 0 ? 'with a sustained trouble' : 'with a brief or harmless trouble';
     this.#count(`workloads ${troubles.length === 0 ? 'healthy' : lasting}`);
-    for (const trouble of sustained) this.#expectTold(diary, trouble, told);
+    for (const trouble of sustained)
+      this.#expectTold(diary, trouble, told, whyUnrevealed(diary, trouble, hasAdvisories));
     // A healthy consumer must be left alone even if its neighbour is in trouble.
     for (const { code, severity, consumer, at } of told.filter(isAlarm))
       if (!troubles.some(({ worker }) => consumer === null || worker?.reader.name === consumer))
         this.#fail(`false ${severity} ${code}`, diary, `${consumer ?? 'stream'} ${this.#time(at)}`);
-    for (const balance of new Map(balances.map((one) => [one.key + one.asOf, one])).values())
-      this.#expectWithin(diary, balance, balances);
+    for (const statement of statements) this.#expectWithin(diary, statement);
   }
 
-  #expectTold(diary: Diary, trouble: Trouble, told: readonly Told[]): void {
+  #expectTold(diary: Diary, trouble: Trouble, told: readonly Told[], reason: string | null): void {
     const { kind, worker, tellers } = trouble;
     const name = worker?.reader.name ?? null;
     const isTold = told.some(({ code, severity, consumer }) => {
@@ -51,36 +51,43 @@ export class Judge {
       return consumer === name && least !== undefined && compareSeverity(severity, least) <= 0;
     });
     if (isTold) return this.#count(`sustained, ${kind}: found`);
-    const reason = whyUnrevealed(diary, trouble);
     this.#count(`sustained, ${kind}: ${reason === null ? 'MISSED' : `not revealed (${reason})`}`);
     const others = new Set(told.map(({ code, severity, consumer }) => `${consumer ?? 'stream'} ${severity} ${code}`));
     if (reason === null) this.#fail(`missed ${kind} of ${name ?? 'stream'}`, diary, `told ${[...others].join(', ')}`);
   }
 
-  #expectWithin(diary: Diary, balance: MessageBalance, all: readonly MessageBalance[]): void {
-    if (balance.asOf < this.traffic.from) return;
+  #expectWithin(diary: Diary, { stream, consumers }: Statement): void {
+    if (stream.asOf < this.traffic.from) return;
+    const readOf = ({ asOf }: MessageBalance): Span => ({ from: asOf - transit, to: asOf });
+    const parts = diary.workers.map((worker, index) => {
+      const balance = consumers[index]!;
+      const truth = consumerCounts(diary, worker, readOf(balance));
+      for (const flow of flows) this.#compare(diary, balance, flow, balance[flow], truth[flow]);
+      return truth;
+    });
+    this.#compare(diary, stream, 'accepted', stream.accepted, streamCounts(diary, readOf(stream)).accepted);
+    for (const flow of flows.filter((one) => one !== 'accepted')) {
+      const said = stream.isPartial ? { ...stream[flow], most: Infinity } : stream[flow];
+      this.#compare(diary, stream, flow, said, parts.map((part) => part[flow]).reduce(plus));
+    }
+    // These are from the latest round in which all of its consumers reported.
+    const times = [stream, ...consumers].map(({ asOf }) => asOf);
+    const truth = streamCounts(diary, { from: Math.min(...times) - step - transit, to: Math.max(...times) });
+    for (const flow of ['discarded', 'unreachable'] as const)
+      this.#compare(diary, stream, flow, stream[flow], truth[flow]);
+  }
+
+  #compare(diary: Diary, balance: MessageBalance, flow: string, said: Bounds | null, truth: Bounds): void {
     const name = balance.kind === 'stream' ? 'stream' : consumerPlace(balance.key).name;
     if (balance.since > this.traffic.from) return this.#fail(`restarted ${name}`, diary, this.#time(balance.since));
-    const compare = (what: string, said: Bounds | null, truth: Bounds) => {
-      if (said === null) return;
-      this.#count('bounds checked');
-      if (said.least === said.most) this.#count('bounds exact');
-      if (truth.least === truth.most) this.#count('bounds checked against an exact count');
-      if (said.least <= truth.most && truth.least <= said.most) return;
-      this.#count('bounds WRONG');
-      const details = `said ${said.least}..${said.most}, true ${truth.least}..${truth.most} ${this.#time(balance.asOf)}`;
-      this.#fail(`wrong ${what} of ${name}`, diary, details);
-    };
-    const read = { from: balance.asOf - transit, to: balance.asOf };
-    if (balance.kind === 'consumer') {
-      const truth = consumerCounts(diary, diary.workers.find(({ reader }) => reader.name === name)!, read);
-      for (const flow of flows) compare(flow, balance[flow], truth[flow]);
-      return;
-    }
-    // Its consumers are polled less often than the stream.
-    const polls = all.filter(({ kind, asOf }) => kind === 'consumer' && asOf <= read.from).map(({ asOf }) => asOf);
-    const truth = streamCounts(diary, { ...read, from: Math.max(...polls) - transit });
-    for (const flow of [...flows, 'discarded', 'unreachable'] as const) compare(flow, balance[flow], truth[flow]);
+    if (said === null) return;
+    this.#count('bounds checked');
+    if (said.least === said.most) this.#count('bounds exact');
+    if (truth.least === truth.most) this.#count('bounds checked against an exact count');
+    if (said.least <= truth.most && truth.least <= said.most) return;
+    this.#count('bounds WRONG');
+    const details = `said ${said.least}..${said.most}, true ${truth.least}..${truth.most} ${this.#time(balance.asOf)}`;
+    this.#fail(`wrong ${flow} of ${name}`, diary, details);
   }
 
   #time(at: number): string {

@@ -19,15 +19,22 @@ export const thresholds: Thresholds = {
   'failed-within': 60_000,
 };
 
-/** Three servers with these accounts. None exports anything, so the system user gets no advisories from them. */
-export async function startStage(names: readonly string[], options: Partial<ClusterOptions> = {}) {
+/** Three servers with these accounts. The system user gets the advisories only of those in `heard`. */
+export async function startStage(
+  names: readonly string[],
+  { heard = [], ...options }: Partial<ClusterOptions> & { heard?: readonly string[] },
+) {
   const wanted = process.env['CONCLAVE_WORKLOAD_LINE'] ?? newestLine;
   const line = lines.find((one) => one.line === wanted)?.line;
   if (line === undefined) throw new Error(`CONCLAVE_WORKLOAD_LINE: there is no release line ${wanted}`);
   const password = crypto.randomUUID();
   const users = (user: string) => `users: [ { user: ${user}, password: "${password}" } ]`;
-  const blocks = names.map((name) => `${name} { jetstream: enabled, ${users(name)} }`);
-  const text = `accounts {\n"$SYS" { ${users('admin')} }\n${blocks.join('\n')}\n}`;
+  const subject = '$JS.EVENT.ADVISORY.CONSUMER.>';
+  const imports = heard.map((name) => `{ stream: { account: ${name}, subject: "${subject}" }, prefix: ${name} }`);
+  const blocks = names.map(
+    (name) => `${name} { jetstream: enabled, ${users(name)}, exports: [ { stream: "${subject}" } ] }`,
+  );
+  const text = `accounts {\n"$SYS" { ${users('admin')}, imports: [ ${imports.join()} ] }\n${blocks.join('\n')}\n}`;
   const logins = Object.fromEntries(names.map((user) => [user, { user, password }]));
   const accounts = { text, logins: { ...logins, admin: { user: 'admin', password } } } as Accounts;
   const { path: binary } = await ensureNatsServer({ line });

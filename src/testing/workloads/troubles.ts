@@ -9,9 +9,18 @@ type Tellers = Readonly<Partial<Record<FindingCode, Severity>>>;
 
 /** Something that really went wrong. */
 export interface Trouble {
-  readonly kind: 'removed unread' | 'removed unacknowledged' | 'given up' | 'uncovered' | 'refused' | 'stopped';
+  readonly kind:
+    | 'removed unread'
+    | 'removed unacknowledged'
+    | 'acknowledged after its removal'
+    | 'given up'
+    | 'uncovered'
+    | 'refused'
+    | 'stopped';
   /** `null`: it is the stream's. */
   readonly worker: WorkerDiary | null;
+  /** Of messages. */
+  readonly count: number;
   readonly isSustained: boolean;
   readonly tellers: Tellers;
 }
@@ -19,7 +28,7 @@ export interface Trouble {
 const stops: Tellers = { consumerStalled: 'P2', consumerUnbound: 'P2', consumerNoPulls: 'P3', consumerPaused: 'P3' };
 const at = (time: number): Span => ({ from: time, to: time });
 /** As long as a poll of consumers (ms). */
-const step = 15_000;
+export const step = 15_000;
 
 function removalTellers({ limit, retention }: Combination): Tellers {
   if (limit === 'age') return { consumerExpiring: 'P1' };
@@ -33,9 +42,10 @@ export function troublesOf(diary: Diary, traffic: Span, end: number): readonly T
   const times = Array.from({ length: (traffic.to - traffic.from) / step + 1 }, (_, n) => traffic.from + n * step);
 
   /** Sustained: it happened in four different steps. */
-  function growing(trouble: Omit<Trouble, 'isSustained'>, countAt: (time: number) => number): Trouble[] {
+  function growing(trouble: Omit<Trouble, 'isSustained' | 'count'>, countAt: (time: number) => number): Trouble[] {
     const rises = times.filter((time) => countAt(time) > countAt(time - step));
-    return countAt(end) === 0 ? [] : [{ ...trouble, isSustained: rises.length >= 4 }];
+    const count = countAt(end);
+    return count === 0 ? [] : [{ ...trouble, count, isSustained: rises.length >= 4 }];
   }
 
   function ofWorker(worker: WorkerDiary): Trouble[] {
@@ -43,13 +53,25 @@ export function troublesOf(diary: Diary, traffic: Span, end: number): readonly T
     const records = [...worker.received.values()];
     const givenUp = (time: number) => records.filter((one) => (one.givenUp?.from ?? Infinity) <= time).length;
     const tellers = removalTellers(diary.combination);
+    const dropped = diary.published.flatMap(({ seq, removed }) => {
+      const record = worker.received.get(seq);
+      const isDropped = removed && record && !record.acked && !record.givenUp && worker.reader.ackPolicy !== 'none';
+      return isDropped ? { at: removed.to, isRetried: record.deliveries.length > 1 } : [];
+    });
+    // Until a message is delivered again, nobody but its worker can know that it will not be processed.
+    const isRetried = dropped.filter((one) => one.isRetried).length > dropped.length / 2;
+    const ofDropped = isRetried ? tellers : Object.fromEntries(Object.keys(tellers).map((code) => [code, 'P3']));
+    const late = counts(end).failed.least - givenUp(end) - dropped.length;
     const losses = [
       ...growing({ kind: 'removed unread', worker, tellers }, (time) => counts(time).removedUnread.least),
-      ...growing({ kind: 'removed unacknowledged', worker, tellers }, (time) =>
-        Math.max(0, counts(time).failed.least - givenUp(time)),
+      ...growing(
+        { kind: 'removed unacknowledged', worker, tellers: ofDropped },
+        (time) => dropped.filter((one) => one.at <= time).length,
       ),
       ...growing({ kind: 'given up', worker, tellers: { consumerMaxDeliver: 'P2' } }, givenUp),
     ];
+    if (late > 0)
+      losses.push({ kind: 'acknowledged after its removal', worker, count: late, isSustained: false, tellers });
     const hasStoodSince = (time: number) => {
       const { waiting, outstanding, acknowledged } = counts(time);
       return waiting.least + outstanding.least > 0 && acknowledged.least === counts(end).acknowledged.most;
@@ -57,7 +79,7 @@ export function troublesOf(diary: Diary, traffic: Span, end: number): readonly T
     if (!hasStoodSince(end - 3 * step)) return losses;
     // Where messages are lost meanwhile, the finding about that is the one that is asked for.
     const isSustained = hasStoodSince(end - 8 * step) && losses.length === 0;
-    return [...losses, { kind: 'stopped', worker, isSustained, tellers: stops }];
+    return [...losses, { kind: 'stopped', worker, count: 0, isSustained, tellers: stops }];
   }
 
   const uncovered: Tellers =

@@ -40,21 +40,36 @@ function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Spa
   }
   const [first] = record.deliveries;
   const delivered = happened({ from: Math.max(message.accepted.from, first - transit), to: first }, read);
-  const inTime = reader.ackPolicy === 'none' ? 1 : ackedInTime(diary, message, record.acked);
+  const swept = sweptFrom(diary, worker, message);
+  const isSwept = swept <= Math.min(read.to, record.acked?.to ?? Infinity) ? maybe : 0;
+  // The server may count a message that a rollup took as outstanding until it tries to deliver it again.
+  const gone = any(isSwept, diary.combination.limit === 'rollup' ? all(removed, maybe) : removed);
+  const inTime = reader.ackPolicy === 'none' ? 1 : all(not(isSwept), ackedInTime(diary, message, record.acked));
   const acked = reader.ackPolicy === 'none' ? delivered : happened(record.acked, read);
   const givenUp = happened(record.givenUp, read);
-  const outstanding = all(delivered, not(acked), not(removed), not(givenUp));
+  const outstanding = all(delivered, not(acked), not(gone), not(givenUp));
   const due = Math.max(...record.deliveries) + ackWait;
   return {
     accepted,
     delivered,
     acknowledged: all(acked, inTime),
-    failed: all(delivered, any(givenUp, all(removed, not(inTime)))),
+    failed: all(delivered, any(givenUp, all(gone, not(inTime)))),
     removedUnread: 0,
     waiting: all(accepted, not(delivered)),
     outstanding,
     unheld: diedAt === undefined ? 0 : all(outstanding, happened({ from: due - transit, to: due }, read)),
   };
+}
+
+/** With the ack policy `all`, most versions drop the earlier outstanding messages with one that a limit removes. */
+function sweptFrom(diary: Diary, { reader, received }: WorkerDiary, { seq }: Published): number {
+  if (reader.ackPolicy !== 'all') return Infinity;
+  const ownAck = received.get(seq)?.acked?.to ?? Infinity;
+  const later = diary.published.filter(
+    (one) => one.seq > seq && (one.removed?.from ?? Infinity) < ownAck && received.has(one.seq),
+  );
+  const taken = later.filter((one) => ackedInTime(diary, one, received.get(one.seq)?.acked) < 1);
+  return Math.min(...taken.map(({ removed }) => removed?.from ?? Infinity));
 }
 
 /** Whether the ack came before a limit removed the message. */
@@ -99,11 +114,10 @@ export function streamCounts(diary: Diary, read: Span) {
     const isFinished = any(...fates.map(({ acknowledged }) => acknowledged));
     const isWanted = any(...fates.flatMap(({ waiting, outstanding }) => [waiting, outstanding]));
     const [discarded, unreachable] = [all(removed, not(isFinished)), all(accepted, not(removed), not(isWanted))];
-    return { fates, accepted, discarded, unreachable, isUncovered: workers.length === 0 };
+    return { accepted, discarded, unreachable, isUncovered: workers.length === 0 };
   });
   const kept = diary.combination.retention === 'limits' ? [] : messages;
   return {
-    ...sums(messages.flatMap(({ fates }) => fates)),
     accepted: count(messages.map(({ accepted }) => accepted)),
     discarded: count(kept.map(({ discarded }) => discarded)),
     unreachable: count(kept.map(({ unreachable }) => unreachable)),

@@ -1,10 +1,15 @@
+import { expect, vi } from 'vitest';
+import WebSocket from 'ws';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import type { ConnectRequest } from '../../contract/features/sign-in';
-import type { MessageBalance } from '../../domain/cluster/balance/balance';
+import { consumerKey, consumerName } from '../../domain/base/ids';
+import type { ConsumerBalance, StreamBalance } from '../../domain/cluster/balance/balance';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Severity } from '../../domain/cluster/diagnosis/finding';
-import type { Incident } from '../../domain/cluster/diagnosis/incident';
-import { watchFindings } from '../findings/prove';
+import { BalancesModule } from '../../engine/modules/balances/module';
+import { SessionHolder } from '../../engine/session/session-holder';
+import { memoryEngineDeps } from '../engine/test-page';
+import { Shift } from './shift';
 
 /** A finding that was open for a stream or one of its consumers. */
 export interface Told {
@@ -14,46 +19,87 @@ export interface Told {
   readonly at: number;
 }
 
+/** The balances of a stream and its consumers at one moment. */
+export interface Statement {
+  readonly stream: StreamBalance;
+  readonly consumers: readonly ConsumerBalance[];
+}
+
 /** All that Conclave said about one stream. */
 export interface Testimony {
   readonly told: readonly Told[];
-  readonly balances: readonly MessageBalance[];
+  readonly statements: readonly Statement[];
 }
 
 export const isAlarm = ({ severity }: Told) => severity === 'P1' || severity === 'P2';
 
-/** Connects Conclave, and keeps everything that a page is told. Stream names must be unique across accounts. */
-export async function startWitness(cluster: Cluster, request: Partial<ConnectRequest>) {
-  const { page, incidents } = await watchFindings(cluster, request);
-  const streams = page.watch('streams');
-
-  function told(stream: string): readonly Told[] {
-    const rows = incidents.patches.flatMap((patch) => patch.rows.map(({ row }) => row as Incident));
-    const open = rows.flatMap(({ findings }) => findings).filter(({ phase }) => phase === 'open');
-    return open.flatMap(({ code, severity, subjects, lastSeen }) =>
-      subjects.flatMap(({ name }) => {
-        const [, own, consumer = null] = name.split(' / ');
-        return own === stream && severity !== 'advice' ? [{ code, severity, consumer, at: lastSeen }] : [];
-      }),
-    );
+/** `ws` inflates one frame at a time on another thread, which on a busy machine delays reports by seconds. */
+class UncompressedSocket extends WebSocket {
+  constructor(url: string) {
+    super(url, { perMessageDeflate: false });
   }
+}
+vi.stubGlobal('WebSocket', UncompressedSocket);
+
+/** Connects Conclave without any page, and keeps what it says. Stream names must be unique across accounts. */
+export async function startWitness(cluster: Cluster, request: Partial<ConnectRequest>) {
+  const faults: string[] = [];
+  const holder = new SessionHolder(memoryEngineDeps(), {
+    onSignIn: () => undefined,
+    onClockSetBack: () => undefined,
+    onFault: (what) => faults.push(what),
+  });
+  const signedIn = await holder.connect(
+    {
+      urls: cluster.servers.map(({ wsUrl }) => wsUrl),
+      credentials: { kind: 'password', ...cluster.logins.admin },
+      inboxPrefix: null,
+      accountPrefix: '{account}.$JS.API',
+      ...request,
+    },
+    new AbortController().signal,
+  );
+  expect(signedIn).toMatchObject({ ok: true });
+
+  const shift = new Shift();
+  const heard = new Map<string, Told & { readonly stream: string }>();
+  const told = (name: string): readonly Told[] => [...heard.values()].filter(({ stream }) => stream === name);
+  shift.repeat(1000, () => {
+    const findings = [...(holder.view?.rows('incidents')?.values() ?? [])].flatMap((one) => one.findings);
+    for (const { code, severity, subjects } of findings)
+      for (const { name } of subjects) {
+        const [, stream = '', consumer = null] = name.split(' / ');
+        const id = [name, code, severity].join();
+        if (severity !== 'advice' && !heard.has(id))
+          heard.set(id, { stream, consumer, code, severity, at: Date.now() });
+      }
+  });
 
   /** Resolves once the stream and these consumers have a balance, so that all later messages count. */
-  async function follow(name: string, consumers: readonly string[] = []) {
-    const find = () => streams.rows().find((one) => one.name === name);
-    await streams.until(() => find() !== undefined, `the stream ${name}`, 90_000);
-    const stream = find()!.key;
-const filters = [{ stream }, ...consumers.map((consumer) => ({ stream, consumer }))];
-const watches = filters.map((filter) => page.watch('balances', filter));
-    for (const watch of watches) await watch.until((rows) => rows.length > 0, `the balances of ${name}`, 90_000);
-    const testimony = (): Testimony => ({
-      told: told(name),
-      balances: watches.flatMap(({ patches }) => patches).flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance)),
-    });
-    return { rows: () => watches.flatMap((watch) => watch.rows()), testimony };
+  async function follow(name: string, consumerNames: readonly string[] = []) {
+    const patiently = { timeout: 90_000, interval: 1000 };
+    const find = () => [...(holder.view?.model.streams.values() ?? [])].find((one) => one.name === name);
+    const { key } = await vi.waitUntil(find, patiently);
+    const statements = new Map<string, Statement>();
+    function read(): Statement | null {
+      const { book } = holder.session!.modules!.get(BalancesModule);
+      const stream = book.stream(key);
+      const consumers = consumerNames.flatMap((one) => book.consumer(consumerKey(key, consumerName(one))) ?? []);
+      if (stream === null || consumers.length < consumerNames.length) return null;
+      statements.set(consumers.map(({ asOf }) => asOf).join(), { stream, consumers });
+      return { stream, consumers };
+    }
+    await vi.waitUntil(read, patiently);
+    shift.repeat(3000, read);
+    return { read, testimony: (): Testimony => ({ told: told(name), statements: [...statements.values()] }) };
   }
 
-  return { page, incidents, told, follow };
+  async function close() {
+    await shift.end().finally(() => holder.stop());
+    expect(faults).toEqual([]);
+  }
+
+  return { holder, told, follow, close };
 }
 
 export type Witness = Awaited<ReturnType<typeof startWitness>>;
