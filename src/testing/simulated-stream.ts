@@ -73,7 +73,12 @@ export class SimulatedStream {
 
   remove(isRemoved: (message: Stored) => boolean): void {
     this.truth.removedUnread += this.#waiting().filter(isRemoved).length;
-    for (const { seq } of this.#stored.filter(isRemoved)) if (this.#outstanding.delete(seq)) this.truth.failed += 1;
+    for (const { seq } of this.#stored.filter(isRemoved)) {
+      if (!this.#outstanding.delete(seq)) continue;
+      this.truth.failed += 1;
+      // The server acknowledges it itself.
+      this.#ackedAt = this.#now;
+    }
     this.#stored = this.#stored.filter((one) => !isRemoved(one));
   }
 

@@ -40,8 +40,8 @@ test.runIf(minutes > 0)(
   { timeout: (minutes + 15) * 60_000 },
   async () => {
     const { mqttListener, ...workloads } = healthy;
-const { path: binary } = await ensureNatsServer({ line: newestLine });
-const cluster = await startCluster({ binary, extraConfig: mqttListener });
+    const { path: binary } = await ensureNatsServer({ line: newestLine });
+    const cluster = await startCluster({ binary, extraConfig: mqttListener });
     onTestFinished(() => cluster.dispose());
     await fillDemo(cluster);
     const traffic = await startTraffic(cluster, { varies: true });
@@ -50,15 +50,15 @@ const cluster = await startCluster({ binary, extraConfig: mqttListener });
       page.close();
       await traffic.stop();
     });
-const site = { cluster, app: await workClient(cluster, 3), shift: new Shift(), minute: 60_000 };
-onTestFinished(() => site.shift.end().finally(site.app.close));
-const idle = new Set(Object.keys(workloads));
-for (const [name, run] of Object.entries(workloads)) await run(site, () => idle.delete(name));
+    const site = { cluster, app: await workClient(cluster, 3), shift: new Shift(), minute: 60_000 };
+    onTestFinished(() => site.shift.end().finally(site.app.close));
+    const idle = new Set(Object.keys(workloads));
+    for (const [name, run] of Object.entries(workloads)) await run(site, () => idle.delete(name));
     const start = Date.now();
     const until = (share: number) => sleep(Math.max(0, start + share * minutes * 60_000 - Date.now()));
 
     let restarting: string | null = null;
-let isMarked = false;
+    let isMarked = false;
     const [seen, wrong] = [new Set<string>(), new Set<string>()];
     const judge = ({ severity, phase, findings, triage }: Incident) => {
       if (severity === 'advice' || phase !== 'open') return;
@@ -67,9 +67,9 @@ let isMarked = false;
       for (const finding of findings.filter((one) => one.phase === 'open')) {
         const line = `${restarting ?? 'no'} restart: ${finding.id} (${finding.code}, cause ${cause.code})`;
         const isOfRestart = isRestart && (finding === cause || consequences.includes(finding.code));
-const isIntended = finding === cause && triage?.kind === 'intended';
-isMarked ||= isIntended;
-const isTrue = isOfRestart || isIntended || isPlannedWait(finding) || (isSemaphore(finding) && !isMarked);
+        const isIntended = finding === cause && triage?.kind === 'intended';
+        isMarked ||= isIntended;
+        const isTrue = isOfRestart || isIntended || isPlannedWait(finding) || (isSemaphore(finding) && !isMarked);
         if (!isTrue && !wrong.has(line))
           console.log(`${(Date.now() - start) / 1000} s, ${line}`, JSON.stringify(finding));
         (isTrue ? seen : wrong).add(line);
@@ -81,10 +81,10 @@ const isTrue = isOfRestart || isIntended || isPlannedWait(finding) || (isSemapho
       (minutes + 10) * 60_000,
     );
 
-// The semaphore really refuses writes. It is marked once, which must hold each time that it fills again.
-const full = (rows: readonly Incident[]) => rows.flatMap(({ findings }) => findings).find(isSemaphore);
-const { id: intend, code, count } = full(await incidents.until((rows) => !!full(rows), 'the semaphore', 60_000))!;
-expect(await page.call('triage', { intend, code, count })).toMatchObject({ ok: true });
+    // The semaphore really refuses writes. It is marked once, which must hold each time that it fills again.
+    const full = (rows: readonly Incident[]) => rows.flatMap(({ findings }) => findings).find(isSemaphore);
+    const { id: intend, code, count } = full(await incidents.until((rows) => !!full(rows), 'the semaphore', 60_000))!;
+    expect(await page.call('triage', { intend, code, count })).toMatchObject({ ok: true });
 
     await until(1 / 3);
     for (const [index, { name }] of cluster.servers.entries()) {
@@ -105,9 +105,9 @@ expect(await page.call('triage', { intend, code, count })).toMatchObject({ ok: t
     const advice = incidents.rows().filter(({ severity }) => severity === 'advice');
     console.log(`${Math.round((Date.now() - start) / 60_000)} min: ${seen.size} true findings, ${wrong.size} false`);
     console.log(`Advice: ${advice.map(({ id }) => id).join(', ')}`);
-expect(isMarked).toBe(true);
-// The longest job takes seven minutes.
-if (minutes > 7) expect([...idle], 'workloads that did nothing').toEqual([]);
+    expect(isMarked).toBe(true);
+    // The longest job takes seven minutes.
+    if (minutes > 7) expect([...idle], 'workloads that did nothing').toEqual([]);
     expect([...wrong]).toEqual([]);
     expect(page.messages.filter(({ type }) => type === 'fault')).toEqual([]);
   },

@@ -9,6 +9,7 @@ export interface Span {
 export interface Published {
   readonly seq: number;
   readonly subject: string;
+  readonly isRollup: boolean;
   readonly accepted: Span;
   /** The stream still had it then. */
   keptAt: number;

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { maxFindingsPerRule } from '../../domain/cluster/diagnosis/diagnosis';
 import { Random } from '../asset-config/random';
 import type { WorkClient } from '../findings/work-client';
 import { combinations, consumerConfig, streamConfig } from './combinations';
@@ -20,6 +21,9 @@ const perAccount = 2;
 const ownWatches = 12;
 /** In ms. Workers go on after the publishers, so that the last reports are of streams at rest. */
 const [trafficMs, restMs] = [150_000, 35_000];
+
+// With this many troubles at once, the later ones would only be counted.
+Object.assign(maxFindingsPerRule, { other: 2 * count });
 
 async function create(app: WorkClient, { combination }: Diary) {
   const { name, readers } = combination;
@@ -88,7 +92,7 @@ test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 
   await Promise.all(workloads.map(({ app, diary }) => expectComplete(app, diary)));
 
   for (const { level, heard } of levels) {
-    const judge = new Judge(traffic, end);
+    const judge = new Judge(traffic, end, cluster.version);
     for (const one of heard) judge.hear(...one);
     console.log([`At the ${level} level:`, judge.summary, ...judge.errors].join('\n'));
     expect.soft(judge.errors.length, `errors at the ${level} level`).toBe(0);

@@ -123,8 +123,8 @@ export const watchedBucket: HealthyWorkload = async ({ app, shift, minute }, don
 /** An object of several chunks is replaced and read. */
 export const objectStore: HealthyWorkload = async ({ app, shift, minute }, done) => {
   const store = await app.connection.jetstream().views.os('replaced');
-// This client sends its own option for replicas in a form that newer servers reject.
-await app.edit('OBJ_replaced', { num_replicas: 3 });
+  // This client sends its own option for replicas in a form that newer servers reject.
+  await app.edit('OBJ_replaced', { num_replicas: 3 });
   async function replace() {
     await store.putBlob({ name: 'report' }, new Uint8Array(400_000));
     await store.getBlob('report');

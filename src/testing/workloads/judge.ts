@@ -1,3 +1,4 @@
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { consumerPlace } from '../../domain/base/ids';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import { plus, type Bounds } from '../../domain/cluster/balance/bounds';
@@ -18,6 +19,7 @@ export class Judge {
   constructor(
     private readonly traffic: Span,
     private readonly end: number,
+    private readonly version: string,
   ) {}
 
   get errors(): readonly string[] {
@@ -62,6 +64,11 @@ export class Judge {
     const parts = diary.workers.map((worker, index) => {
       const balance = consumers[index]!;
       const truth = consumerCounts(diary, worker, readOf(balance));
+      const isOverrun = truth.failed.most + truth.removedUnread.most > 0;
+      if (isOverrun && balance.waiting.least > truth.waiting.most && !isAtLeast(this.version, 2, 11)) {
+        this.#count('bounds not revealed (before 2.11, the server may count removed messages as unprocessed)');
+        truth.waiting = plus(truth.waiting, { least: 0, most: truth.failed.most + truth.removedUnread.most });
+      }
       for (const flow of flows) this.#compare(diary, balance, flow, balance[flow], truth[flow]);
       return truth;
     });

@@ -13,12 +13,13 @@ export function startPublisher(app: WorkClient, diary: Diary, random: Random, sh
     const subject = random.pick(subjects);
     const options = { timeout: 20_000, headers: headers() };
     if (limit === 'ttl' && random.chance(0.7)) options.headers.set('Nats-TTL', '40s');
-    if (limit === 'rollup' && random.chance(0.2)) options.headers.set('Nats-Rollup', 'sub');
+    const isRollup = limit === 'rollup' && random.chance(0.2);
+    if (isRollup) options.headers.set('Nats-Rollup', 'sub');
     const from = Date.now();
     const reply = await app.connection.request(`${name}.${subject}`, 'x'.repeat(random.integer(60, 120)), options);
     const { seq, error } = reply.json<{ seq: number; error?: unknown }>();
     if (error) diary.refusedAt.push(from);
-    else diary.published.push({ seq, subject, accepted: { from, to: Date.now() }, keptAt: from });
+    else diary.published.push({ seq, subject, isRollup, accepted: { from, to: Date.now() }, keptAt: from });
   }
 
   const size = publisher === 'steady' ? 1 : random.integer(6, 12);

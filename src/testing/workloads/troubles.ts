@@ -85,7 +85,7 @@ export function troublesOf(diary: Diary, traffic: Span, end: number): readonly T
   const uncovered: Tellers =
     diary.combination.retention === 'interest'
       ? { messagesDiscarded: 'P3' }
-      : { messagesUnreachable: 'P2', messagesDiscarded: 'P2' };
+      : { messagesUnreachable: 'P2', messagesDiscarded: diary.combination.limit === 'rollup' ? 'P3' : 'P2' };
   return [
     ...diary.workers.flatMap(ofWorker),
     ...growing(

@@ -34,13 +34,15 @@ function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Spa
   const record = received.get(message.seq);
   const accepted = happened(message.accepted, read);
   const removed = happened(message.removed, read);
+  const skipped = skippedFrom(diary, worker, message);
   if (record === undefined) {
+    const lost = any(removed, skipped <= read.to ? maybe : 0);
     const never = { delivered: 0, acknowledged: 0, failed: 0, outstanding: 0, unheld: 0 };
-    return { ...never, accepted, removedUnread: removed, waiting: all(accepted, not(removed)) };
+    return { ...never, accepted, removedUnread: lost, waiting: all(accepted, not(lost)) };
   }
   const [first] = record.deliveries;
   const delivered = happened({ from: Math.max(message.accepted.from, first - transit), to: first }, read);
-  const swept = sweptFrom(diary, worker, message);
+  const swept = Math.min(skipped, sweptFrom(diary, worker, message));
   const isSwept = swept <= Math.min(read.to, record.acked?.to ?? Infinity) ? maybe : 0;
   // The server may count a message that a rollup took as outstanding until it tries to deliver it again.
   const gone = any(isSwept, diary.combination.limit === 'rollup' ? all(removed, maybe) : removed);
@@ -59,6 +61,14 @@ function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Spa
     outstanding,
     unheld: diedAt === undefined ? 0 : all(outstanding, happened({ from: due - transit, to: due }, read)),
   };
+}
+
+/** A rollup of one subject can move a consumer with a wider filter past the stored messages of its other subjects. */
+function skippedFrom({ published }: Diary, { reader }: WorkerDiary, { seq }: Published): number {
+  if (reader.filter.length < 2 && !reader.filter.includes('*')) return Infinity;
+  return (
+    published.find((one) => one.isRollup && one.seq > seq && takes(reader, one.subject))?.accepted.from ?? Infinity
+  );
 }
 
 /** With the ack policy `all`, most versions drop the earlier outstanding messages with one that a limit removes. */

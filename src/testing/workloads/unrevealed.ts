@@ -11,6 +11,8 @@ export function whyUnrevealed(diary: Diary, { kind, worker, count }: Trouble, ha
   const takesOldest = limit === 'messages' || limit === 'bytes' || limit === 'age';
   const redeliveries = (worker ? [worker] : diary.workers).reduce((sum, one) => sum + redeliveriesOf(one), 0);
 
+  if (kind === 'removed unacknowledged' && limit === 'rollup')
+    return 'a rollup takes outstanding messages without an advisory';
   if (kind === 'removed unacknowledged' && !hasAdvisories && (limit !== 'messages' || isFiltered))
     return 'without advisories, the removal of an outstanding message looks like its ack';
   if (kind === 'given up' && !hasAdvisories && (limit === 'latest' || limit === 'rollup'))

@@ -25,9 +25,9 @@ export function acceptedFor(before: ConsumerReading, now: ConsumerReading, deliv
   if (now.isOneReply && readsEverySequence(before)) return exactly(ofStream);
   const growth = now.pending - before.pending;
   const cap = now.isOneReply ? ofStream : Infinity;
-// A message that the stream had at the last reading may have reached the consumer's figures only since.
-const seen = growth + delivered.most;
-return between(Math.min(growth + delivered.least, cap), Math.max(seen, Math.min(seen + removed.most, cap)));
+  // A message that the stream had at the last reading may have reached the consumer's figures only since.
+  const seen = growth + delivered.most;
+  return between(Math.min(growth + delivered.least, cap), Math.max(seen, Math.min(seen + removed.most, cap)));
 }
 
 /** The most that can have stopped being outstanding without an ack. */

@@ -3,6 +3,7 @@ import type { DurationMs, LocalMs } from '../../base/time';
 import { floorOf } from '../model/consumer-floor';
 import { between, excess, none, plus, type Bounds } from './bounds';
 import type { ConsumerLedger } from './consumer-ledger';
+import { hasMaxDeliver } from './flows';
 import { readsEverySequence, type ConsumerReading, type StreamReading } from './reading';
 import { acceptedBetween, removedBetween, removingSetting } from './removal';
 import { extendSpell, isRecent, type LossSpell } from './spell';
@@ -70,7 +71,11 @@ export class Reach {
       state.messages > 0 && before.stream.state.messages > 0 && state.firstSeq === before.stream.state.firstSeq;
     const isFirstPassed = isFirstStuck && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
     const stored = Math.max(excess(state.messages, sum + underWay), isFirstPassed ? 1 : 0);
-    const most = excess(state.messages, excess(least, underWay));
+    const arrived = now.consumers.reduce(
+      (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
+      0,
+    );
+    const most = excess(state.messages, excess(least, underWay + arrived));
     // One round alone may have met a batch of acks.
     this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), most);
     this.#storedBefore = stored;
@@ -90,14 +95,17 @@ export class Reach {
     const unsure = Math.ceil(Math.abs(finished) * (isQuiet ? lateShare : 1));
     const carried = isSameSet && this.#surplus !== null ? this.#surplus + removed - finished : -Infinity;
     // What one consumer of an interest stream has finished with may stay for another.
-const isShared = now.stream.config.retention === 'interest' && consumers.length > 1;
-const surplus = Math.max(carried, -unsure - (isShared ? approximate(now.stream.state.messages) : 0));
+    const isShared = now.stream.config.retention === 'interest' && consumers.length > 1;
+    const surplus = Math.max(carried, -unsure - (isShared ? approximate(now.stream.state.messages) : 0));
     const proven = Math.max(0, surplus - unsure);
     this.#surplus = isSameSet ? surplus - proven : null;
-    this.discarded = plus(this.discarded, between(proven, setting === null && keepsAll ? 0 : removed));
+    // Older servers remove a message that is given up from an interest stream.
+    const mayGiveUp = consumers.some(({ latest }) => hasMaxDeliver(latest.config));
+    this.discarded = plus(this.discarded, between(proven, setting === null && keepsAll && !mayGiveUp ? 0 : removed));
     const isClaimed = consumers.some(({ lost, givenUp }) => isRecent(lost, now.at) || isRecent(givenUp, now.at));
-    // A consumer's own loss does not explain what an interest stream drops outside the filters.
-    if (!isClaimed || !keepsAll)
+    // A consumer's own loss does not explain what becomes of the messages outside the filters.
+    const needed = consumers.reduce((sum, { latest }) => sum + latest.pending + latest.outstanding, 0);
+    if (!isClaimed || !keepsAll || now.stream.state.messages > needed)
       this.unclaimed = extendSpell(this.unclaimed, { since: before.at, lastAt: now.at, count: proven, setting });
   }
 }

@@ -46,6 +46,39 @@ describe('a worker that dies with 50 jobs', () => {
   });
 });
 
+describe('outstanding messages that a limit takes', () => {
+  const holding = (stream: object, ackWait: number) =>
+    new SimulatedStream({ ...queue, ...stream }, { ackWait, maxAckPending: 10 }).running((one) =>
+      one.publish().fetch(),
+    );
+
+  it('are a loss once they have timed out, although the server counts an ack for each', () => {
+    expect(raisedBy(holding({ maxMessages: 30 }, 5000), minute)).toContain('P1 consumerOverrun');
+  });
+
+  it('may still be processed before that', () => {
+    expect(raisedBy(holding({ maxMessages: 30 }, minute), minute)).toEqual(['P3 consumerOverrun']);
+  });
+
+  it.each([
+    ['Unacknowledged message was deleted', true],
+    ['a word of the client', false],
+  ])('are known from an advisory with "%s": %s', (why, isLost) => {
+    const [state, watch] = [holding({ maxAge: 30_000 }, 5000), new Watch(workRules)];
+    const { row, stamp } = [...watch.keep(state, 40_000).replay.balances.consumerLedgers.values()][0]!.latest;
+    const advisory = {
+      consumer: row.key,
+      sequence: '1',
+      event: 'messageTerminated',
+      why,
+      at: stamp.at,
+      time: null,
+    } as const;
+    const told: ClusterState = (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
+    expect(raisedBy(told, 30_000, watch).includes('P1 consumerExpiring')).toBe(isLost);
+  });
+});
+
 describe('a consumer that is ahead of its stream', () => {
   const at1000 = (consumerSeq: number) =>
     work((ms) => ({
@@ -66,6 +99,14 @@ describe('a consumer that is ahead of its stream', () => {
 
 describe('subjects without a consumer', () => {
   const both = (one: SimulatedStream) => one.ack(one.publish(1, 'q.b').publish().fetch());
+
+  it('are told of beside the loss of a consumer', () => {
+    const stream = new SimulatedStream({ retention: 'interest', maxMessages: 5 }, onlyA);
+    const state = stream.running((one) => one.publish().publish(1, 'q.b'));
+    expect(raisedBy(state, 8 * minute).sort()).toEqual(
+      expect.arrayContaining(['P1 consumerOverrun', 'P3 messagesDiscarded']),
+    );
+  });
 
   it('pile up in a work queue', async () => {
     const watch = new Watch(workRules);
