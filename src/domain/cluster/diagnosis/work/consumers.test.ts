@@ -48,7 +48,7 @@ const aged = (age: number) => (ms: number) => ({
 const atLimit = () => ({ config: { maxMessages: 100 } });
 
 function failed(event: FailureAdvisory['event']) {
-  const failedMessages = [{ consumer: key, sequence: '17', event, at: at(20_000), time: null }];
+  const failedMessages = [{ consumer: key, sequence: '17', event, why: null, at: at(20_000), time: null }];
   const S = { consumers: [worker({}, { maxDeliver: 3, other: monitored({ 'failed-within': '3m' }) })] };
   return work({ S, sources: { failedMessages } });
 }
