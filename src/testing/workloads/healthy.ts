@@ -29,7 +29,11 @@ const runningServer = ({ servers }: Cluster) => servers.find(({ state }) => stat
 
 function keepPulling({ app, shift }: Site, stream: string, handle: (message: Msg) => void, isAwake = () => true) {
   const reply = `pulled.${stream}`;
-  app.connection.subscribe(reply, { callback: (_, message) => void (message.reply && handle(message)) });
+  app.connection.subscribe(reply, {
+    callback: (_, message) => {
+      if (message.reply) handle(message);
+    },
+  });
   const request = JSON.stringify({ batch: 100, expires: 5 * second });
   const pull = () => app.connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${stream}.worker`, request, { reply });
   shift.repeat(5000, () => isAwake() && pull());

@@ -52,7 +52,10 @@ export class Judge {
       const least = tellers[code];
       return consumer === name && least !== undefined && compareSeverity(severity, least) <= 0;
     });
-    if (isTold) return this.#count(`sustained, ${kind}: found`);
+    if (isTold) {
+      this.#count(`sustained, ${kind}: found`);
+      return;
+    }
     this.#count(`sustained, ${kind}: ${reason === null ? 'MISSED' : `not revealed (${reason})`}`);
     const others = new Set(told.map(({ code, severity, consumer }) => `${consumer ?? 'stream'} ${severity} ${code}`));
     if (reason === null) this.#fail(`missed ${kind} of ${name ?? 'stream'}`, diary, `told ${[...others].join(', ')}`);
@@ -86,7 +89,7 @@ export class Judge {
 
   #compare(diary: Diary, balance: MessageBalance, flow: string, said: Bounds | null, truth: Bounds): void {
     const name = balance.kind === 'stream' ? 'stream' : consumerPlace(balance.key).name;
-    if (balance.since > this.traffic.from) return this.#fail(`restarted ${name}`, diary, this.#time(balance.since));
+    if (balance.since > this.traffic.from) this.#fail(`restarted ${name}`, diary, this.#time(balance.since));
     if (said === null) return;
     this.#count('bounds checked');
     if (said.least === said.most) this.#count('bounds exact');

@@ -21,7 +21,7 @@ export function whyUnrevealed(diary: Diary, { kind, worker, count }: Trouble, ha
     return 'redeliveries are counted with first deliveries';
   if (kind === 'removed unread' && isFiltered && (!takesOldest || worker.received.size > count))
     return 'arrivals within a filter are not counted';
-if (kind === 'refused' && count < diary.published.length / (limit === 'perSubjectNew' ? 1 : 2))
-return 'refusals are not counted, and most writes found room';
+  if (kind === 'refused' && count < diary.published.length / (limit === 'perSubjectNew' ? 1 : 2))
+    return 'refusals are not counted, and most writes found room';
   return null;
 }

@@ -43,7 +43,8 @@ export function startWorker({ connection }: WorkClient, stream: string, diary: W
     poison: (job) => {
       if (job.seq % 4 !== 0) return ack(job);
       if (job.record.deliveries.length === maxDeliver) job.record.givenUp = { from: Date.now(), to: Date.now() + 1000 };
-      return connection.publish(job.reply, '-NAK');
+      connection.publish(job.reply, '-NAK');
+      return null;
     },
     neverAcks: () => undefined,
     diesHolding: (job) => {

@@ -6,10 +6,10 @@ import { floorOf } from '../model/consumer-floor';
 import { hasClient, longestWait } from '../model/consumer-plan';
 import type { ConsumerBalance } from './balance';
 import { between, exactly, excess, less, none, plus, type Bounds } from './bounds';
-import { acceptedFor, firstDeliveries, hasMaxDeliver, hasNoAck, mostFailed } from './flows';
+import { acceptedFor, firstDeliveries, hasMaxDeliver, hasNoAck, mostFailed, mostTakenAfter } from './flows';
 import { wasOvertaken } from './overtaken';
 import { deliveriesBetween, type ConsumerReading, type StreamReading } from './reading';
-import { mostRemovedAfter, removingSetting, type RemovingSetting } from './removal';
+import { removingSetting, type RemovingSetting } from './removal';
 import { extendSpell, type LossSpell } from './spell';
 import { proveUnread, startProof, type UnreadProof } from './unread';
 
@@ -63,10 +63,7 @@ export class ConsumerLedger {
     const setting = removingSetting(before.stream, now.streamAfter, floorOf(before.row) ?? 0);
     this.#setting = setting ?? (before.pending > 0 ? this.#setting : null);
     const { count: unread, proof } = proveUnread(this.#proof, before, now);
-    const removedUnread = between(
-      unread,
-      mostRemovedAfter(before.stream, now.streamAfter, before.row.delivered.streamSeq),
-    );
+    const removedUnread = between(unread, mostTakenAfter(before, now, before.row.delivered.streamSeq));
     const delivered = firstDeliveries(before, now, removedUnread);
     // Nobody held them, so nobody can have acknowledged them.
     const isAbandoned = this.#unheld.least > 0 && setting !== null && deliveriesBetween(before, now) === 0;

@@ -1,10 +1,10 @@
-import { approximate } from '../../base/count';
+import { approximate, type Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ReportedConsumerConfig } from '../../replies/jsz';
 import { floorOf } from '../model/consumer-floor';
 import { between, exactly, excess, type Bounds } from './bounds';
 import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading';
-import { acceptedBetween, mostRemovedAfter } from './removal';
+import { acceptedBetween, mostRemovedAfter, removedBetween } from './removal';
 import { mostGaps } from './unread';
 
 /* How many of a consumer's messages moved between two readings. */
@@ -30,12 +30,27 @@ export function acceptedFor(before: ConsumerReading, now: ConsumerReading, deliv
   return between(Math.min(growth + delivered.least, cap), Math.max(seen, Math.min(seen + removed.most, cap)));
 }
 
+/** The most of its messages after `position` that can have been taken from it. */
+export function mostTakenAfter(before: ConsumerReading, now: ConsumerReading, position: Count): number {
+  const removed = mostRemovedAfter(before.stream, now.streamAfter, position);
+  // A rollup of one subject can move a consumer with a wider filter past messages that stay.
+  const isWider = now.config.filterSubjects.some((filter, index) => index > 0 || /[*>]/.test(filter));
+  const maySkip =
+    isWider &&
+    now.stream.config.other['allow_rollup_hdrs'] === true &&
+    removedBetween(before.stream, now.streamAfter) > 0;
+  return (
+    removed +
+    (maySkip ? Math.min(excess(floorOf(now.row) ?? 0, position), approximate(now.streamAfter.state.messages)) : 0)
+  );
+}
+
 /** The most that can have stopped being outstanding without an ack. */
 export function mostFailed(before: ConsumerReading, now: ConsumerReading, delivered: Bounds): number {
   const { config, row } = now;
   if (config.ackPolicy === 'none') return 0;
   const finished = excess(before.outstanding + delivered.most, now.outstanding);
-  const removed = mostRemovedAfter(before.stream, now.streamAfter, floorOf(before.row) ?? 0);
+  const removed = mostTakenAfter(before, now, floorOf(before.row) ?? 0);
   // The server acknowledges a removed message itself, and most versions let that count for all earlier ones.
   if (removed > 0 && config.ackPolicy === 'all') return finished;
   if (!hasMaxDeliver(config)) return Math.min(finished, removed);

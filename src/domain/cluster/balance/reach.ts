@@ -69,7 +69,9 @@ export class Reach {
     const underWay = Math.ceil(rate * (now.at - stamp.at + removalDelay));
     const isFirstStuck =
       state.messages > 0 && before.stream.state.messages > 0 && state.firstSeq === before.stream.state.firstSeq;
-    const isFirstPassed = isFirstStuck && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
+    // After a rollup, an ack floor can lie beyond a message that is still outstanding.
+    const isFirstPassed =
+      isFirstStuck && state.messages > least && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
     const stored = Math.max(excess(state.messages, sum + underWay), isFirstPassed ? 1 : 0);
     const arrived = now.consumers.reduce(
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),

@@ -36,8 +36,6 @@ export function removingSetting(before: StreamReading, now: StreamReading, posit
 /** The most messages after `position` that a setting, a purge or a deletion can have removed. */
 export function mostRemovedAfter(before: StreamReading, now: StreamReading, position: Count): number {
   const removed = removedBetween(before, now);
-  // A rollup can also move a consumer with several subjects past messages that stay.
-  if (removed > 0 && interiorSetting(before, now) === 'allow_rollup_hdrs') return excess(now.state.lastSeq, position);
   if (now.config.retention !== 'limits') return removingSetting(before, now, position) === null ? 0 : removed;
   const front = excess(goneAfter(position, now.state), goneAfter(position, before.state));
   const { deleted } = now.state;
