@@ -6,6 +6,7 @@ import { fillDemo } from '../../../scripts/demo/fill.mjs';
 import { startTraffic } from '../../../scripts/demo/traffic.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { createCommands } from '../../commands/create-commands';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
@@ -45,7 +46,7 @@ test.runIf(minutes > 0)(
     onTestFinished(() => cluster.dispose());
     await fillDemo(cluster);
     const traffic = await startTraffic(cluster, { varies: true });
-    const { page, incidents } = await watchFindings(cluster);
+    const { page, incidents } = await watchFindings(cluster, {}, { commands: () => Promise.resolve(createCommands) });
     onTestFinished(async () => {
       page.close();
       await traffic.stop();

@@ -36,7 +36,7 @@ function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Spa
   const removed = happened(message.removed, read);
   const skipped = skippedFrom(diary, worker, message);
   if (record === undefined) {
-    const lost = any(removed, skipped <= read.to ? maybe : 0);
+    const lost = any(removed, reader.filter.length > 0 && skipped <= read.to ? maybe : 0);
     const never = { delivered: 0, acknowledged: 0, failed: 0, outstanding: 0, unheld: 0 };
     return { ...never, accepted, removedUnread: lost, waiting: all(accepted, not(lost)) };
   }
@@ -63,9 +63,9 @@ function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Spa
   };
 }
 
-/** A rollup of one subject can move a consumer with a wider filter past the stored messages of its other subjects. */
+/** A rollup of one subject can move a consumer past the stored messages of its other subjects. */
 function skippedFrom({ published }: Diary, { reader }: WorkerDiary, { seq }: Published): number {
-  if (reader.filter.length < 2 && !reader.filter.includes('*')) return Infinity;
+  if (reader.filter.length === 1 && !reader.filter.includes('*')) return Infinity;
   return (
     published.find((one) => one.isRollup && one.seq > seq && takes(reader, one.subject))?.accepted.from ?? Infinity
   );

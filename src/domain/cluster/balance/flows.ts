@@ -33,8 +33,8 @@ export function acceptedFor(before: ConsumerReading, now: ConsumerReading, deliv
 /** The most of its messages after `position` that can have been taken from it. */
 export function mostTakenAfter(before: ConsumerReading, now: ConsumerReading, position: Count): number {
   const removed = mostRemovedAfter(before.stream, now.streamAfter, position);
-  // A rollup of one subject can move a consumer with a wider filter past messages that stay.
-  const isWider = now.config.filterSubjects.some((filter, index) => index > 0 || /[*>]/.test(filter));
+  // A rollup of one subject can move a consumer with several subjects past messages that stay.
+  const isWider = now.config.filterSubjects.length !== 1 || /[*>]/.test(now.config.filterSubjects.join());
   const maySkip =
     isWider &&
     now.stream.config.other['allow_rollup_hdrs'] === true &&

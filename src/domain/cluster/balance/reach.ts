@@ -54,11 +54,11 @@ export class Reach {
     const finished = consumers.reduce((sum, one) => sum + one.finished.most, 0);
     const now = (this.#round = { consumers, stream, at, finished });
     if (before === null) return;
-    this.#countStored(before, now);
+    this.#countStored(before, now, latest);
     this.#countRemoved(before, now);
   }
 
-  #countStored(before: Round, now: Round): void {
+  #countStored(before: Round, now: Round, leader: StreamReading): void {
     const { state, config, stamp } = now.stream;
     const needs = now.consumers.map(({ latest }) => latest.pending + latest.outstanding);
     const sum = needs.reduce((all, one) => all + one, 0);
@@ -77,7 +77,9 @@ export class Reach {
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
       0,
     );
-    const most = excess(state.messages, excess(least, underWay + arrived));
+    // A consumer reports beside its own server's replica, which may have removed more than the leader's.
+    const ofLeader = excess(leader.state.messages, acceptedBetween(now.stream, leader));
+    const most = excess(Math.max(approximate(state.messages), ofLeader), excess(least, underWay + arrived));
     // One round alone may have met a batch of acks.
     this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), most);
     this.#storedBefore = stored;
