@@ -92,7 +92,7 @@ test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 
   await Promise.all(workloads.map(({ app, diary }) => expectComplete(app, diary)));
 
   for (const { level, heard } of levels) {
-    const judge = new Judge(traffic, end, cluster.version);
+    const judge = new Judge(traffic, end);
     for (const one of heard) judge.hear(...one);
     console.log([`At the ${level} level:`, judge.summary, ...judge.errors].join('\n'));
     expect.soft(judge.errors.length, `errors at the ${level} level`).toBe(0);

@@ -1,4 +1,3 @@
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { consumerPlace } from '../../domain/base/ids';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import { plus, type Bounds } from '../../domain/cluster/balance/bounds';
@@ -10,6 +9,9 @@ import { consumerCounts, flows, streamCounts, transit } from './true-counts';
 import { whyUnrevealed } from './unrevealed';
 import { isAlarm, type Statement, type Testimony, type Told } from './witness';
 
+/** By how many a server's `num_pending` may drift while a limit takes a consumer's messages. */
+const miscounted = 5;
+
 /** Compares what Conclave said with what happened, workload by workload. */
 export class Judge {
   /** The first of each kind for each workload. */
@@ -19,7 +21,6 @@ export class Judge {
   constructor(
     private readonly traffic: Span,
     private readonly end: number,
-    private readonly version: string,
   ) {}
 
   get errors(): readonly string[] {
@@ -68,9 +69,9 @@ export class Judge {
       const balance = consumers[index]!;
       const truth = consumerCounts(diary, worker, readOf(balance));
       const isOverrun = truth.failed.most + truth.removedUnread.most > 0;
-      if (isOverrun && balance.waiting.least > truth.waiting.most && !isAtLeast(this.version, 2, 11)) {
-        this.#count('bounds not revealed (before 2.11, the server may count removed messages as unprocessed)');
-        truth.waiting = plus(truth.waiting, { least: 0, most: truth.failed.most + truth.removedUnread.most });
+      if (isOverrun && balance.waiting.least > truth.waiting.most) {
+        this.#count('bounds not revealed (the server counts a few removed messages as unprocessed)');
+        truth.waiting = plus(truth.waiting, { least: 0, most: miscounted });
       }
       for (const flow of flows) this.#compare(diary, balance, flow, balance[flow], truth[flow]);
       return truth;

@@ -6,7 +6,15 @@ import { floorOf } from '../model/consumer-floor';
 import { hasClient, longestWait } from '../model/consumer-plan';
 import type { ConsumerBalance } from './balance';
 import { between, exactly, excess, less, none, plus, type Bounds } from './bounds';
-import { acceptedFor, firstDeliveries, hasMaxDeliver, hasNoAck, mostFailed, mostTakenAfter } from './flows';
+import {
+  acceptedFor,
+  firstDeliveries,
+  hasMaxDeliver,
+  hasNoAck,
+  hasSameLeader,
+  mostFailed,
+  mostTakenAfter,
+} from './flows';
 import { wasOvertaken } from './overtaken';
 import { deliveriesBetween, type ConsumerReading, type StreamReading } from './reading';
 import { removingSetting, type RemovingSetting } from './removal';
@@ -25,6 +33,8 @@ export class ConsumerLedger {
   removal: { readonly at: LocalMs; readonly setting: RemovingSetting } | null = null;
   /** The latest reading that showed redeliveries. */
   redeliveringAt: LocalMs | null = null;
+  /** The first reading from its present leader, if it had another. */
+  electedAt: LocalMs | null = null;
   ahead = 0;
   readonly since: LocalMs;
   readonly #outstandingAtFirst: number;
@@ -76,6 +86,7 @@ export class ConsumerLedger {
     this.lost = extendSpell(this.lost, { ...times, count: lost, setting: this.#setting });
     this.givenUp = extendSpell(this.givenUp, { ...times, count: givenUp, setting: null });
     this.overtaken = extendSpell(this.overtaken, { ...times, count: overtaken, setting });
+    if (!hasSameLeader(before, now)) this.electedAt = now.stamp.at;
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
     if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > delivered.most)
       this.redeliveringAt = now.stamp.at;

@@ -63,7 +63,9 @@ export function hasMaxDeliver({ maxDeliver, ackPolicy }: ReportedConsumerConfig)
 
 /** Only a leader that has stayed knows when it last got an ack. */
 export function hasNoAck(before: ConsumerReading, now: ConsumerReading): boolean {
-  const isSameLeader =
-    before.stamp.id === now.stamp.id && deepEqual(before.row.group.leadership, now.row.group.leadership);
-  return isSameLeader && now.row.ackFloor.lastActive === before.row.ackFloor.lastActive;
+  return hasSameLeader(before, now) && now.row.ackFloor.lastActive === before.row.ackFloor.lastActive;
+}
+
+export function hasSameLeader(before: ConsumerReading, now: ConsumerReading): boolean {
+  return before.stamp.id === now.stamp.id && deepEqual(before.row.group.leadership, now.row.group.leadership);
 }

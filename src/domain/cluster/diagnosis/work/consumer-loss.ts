@@ -74,12 +74,15 @@ function lost(one: LossCase, { latest }: ConsumerLedger, spell: LossSpell | null
 
 /** Outstanding messages were removed. Unless it needs redeliveries, its clients may have processed them all the same. */
 function overtaken(one: LossCase, ledger: ConsumerLedger, removalsOf: AdvisoriesOf): Verdict | null {
-  const { latest, removal, redeliveringAt } = ledger;
+  const { latest, removal, redeliveringAt, electedAt } = ledger;
   const from = one.stamp.at - one.threshold('lost-within');
+  if (removal === null || removal.at < from) return null;
+  // A new leader also terminates messages that were acknowledged during its election.
+  const settledAt = (electedAt ?? -Infinity) + longestWait(one.row);
   // Only a later reading tells which setting it was.
-  const told = removalsOf(one.row, from).filter(({ at }) => at < latest.stream.stamp.at);
+  const told = removalsOf(one.row, from).filter(({ at }) => at > settledAt && at < latest.stream.stamp.at);
   const [first, last] = [told[0], told.at(-1)];
-  const setting = removal !== null && removal.at >= from ? removal.setting : null;
+  const { setting } = removal;
   const spell = first && last ? { since: first.at, lastAt: last.at, count: told.length, setting } : ledger.overtaken;
   const verdict = lost(one, ledger, spell);
   return verdict === null || (redeliveringAt ?? -Infinity) >= from ? verdict : { ...verdict, severity: 'P3' };

@@ -61,10 +61,11 @@ describe('outstanding messages that a limit takes', () => {
   });
 
   it.each([
-    ['Unacknowledged message was deleted', true],
-    ['a word of the client', false],
-  ])('are known from an advisory with "%s": %s', (why, isLost) => {
-    const [state, watch] = [holding({ maxAge: 30_000 }, 5000), new Watch(workRules)];
+    ['Unacknowledged message was deleted', 30_000, true],
+    ['Unacknowledged message was deleted', 'unlimited', false],
+    ['a word of the client', 30_000, false],
+  ])('are known from an advisory with "%s" at a max_age of %s: %s', (why, maxAge, isLost) => {
+    const [state, watch] = [holding({ maxAge }, 5000), new Watch(workRules)];
     const { row, stamp } = [...watch.keep(state, 40_000).replay.balances.consumerLedgers.values()][0]!.latest;
     const advisory = {
       consumer: row.key,
@@ -75,7 +76,7 @@ describe('outstanding messages that a limit takes', () => {
       time: null,
     } as const;
     const told: ClusterState = (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
-    expect(raisedBy(told, 30_000, watch).includes('P1 consumerExpiring')).toBe(isLost);
+    expect(raisedBy(told, 30_000, watch).some((one) => /P1|Missed/.test(one))).toBe(isLost);
   });
 });
 
