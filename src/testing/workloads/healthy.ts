@@ -47,12 +47,21 @@ export const sleepingDevice: HealthyWorkload = ({ cluster, shift, minute }, done
     const session = { clientId, clean: clientId === 'controller', reconnectPeriod: 0 };
     const client = connect({ host: '127.0.0.1', port: mqtt.port, username, password, ...session });
     client.on('error', nextTime).on('message', done);
-    const leave = () => void sleep(2000).then(() => client.end(true));
+    let isServed = false;
+    const leave = (error?: Error | null) => {
+      isServed = !error;
+      void sleep(2000).then(() => client.end(true));
+    };
     if (clientId === 'device') client.subscribe('commands/device', { qos: 1 }, leave);
     else client.publish('commands/device', 'report', { qos: 1 }, leave);
     await new Promise<void>((resolve) => client.once('close', resolve));
+    return isServed;
   }
-  shift.repeat(3 * minute, () => visit('device').catch(nextTime));
+  async function wake() {
+    const isServed = await visit('device').catch(() => false);
+    shift.after(isServed ? 3 * minute : 5000, wake);
+  }
+  shift.now(wake);
   shift.after(minute / 3, () => shift.repeat(minute / 3, () => visit('controller').catch(nextTime)));
 };
 
