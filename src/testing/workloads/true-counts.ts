@@ -41,7 +41,9 @@ function fateOf(diary: Diary, worker: WorkerDiary, message: Published, read: Spa
     return { ...never, accepted, removedUnread: lost, waiting: all(accepted, not(lost)) };
   }
   const [first] = record.deliveries;
-  const delivered = happened({ from: Math.max(message.accepted.from, first - transit), to: first }, read);
+  // Whatever held up the publisher's reply has held up a delivery that came with it.
+  const sentFrom = first - transit > message.accepted.to ? first - transit : message.accepted.from;
+  const delivered = happened({ from: sentFrom, to: first }, read);
   const swept = Math.min(skipped, sweptFrom(diary, worker, message));
   const isSwept = swept <= Math.min(read.to, record.acked?.to ?? Infinity) ? maybe : 0;
   // The server may count a message that a rollup took as outstanding until it tries to deliver it again.
