@@ -1,3 +1,4 @@
+import { vi } from 'vitest';
 import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
@@ -43,6 +44,11 @@ export async function startStage(
   return {
     cluster,
     credentialsOf: (user: string) => ({ kind: 'password', user, password }) as const,
-    clientOf: (account: string) => workClient(cluster, 1, account as LoginName),
+    clientOf: async (account: string) => {
+      const app = await workClient(cluster, 1, account as LoginName);
+      // After a start, a reply can get lost until the account's own route is up.
+      await vi.waitFor(() => app.connection.request('$JS.API.STREAM.NAMES'), 30_000);
+      return app;
+    },
   };
 }
