@@ -57,7 +57,7 @@ const domainFolders = [
   'replies',
   ...within('session', 'installation access'),
   ...within('cluster', 'facts raft model inventory assembly'),
-  ...within('cluster', 'known-clusters losses balance'),
+  ...within('cluster', 'known-clusters losses verification balance'),
   ...within('cluster', 'meta placement topology lag raft-log failure-impact incidents trends diagnosis'),
   ...within('config', 'schema stream consumer form'),
   ...within('actions', 'commands preconditions audit evacuation balance rules checklists expected'),

@@ -258,7 +258,7 @@ test(
 
 const offered: readonly (readonly [EmbedScope, readonly string[], readonly string[]])[] = [
   ['messages', ['Back up…'], []],
-  ['stream-create', ['Duplicate…'], []],
+  ['stream-create', ['Verify replicas…', 'Duplicate…'], []],
   ['publish', ['Publish…'], ['Fetch…']],
   ['stepdown', ['Step down leader…'], ['Step down leader…']],
   ['stream-edit', ['Edit…', 'Scale…', 'Seal…'], ['Edit…', 'Pause…', 'Reset…']],

@@ -167,6 +167,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
       streams: [{ stream, basis: { leader: null, members: [], asked: 'never' } }],
       resumes: null,
     }),
+    verifyReplicas: request('verifyReplicas', { streams: [stream], movesLeaders: false, resumes: null }),
     moveLeaders: request('moveLeaders', { server: null, steps: [] }),
     controlRun: request('controlRun', { id: 'none', kind: 'streamDelete', control: 'cancel' }, 'false'),
     noteMaintenance: request('noteMaintenance', { id: null, server: 'n3', search: {}, progress: { done: 1, of: 1 } }),

@@ -139,7 +139,7 @@ export function manualAnswers(rights: Rights, way: 'frame' | 'person'): Answers 
 /** Whether a row's attempt names the targets' account. The others are the same for any targets. */
 export function namesAccount(row: string): boolean {
   if (['query:readBackup', 'query:readJob', 'query:stopJob'].includes(row)) return false;
-  return /^(query:|action:|job:|(plan|run)Command$|startBulk$|clients$|issueFrameTokens$|watch:(consumers|failedMessages|raftLog)$)/.test(
+  return /^(query:|action:|job:|(plan|run)Command$|startBulk$|verifyReplicas$|clients$|issueFrameTokens$|watch:(consumers|failedMessages|raftLog)$)/.test(
     row,
   );
 }

@@ -132,6 +132,10 @@ export const parts = {
     what: 'Each repair guide, from broken to healthy, with the messages counted',
     ...onServers('repairs'),
   },
+  replicas: {
+    what: 'Verifying replicas: damaged files are found, located and repaired, and busy healthy streams are equal',
+    ...onServers('real', 'src/testing/verification'),
+  },
   maintenance: {
     what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
     ...checks('maintenance.check'),

@@ -1,6 +1,6 @@
 import type { AccountQueryRequest } from '../contract/contract';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { CommandPort, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
+import type { ActingTenant, CommandPort, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
 import { changesPeers } from '../domain/actions/rules/actions';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok } from '../lib/result';
@@ -16,6 +16,7 @@ import { runRescue } from './rescue';
 import { planNow, runCommand, send, type Deliver } from './run';
 import { Mover } from './streaming/mover';
 import { tenantPipelines } from './tenant-pipeline';
+import { verifyStream, type VerifyOrder } from './verification/verify-stream';
 
 export type Commands = ReturnType<typeof createCommands>;
 
@@ -67,6 +68,7 @@ export function createCommands(given: CommandDeps) {
     accounts: senders,
     evacuation,
     mover,
+    verifyStream: (order: VerifyOrder, tenant?: ActingTenant) => verifyStream(pipelineOf(tenant), order),
     /** Call before running the plan, to learn when its request is sent. */
     onSent: (plan: ConfirmedPlan, listener: () => void) => void listeners.set(plan, listener),
     accountQuery: (request: AccountQueryRequest, signal: AbortSignal, page: QueryingPage) =>

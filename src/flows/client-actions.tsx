@@ -2,7 +2,7 @@ import { RefreshCw, Unplug } from 'lucide-react';
 import { isLeafNode, type Client } from '../domain/cluster/model/client-list';
 import { IconButton } from '../ui/button';
 import { useTranslation } from '../ui/translate';
-import { useOpenCommand } from './command-host';
+import { useOpenCommand } from './open-command';
 
 const icons = { clientNudge: RefreshCw, clientClose: Unplug };
 

@@ -3,7 +3,7 @@ import { useMayRun } from '../state/sign-in/use-person';
 import { Button } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
-import { useOpenCommand } from './command-host';
+import { useOpenCommand } from './open-command';
 import type { TargetOption } from './target-choice';
 
 export interface CommandButtonProps {

@@ -1,23 +1,11 @@
 import { useLocation } from '@tanstack/react-router';
-import { createContext, lazy, Suspense, useContext, useState, type PropsWithChildren } from 'react';
-import type { Command } from '../domain/actions/commands/command';
+import { lazy, Suspense, useState, type PropsWithChildren } from 'react';
 import { isRebuild } from '../domain/actions/commands/rebuild';
-import type { TargetOption } from './target-choice';
+import { OpenCommand, type OpenedDialog } from './open-command';
 
 const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));
 const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
-
-/** The command whose dialog is open. */
-export interface OpenedCommand {
-  readonly command: Command;
-  readonly name: string;
-  readonly targets: readonly TargetOption[];
-  /** Called when the dialog closes after the command was sent, whatever the outcome. */
-  readonly onSent?: (() => void) | undefined;
-  readonly onClose?: () => void;
-}
-
-const OpenCommand = createContext<(opened: OpenedCommand) => void>(() => undefined);
+const VerifyDialog = lazy(async () => ({ default: (await import('./verification/verify-dialog')).VerifyDialog }));
 
 /**
  * Hosts the dialog of the last opened command. The row or page that opened it cannot own it: they disappear with
@@ -26,7 +14,7 @@ const OpenCommand = createContext<(opened: OpenedCommand) => void>(() => undefin
 export function CommandHost({ children }: PropsWithChildren) {
   const pathname = useLocation({ select: (location) => location.pathname });
   const [at, setAt] = useState(pathname);
-  const [opened, setOpened] = useState<OpenedCommand | null>(null);
+  const [opened, setOpened] = useState<OpenedDialog | null>(null);
   // The dialog stays closed if the user navigates back.
   if (at !== pathname) {
     setAt(pathname);
@@ -42,7 +30,9 @@ export function CommandHost({ children }: PropsWithChildren) {
       {children}
       {opened !== null && (
         <Suspense>
-          {isRebuild(opened.command) ? (
+          {'verify' in opened ? (
+            <VerifyDialog streams={opened.verify} onClose={() => close(false)} />
+          ) : isRebuild(opened.command) ? (
             <RepairDialog
               stream={opened.command.stream}
               replicas={opened.command.replicas}
@@ -62,9 +52,4 @@ export function CommandHost({ children }: PropsWithChildren) {
       )}
     </OpenCommand>
   );
-}
-
-/** Returns a function that opens a command's plan. The dialog's code loads on first use. */
-export function useOpenCommand(): (opened: OpenedCommand) => void {
-  return useContext(OpenCommand);
 }

@@ -11,7 +11,7 @@ import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { ActionMenu, type ActionHandler } from './action-menu';
 import { CommandButton } from './command-button';
-import { useOpenCommand } from './command-host';
+import { useOpenCommand } from './open-command';
 
 const hour = 3_600_000;
 

@@ -19,6 +19,7 @@ import { MissingAccess } from './access/missing-access';
 import { isBlocked, lacksAccess } from './blocked';
 import { ConsequenceTable } from './consequence-table';
 import { describeEffect } from './effect-text';
+import { VerifyFirst } from './verification/verify-first';
 
 /** Shows a command's consequences and the checks made. The exact request is folded. */
 export function PlanView({ plan }: { readonly plan: Plan }) {
@@ -38,6 +39,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
       />
       {effect.kind === 'serverGoes' && <UnreadAccounts names={effect.unknownAccounts} />}
       {permit.kind === 'allowed' && <Checked plan={plan} />}
+      <VerifyFirst plans={[plan]} />
       {(sent !== '' || plan.cli !== '') && (
         <details>
           <summary className="py-0.5 text-text-2">{t('actions:requestAndCli')}</summary>

@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { backupCommands } from '../domain/account/backup/commands';
 import { streamPlace, type StreamKey } from '../domain/base/ids';
+import { useMay } from '../state/sign-in/use-person';
 import { literal } from '../text/literal';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
@@ -9,6 +10,7 @@ import { useTranslation } from '../ui/translate';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';
 import { useCommandRun } from './use-command-run';
+import { VerifyButton } from './verification/verify-button';
 
 export interface RepairDialogProps {
   readonly stream: StreamKey;
@@ -26,6 +28,8 @@ export interface RepairDialogProps {
 export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogProps) {
   const { t } = useTranslation();
   const [single, setSingle] = useState(false);
+  const [isRebuilt, setRebuilt] = useState(false);
+  const mayVerify = useMay('verifyReplicas');
   return (
     <Dialog
       place="drawer"
@@ -53,11 +57,18 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
         </Step>
         <Step title={t('actions:repair.second', { replicas })}>
           {single ? (
-            <Scale stream={stream} replicas={replicas} onVerified={() => undefined} />
+            <Scale stream={stream} replicas={replicas} onVerified={() => setRebuilt(true)} />
           ) : (
             <p className="text-text-3">{t('actions:repair.locked')}</p>
           )}
         </Step>
+        {isRebuilt && mayVerify && (
+          <Step title={t('verify:after')}>
+            <div>
+              <VerifyButton streams={[stream]} />
+            </div>
+          </Step>
+        )}
       </div>
     </Dialog>
   );

@@ -12,7 +12,7 @@ import { paths } from '../text/paths';
 import { ButtonLink } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { ActionMenu, type ActionHandler } from './action-menu';
-import { useOpenCommand } from './command-host';
+import { useOpenCommand } from './open-command';
 import { useReplicaTargets } from './replica-targets';
 
 const BackupDialog = lazy(async () => ({ default: (await import('./client/backup-dialog')).BackupDialog }));
@@ -56,6 +56,7 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
     'cancel-change': plan({ kind: 'streamCancelMove', stream: key }, !changing),
     scale: plan({ kind: 'streamScale', stream: key, replicas: size === 3 ? 5 : 3 }, size === null || changing),
     'remove-peer': peer == null ? null : plan({ kind: 'streamPeerRemove', stream: key, server: peer }, isSingle),
+    verify: { isHidden: isSingle, open: (onClose: () => void) => openCommand({ verify: [key], onClose }) },
     repair: isUnderReplicated(stream) && size !== null ? plan(rebuildOf(key, size)) : null,
     backup: { ...own((close) => <BackupDialog stream={key} onClose={close} />), label: backupLabel },
     duplicate: link('duplicate'),

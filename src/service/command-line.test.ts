@@ -16,7 +16,9 @@ describe('the command line', () => {
     const listed = [...usage.matchAll(/(--[a-z-]+)( [A-Z]+)?/g)];
     expect(listed.length).toBeGreaterThan(15);
     for (const [, option = ''] of listed) {
-      const isKnown = [[option], [option, '1'], ['open', option, '1']].some((args) => readCommandLine(args).ok);
+      const isKnown = [[option], [option, '1'], ['open', option, '1'], ['verify', 'S', option, '1']].some(
+        (args) => readCommandLine(args).ok,
+      );
       expect(isKnown, option).toBe(true);
     }
   });
@@ -27,6 +29,9 @@ describe('the command line', () => {
     [['--pasword=s3cret'], 'There is no option --pasword.'],
     [['--constructor'], 'There is no option --constructor.'],
     [['s3cret'], 'The commands are'],
+    [['verify'], 'takes the names of streams'],
+    [['verify', 's3cret.>'], 'takes the names of streams'],
+    [['--move-leaders'], 'belong to "conclave verify"'],
     [['open', 's3cret'], 'The commands are'],
     [['user', 'add', 'alice', 's3cret'], 'never an argument'],
     [['token', 's3cret'], 'takes add, change or remove'],

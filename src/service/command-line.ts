@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { defaultReadRate } from '../domain/runs/verification';
 import { err, ok, type Result } from '../lib/result';
 import { accessOptions, accessUsage } from './access/options';
 import { readPeopleCommand, type PeopleCommand } from './access/people-command';
@@ -16,6 +17,7 @@ export const usage = `Serves the Conclave console for NATS clusters, by default 
   conclave --server nats://n1:4222 --creds user.creds
   conclave --server n1 --monitor n1,n2,n3       the whole cluster without a system user
   conclave open --context prod                  print another one-time address
+  conclave verify STREAM... --context app       compare the messages of a stream's replicas
   conclave state [adopt ID] --context prod      find the state from before a rebuild; stop the service first
   conclave headers nginx|caddy --config FILE    print the security headers for static hosting
 
@@ -47,6 +49,10 @@ NATS Streaming, to watch it and move it to JetStream (docs/operate/service.md):
                                  With several clusters: LABEL=NAME
   --streaming-monitor NAME=URLS  the monitoring port of every server, such as http://stan-0:8222, separated by commas
   --streaming-cluster NAME=ID    its cluster ID, if several are found. With one system, NAME= is optional
+
+Verifying replicas; exits with 0 if equal, 2 if different, 3 if not verifiable (docs/use/verify-replicas.md):
+  --move-leaders          read each replica while it leads, where no consumer can, as in a work queue
+  --rate MIB              MiB a second; default ${String(defaultReadRate)}, 0 for no limit
 
 Service:
   --port NUMBER           default ${String(defaultPort)}; 0 for any free port
@@ -103,6 +109,8 @@ const options = {
   'webhook-level': text,
   'webhook-link': text,
   'metrics-token-file': text,
+  'move-leaders': { type: 'boolean' },
+  rate: text,
   ...accessOptions,
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
@@ -110,8 +118,13 @@ const options = {
 
 export type ServiceFlags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
 
+interface VerifyCommand {
+  readonly kind: 'verify';
+  readonly streams: readonly string[];
+}
+
 export interface CommandLine {
-  readonly command: 'serve' | 'open' | PeopleCommand | HeadersCommand | StateCommand;
+  readonly command: 'serve' | 'open' | PeopleCommand | HeadersCommand | StateCommand | VerifyCommand;
   readonly flags: ServiceFlags;
   readonly port: number;
 }
@@ -151,12 +164,20 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
 }
 
 function readCommand(words: readonly string[], flags: ServiceFlags): Result<CommandLine['command'], StartFailure> {
+  const [kind, ...streams] = words;
+  if (kind === 'verify')
+    return streams.length > 0 && streams.every((name) => /^[^\s.*>/\\]+$/.test(name))
+      ? ok({ kind, streams })
+      : err({ problem: '"conclave verify" takes the names of streams.', next: seeHelp });
+  if ((flags.rate ?? flags['move-leaders']) !== undefined)
+    return err({ problem: '--rate and --move-leaders belong to "conclave verify".', next: seeHelp });
   const named = readPeopleCommand(words) ?? readHeadersCommand(words) ?? readStateCommand(words);
   if (named !== null) return named;
   if (words.length === 1 && words[0] === 'open') return ok('open');
   if (words.length > 0)
     return err({
-      problem: 'The commands are "open", "user", "token", "state" and "headers". Name a context with --context.',
+      problem:
+        'The commands are "open", "verify", "user", "token", "state" and "headers". Name a context with --context.',
       next: seeHelp,
     });
   if ((flags.role ?? flags.name ?? flags.account) === undefined) return ok('serve');

@@ -16,6 +16,7 @@ import { ignoreReloadSignals, stopSignals } from './signals';
 import { startService, type RunningService } from './start-service';
 import { runStateCommand } from './state-command';
 import { processTerminal as terminal } from './terminal';
+import { runVerifyCommand } from './verify-command';
 
 /** Injected at build time. A page and a service from different builds must not communicate. */
 declare const __BUILD__: string;
@@ -38,12 +39,25 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   const { command, flags } = line;
   if (command === 'serve') return serve(line);
   if (command === 'open') return openAddress(flags, process.env);
+  if (command.kind === 'verify') return verify(command.streams, line);
   if (command.kind === 'headers') return printHeaders(command, flags.config ?? [], terminal.warn);
   if (command.kind === 'state') {
     const folder = stateFolderOf(flags, process.env);
     return folder.ok ? runStateCommand(command, folder.value, terminal.warn) : folder;
   }
   return runPeopleCommand(command, flags, { readPassword: readNewPassword, note: terminal.warn });
+}
+
+/** Returns only if the options are wrong. */
+async function verify(streams: readonly string[], { flags }: CommandLine): Promise<Result<never, StartFailure>> {
+  setMaxListeners(0);
+  const stop = new AbortController();
+  for (const signal of stopSignals) process.once(signal, () => stop.abort());
+  const code = await runVerifyCommand(streams, flags, { env: process.env, terminal, signal: stop.signal });
+  if (!code.ok) return code;
+  // A pipe may not have taken all of the report yet.
+  await new Promise((resolve) => process.stdout.write('', resolve));
+  return process.exit(code.value);
 }
 
 async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {

@@ -35,6 +35,8 @@ async function service(disk = { folder: temporaryFolder(), clusters: memoryKnown
   const sent: { name: string; person: string | undefined; end: (outcome: Outcome) => void }[] = [];
   const commands: CommandFactory = (deps) => ({
     ...createCommands(deps),
+    verifyStream: ({ signal }) =>
+      new Promise((resolve) => signal.addEventListener('abort', () => resolve(err({ kind: 'noResponse' })))),
     plan: (command) => Promise.resolve({ command, basis, permit: { kind: 'allowed' } } as unknown as Plan),
     run: ({ command }, _signal, person) =>
       new Promise(
@@ -219,6 +221,23 @@ describe('a maintenance', () => {
     expect(holder.view!.cluster.problems?.mutedServers).toEqual([]);
     expect(bob.runs()).toMatchObject([{ state: 'cancelled' }]);
   });
+});
+
+it('a verification is not started twice, is resumed after a restart, and is hidden from other tenants', async () => {
+  const first = await service();
+  const streams = [...first.holder.view!.model.streams.values()].flatMap((one) =>
+    one.account === 'ACME' ? one.key : [],
+  );
+  const order = { streams, movesLeaders: false, resumes: null };
+  await first.ann.ask('verifyReplicas', order);
+  expect(await first.bob.ask('verifyReplicas', order)).toEqual(err('taken'));
+  const seenBy = (account: string) => tenantOf(first.holder, accountId(account))!.view!.rows('verifications')!.size;
+  expect([seenBy('ACME'), seenBy('OTHER')]).toEqual([1, 0]);
+  const { bob } = await service(first.disk);
+  expect(bob.runs()).toMatchObject([{ state: 'interrupted', task: { streams } }]);
+  await bob.ask('verifyReplicas', { ...order, resumes: bob.runs()[0]!.id });
+  await bob.control(bob.runs()[1]!, 'cancel');
+  expect(bob.runs()).toMatchObject([{ state: 'replaced' }, { state: 'cancelled' }]);
 });
 
 it('a frame with scopes is not told of a move from NATS Streaming', () => {

@@ -90,6 +90,7 @@ export interface Flows {
   readonly EditConsumer?: ComponentType<{ readonly consumer: ConsumerKey }>;
   /** Moves a NATS Streaming system to JetStream. */
   readonly StreamingMove?: ComponentType<{ readonly system: StreamingSystem }>;
+  readonly VerifyButton?: ComponentType<{ readonly streams: readonly StreamKey[] }>;
   readonly ResumeRun?: ComponentType<{ readonly run: Run; readonly onClose: () => void }>;
   /** Sets up wall monitors. */
   readonly WallsScreen?: ComponentType;
@@ -141,6 +142,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   CreateConsumer: runs('consumerCreate'),
   EditConsumer: runs('consumerUpdate'),
   StreamingMove: asks('controlMove'),
+  VerifyButton: asks('verifyReplicas'),
   ResumeRun: asks('startBulk'),
   WallsScreen: asks('manageWalls'),
   WebhookTest: asks('testWebhook'),

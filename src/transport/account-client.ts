@@ -23,6 +23,7 @@ export interface PullRequest {
   /** `<prefix>.CONSUMER.MSG.NEXT.<stream>.<consumer>` */
   readonly subject: Subject;
   readonly batch: number;
+  readonly maxBytes?: number;
   /** How long the server waits for messages. 0: no wait. */
   readonly expiresMs: DurationMs;
   /** For a consumer with priority groups: the group, and the id of the pinned client. */
@@ -175,7 +176,7 @@ export function pull(
       clock.after(expiresMs + grace, () => end({ kind: 'silent' })),
     ];
     const wait = expiresMs === 0 ? { no_wait: true } : { expires: expiresMs * 1_000_000 };
-    const body = JSON.stringify({ batch, ...wait, ...group });
+    const body = JSON.stringify({ batch, max_bytes: request.maxBytes, ...wait, ...group });
     if (!isPublished(() => native.publish(request.subject, body, { reply: inbox }))) {
       resolve(err({ code: 'notLive', state: transport.state }));
     }

@@ -48,6 +48,7 @@ const flows: Required<Flows> = {
   IntentButton: part(async () => (await import('../../flows/intent-button')).IntentButton),
   UnfinishedRestores: part(async () => (await import('../../flows/restore/unfinished-restores')).UnfinishedRestores),
   UnpinAction: part(async () => (await import('../../flows/consumer-controls')).UnpinAction),
+  VerifyButton: part(async () => (await import('../../flows/verification/verify-button')).VerifyButton),
   WebhookTest: part(async () => (await import('../../flows/webhook-test')).WebhookTest),
   ConsumerFetchScreen: screen(async () => (await import('../../flows/client/fetch-screen')).FetchScreen),
   KeyValueBucket: screen(async () => (await import('../../flows/client/keys-screen')).KeysScreen),

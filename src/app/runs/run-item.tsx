@@ -1,10 +1,12 @@
 import { useState } from 'react';
 import { controlNeeds } from '../../contract/features/runs';
 import { subjectOf } from '../../domain/actions/commands/subject';
+import type { StreamKey } from '../../domain/base/ids';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
 import { isBulk, nameOfTask, phaseOfRun, type Run, type RunTask } from '../../domain/runs/run';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { controlRun } from '../../state/actions/use-runs';
+import { useVerifications } from '../../state/cluster/use-verifications';
 import { useEngine } from '../../state/engine/engine-context';
 import { useIsReadOnly } from '../../state/engine/use-engine-state';
 import { useRows } from '../../state/engine/use-topic';
@@ -21,6 +23,7 @@ import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import { stepStatus } from '../../widgets/step-status';
+import { VerificationTally } from '../../widgets/verification';
 
 interface RunItemProps {
   readonly run: Run;
@@ -59,10 +62,14 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
         <Status mark={isStale ? 'unknown' : markOf(run)} word={t(`runs:state.${state}`)} />
       </div>
       <p className="text-text-2">{joinFacts(facts)}</p>
+      {task.kind === 'verification' && <Verified streams={task.streams.slice(0, run.progress.done)} />}
       {isRefused && <Notice tone="warn" title={t('runs:notNow')} announce />}
       <div className="flex flex-wrap gap-2 empty:hidden">
         {hasSteps && phaseOfRun(run) === 'idle' && controls.length > 0 && (
           <Button onClick={onResume}>{t('runs:resume')}</Button>
+        )}
+        {isAllowed && task.kind === 'verification' && (
+          <Button onClick={onResume}>{t(phaseOfRun(run) === 'idle' ? 'runs:resume' : 'verify:results')}</Button>
         )}
         {isAllowed && screen !== null && phaseOfRun(run) !== 'over' && (
           <ButtonLink href={screen} onClick={onLeave}>
@@ -83,6 +90,10 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
       {hasSteps && (showsSteps || phaseOfRun(run) === 'idle') && <Steps run={run.id} showsAll={showsSteps} />}
     </li>
   );
+}
+
+function Verified({ streams }: { readonly streams: readonly StreamKey[] }) {
+  return <VerificationTally verifications={useVerifications(streams)} />;
 }
 
 /** The steps that went wrong are always shown. */
@@ -115,6 +126,7 @@ function markOf(run: Run): HealthMark {
 function titleOf(t: Translate, task: RunTask): string {
   const name = literal(nameOfTask(task));
   if (task.kind === 'streamScale') return t('runs:title.streamScale', { replicas: task.replicas });
+  if (task.kind === 'verification') return t('verify:title');
   if (isBulk(task)) return t(`bulk:title.${task.kind}`, { server: name });
   if (task.kind === 'leaders') return t(task.server ? 'leaders:awayTitle' : 'leaders:balanceTitle', { server: name });
   if (task.kind === 'maintenance') return t(task.server ? 'checks:title' : 'checks:restart.title', { server: name });

@@ -3,6 +3,7 @@ import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bu
 import type { SequenceStep } from '../../domain/actions/balance/run-steps';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { Run, RunStep, RunTask } from '../../domain/runs/run';
+import type { StreamVerification } from '../../domain/runs/verification';
 import type { Need } from '../../domain/session/access/grants';
 import type { Result } from '../../lib/result';
 import { allows, ofAccount, ofCluster } from '../access';
@@ -16,6 +17,8 @@ import { jobAccess, mayStart } from '../job-rights';
 import { maxConfigLength } from '../limits';
 
 const ofOperators = ofCluster('operator');
+/** It creates consumers, and shows no message. */
+const verifying = ofAccount('operator', 'stream-create');
 
 /** Whoever may start a kind of run may pause and cancel one. A tenant only those of tenants of its account. */
 export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
@@ -28,6 +31,7 @@ export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
   evacuation: (rights) => allows(ofOperators, rights),
   maintenance: (rights) => allows(ofOperators, rights),
   streamingMove: (rights) => allows(ofOperators, rights),
+  verification: (rights) => allows(verifying, rights),
   publishMany: (rights) => mayStart(rights, 'publishMany'),
   upload: (rights) => mayStart(rights, 'upload'),
   download: (rights) => mayStart(rights, 'download'),
@@ -77,6 +81,22 @@ export const runsContract = {
     }),
     value: typed<RunStart>(),
     audit: 'actions',
+  }),
+  /** Of the streams for which one was tried, or of the one in the filter. */
+  'watch:verifications': topic<StreamVerification>(ofAccount('viewer', 'read')),
+  verifyReplicas: operation({
+    access: verifying,
+    args: v.object({
+      streams: list(stream, maxBulkStreams),
+      movesLeaders: limited(v.boolean(), (rights, moves) => !moves || mayRun(rights, 'streamStepDown')),
+      resumes: v.nullable(runId),
+    }),
+    value: typed<RunStart>(),
+    tenant: { rate: 'runs' },
+    audit: {
+      entry: ({ streams: [only, other] }) => ({ kind: 'replicasVerify', ...(only && !other && { stream: only }) }),
+      end: (started) => (started.ok ? {} : { outcome: failed(started.error) }),
+    },
   }),
   /** `false`: there is no such run, or it does not allow this now. */
   controlRun: operation({

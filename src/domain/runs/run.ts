@@ -5,6 +5,7 @@ import type { Command, Outcome } from '../actions/commands/command';
 import { streamPlace, type AccountId, type ServerName, type StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import type { MoveChoices } from '../streaming/move/move';
+import type { VerificationTask } from './verification';
 
 /** Work that takes long, whichever page started it. */
 export interface Run extends RunHead, RunStatus {
@@ -31,6 +32,7 @@ export interface RunStatus {
 
 export type RunTask =
   | BulkAction
+  | VerificationTask
   /** `server`: the one that the leaders leave; `null` balances them. */
   | { readonly kind: 'leaders'; readonly server: ServerName | null }
   | { readonly kind: 'evacuation'; readonly server: ServerName }
@@ -109,6 +111,6 @@ export function nameOfTask(task: RunTask): string {
 
 /** Whether only one of the two can be under way. */
 export function isSameTask(a: RunTask, b: RunTask): boolean {
-  if (a.kind !== b.kind || isBulk(a) || 'stream' in a) return false;
+  if (a.kind !== b.kind || isBulk(a) || a.kind === 'verification' || 'stream' in a) return false;
   return a.kind === 'evacuation' || nameOfTask(a) === nameOfTask(b);
 }

@@ -20,6 +20,7 @@ import { StreamingMoveModule } from './streaming-move/module';
 import { TopologyModule } from './topology/module';
 import { TrendsModule } from './trends/module';
 import { UsageModule } from './usage/module';
+import { VerificationModule } from './verification/module';
 
 export const engineModules: readonly ModuleClass[] = [
   ClusterModule,
@@ -34,6 +35,7 @@ export const engineModules: readonly ModuleClass[] = [
   RaftLogModule,
   UsageModule,
   ExpectedModule,
+  VerificationModule,
   DiagnosisModule,
   StreamingModule,
   ActionsModule,

@@ -16,6 +16,7 @@ const order: readonly TopicName[] = [
   'incidents',
   // A run's end must not overtake its last steps.
   'runSteps',
+  'verifications',
   'runs',
   'firstStreams',
   'trend',

@@ -68,6 +68,7 @@ const isTrend: Record<TopicName, boolean> = {
   topology: false,
   runs: false,
   runSteps: false,
+  verifications: false,
   move: false,
 };
 

@@ -5,11 +5,12 @@ import type { ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../../domain/cluster/model/presence';
 import { compareStreams } from '../../domain/cluster/model/stream-order';
-import { useRights } from '../../state/sign-in/use-person';
+import { useMay, useRights } from '../../state/sign-in/use-person';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { Menu } from '../../ui/menu';
 import { useTranslation } from '../../ui/translate';
+import { useOpenCommand } from '../open-command';
 import type { BulkDialogProps } from './bulk-dialog';
 
 const BulkDialog = lazy(async () => ({ default: (await import('./bulk-dialog')).BulkDialog }));
@@ -23,6 +24,8 @@ interface BulkActionsProps {
 export function BulkActions({ streams, onClear }: BulkActionsProps) {
   const { t } = useTranslation();
   const rights = useRights();
+  const open = useOpenCommand();
+  const mayVerify = useMay('verifyReplicas');
   const [opened, setOpened] = useState<Omit<BulkDialogProps, 'onClose'> | null>(null);
   const isTooMany = streams.length > maxBulkStreams;
   const down = useMemo(() => (isTooMany ? [] : deadPeersOf(streams)), [streams, isTooMany]);
@@ -30,6 +33,7 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
     rights !== null && mayRun(rights, action.kind)
       ? [{ label, onChoose: () => setOpened({ initial: action, streams: streams.toSorted(compareStreams) }) }]
       : [];
+  const verify = () => open({ verify: streams.toSorted(compareStreams).map(({ key }) => key) });
   const groups = [
     {
       id: 'replicas',
@@ -40,6 +44,7 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
         ...down.flatMap((server) =>
           item({ kind: 'streamPeerRemove', server }, t('bulk:removePeer', { server: literal(server) })),
         ),
+        ...(mayVerify ? [{ label: t('verify:open'), onChoose: verify }] : []),
       ],
     },
     {

@@ -16,6 +16,7 @@ import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
 import { RunNotice } from '../run-notice';
 import { isTypedAs } from '../typed-confirmation';
+import { VerifyFirst } from '../verification/verify-first';
 import { LeftOut, StreamSteps } from './bulk-rows';
 import { describeBulk, detailOf, nameStreams } from './bulk-text';
 import { useBulkPlans, type BulkOrder } from './use-bulk-plans';
@@ -129,6 +130,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
           <Notice tone="warn" title={t('bulk:nothing')} announce />
         )}
         {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
+        {isReady && <VerifyFirst plans={allowed.map(({ plan }) => plan)} />}
         {isReady && wanted !== null && (
           <TextField
             label={t('actions:confirmation')}

@@ -12,7 +12,7 @@ import { Button, ButtonLink } from '../../ui/button';
 import { RadioField } from '../../ui/choice-field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import { useOpenCommand } from '../command-host';
+import { useOpenCommand } from '../open-command';
 import { useListEdit } from './use-list-edit';
 
 /** Creates an expected asset again, or changes its entry. */

@@ -13,6 +13,7 @@ import { ContactIndicator, StreamDataIndicator } from '../../widgets/replica-sta
 import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { BalancePanel } from './balance-panel';
 import { ConsumersSummary } from './consumers-summary';
+import { LastVerified } from './last-verified';
 import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
 import { replicaHref, ReplicaName } from './replica-cells';
 import { StreamStats } from './stream-stats';
@@ -70,6 +71,7 @@ function ReplicasSummary({ stream }: { readonly stream: StreamModel }) {
           ))}
         </ul>
       )}
+      <LastVerified stream={stream} isBrief />
     </Panel>
   );
 }

@@ -9,6 +9,7 @@ import { CoverageNote } from '../../widgets/coverage';
 import { Name } from '../../widgets/name';
 import { QuorumText } from '../../widgets/quorum';
 import { LagHistoryPanel } from './lag-history-panel';
+import { LastVerified } from './last-verified';
 import { RaftLogPanel } from './raft-log-panel';
 import { ReplicasTable } from './replicas-table';
 
@@ -27,6 +28,7 @@ export function StreamReplicas({ stream }: { readonly stream: StreamModel }) {
         padding="none"
       >
         <ReplicasTable stream={stream} hasLanes={hasRaftLog && stream.replicas.length > 1} />
+        <LastVerified stream={stream} />
       </Panel>
       {stream.replicas.length > 1 && (
         <Deferred>

@@ -1,5 +1,7 @@
 import { maxLineBytes } from './greeting';
 
+const lineFeed = 0x0a;
+
 /**
  * Finds the control lines in what a server sends, however the bytes are cut into chunks. Payloads are skipped, so that
  * no publisher can pass a message off as an `-ERR` or an INFO.
@@ -12,21 +14,30 @@ export class ProtocolWatch {
 
   /** Returns false if a line is too long to be from a server. */
   feed(chunk: Uint8Array): boolean {
-    let rest = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
-    for (;;) {
-      const skipped = Math.min(this.#toSkip, rest.length);
+    const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+    for (let at = 0; ;) {
+      const skipped = Math.min(this.#toSkip, bytes.length - at);
       this.#toSkip -= skipped;
-      rest = rest.subarray(skipped);
-      const end = rest.indexOf('\n');
-      this.#partial = Buffer.concat([this.#partial, end < 0 ? rest : rest.subarray(0, end)]);
-      if (this.#partial.length > maxLineBytes) return false;
-      if (end < 0) return true;
-      const line = this.#partial.toString().trimEnd();
-      this.#partial = Buffer.alloc(0);
-      rest = rest.subarray(end + 1);
+      at += skipped;
+      const end = bytes.indexOf(lineFeed, at);
+      if (this.#partial.length + (end < 0 ? bytes.length : end) - at > maxLineBytes) return false;
+      if (end < 0) {
+        this.#partial = Buffer.concat([this.#partial, bytes.subarray(at)]);
+        return true;
+      }
+      const line = this.#completeLine(bytes, at, end).trimEnd();
+      at = end + 1;
       const [, size] = /^H?MSG .* (\d+)$/s.exec(line) ?? [];
       if (size !== undefined) this.#toSkip = Number(size) + '\r\n'.length;
       this.onLine(line);
     }
+  }
+
+  /** Copies only a line that began in an earlier chunk. */
+  #completeLine(bytes: Buffer, from: number, end: number): string {
+    if (this.#partial.length === 0) return bytes.toString('utf8', from, end);
+    const line = Buffer.concat([this.#partial, bytes.subarray(from, end)]).toString();
+    this.#partial = Buffer.alloc(0);
+    return line;
   }
 }

@@ -33,6 +33,11 @@ const savedRun = v.object({
     v.object({ kind: v.literal('leaders'), server: v.nullable(server) }),
     v.object({ kind: v.literal('maintenance'), server: v.nullable(server), search: v.record(v.string(), v.string()) }),
     v.object({ kind: v.literal('streamingMove'), choices }),
+    v.object({
+      kind: v.literal('verification'),
+      streams: v.pipe(v.array(stream), v.readonly()),
+      movesLeaders: v.boolean(),
+    }),
   ]),
   account: v.nullable(account),
   person: v.nullable(v.string()),

@@ -21,6 +21,7 @@ export const streamActions = [
   { id: 'cancel-change', label: 'actions:button.streamCancelMove', group: 'replicas', need: runs('streamCancelMove') },
   { id: 'scale', label: 'actions:button.streamScale', group: 'replicas', need: runs('streamScale') },
   { id: 'remove-peer', label: 'actions:button.streamPeerRemove', group: 'replicas', need: runs('streamPeerRemove') },
+  { id: 'verify', label: 'verify:open', group: 'replicas', need: asks('verifyReplicas') },
   { id: 'repair', label: 'actions:repair.button', group: 'replicas', need: runs('streamScale') },
   { id: 'backup', label: 'backup:open', group: 'data', need: backsUp },
   { id: 'duplicate', label: 'streams:duplicate', group: 'data', need: runs('streamCreate') },

@@ -13,6 +13,7 @@ export interface WorkInProgress {
     | 'evacuation'
     | 'leaders'
     | 'streams'
+    | 'verification'
     | 'streamingMove';
   /** The stream, server or NATS Streaming system concerned. Empty if there is no single one. */
   readonly name: string;

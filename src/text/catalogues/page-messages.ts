@@ -39,6 +39,7 @@ import servers from './en/servers';
 import streams from './en/streams';
 import topology from './en/topology';
 import trends from './en/trends';
+import verify from './en/verify';
 import wall from './en/wall';
 import wallStatus from './en/wall-status';
 import webhook from './en/webhook';
@@ -87,6 +88,7 @@ export const pageMessages = {
   streams,
   topology,
   trends,
+  verify,
   wall,
   'wall-status': wallStatus,
   webhook,

@@ -91,6 +91,7 @@ function textOf(t: Translate, finding: Finding, part: keyof FindingText, noun?: 
 function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: keyof FindingText): MessageKey {
   if ((code === 'storageFull' || code === 'memoryStoreFull') && 'isRejecting' in values && part === 'title')
     return `findings-servers:${code}.rejecting`;
+  if (part === 'evidence' && 'verifiedAt' in values) return 'verify:evidence';
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
   if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;

@@ -138,20 +138,26 @@ export function ackBody(response: AckResponse): string {
 export function parseAckSubject(
   reply: string,
 ): Pick<DeliveredMessage, 'sequence' | 'delivery' | 'times' | 'at' | 'pending'> | null {
-  const tokens = reply.split('.');
-  if (tokens[0] !== '$JS' || tokens[1] !== 'ACK') return null;
-  // $JS.ACK.<stream>.<consumer>.<5 numbers>, optionally with <domain>.<account hash> before the stream and a random
-  // token at the end.
-  const numbers = tokens.length === 9 ? tokens.slice(4) : tokens.length >= 11 ? tokens.slice(6, 11) : [];
-  if (numbers.length !== 5 || !numbers.every((text) => /^\d{1,20}$/.test(text))) return null;
-  const [times = 0n, sequence = 0n, delivery = 0n, at = 0n, pending = 0n] = numbers.map(BigInt);
+  const match = shortAck.exec(reply) ?? longAck.exec(reply);
+  if (match === null) return null;
+  const [, times, sequence, delivery, nanoseconds = '', pending] = match;
   return {
     times: Number(times),
-    sequence: exact(sequence),
-    delivery: exact(delivery),
-    at: serverMs(Number(at / 1_000_000n)),
-    pending: exact(pending),
+    sequence: countOf(sequence),
+    delivery: countOf(delivery),
+    at: serverMs(Number(nanoseconds.slice(0, -6))),
+    pending: countOf(pending),
   };
+}
+
+/** $JS.ACK.<stream>.<consumer>.<5 numbers> */
+const shortAck = /^\$JS\.ACK(?:\.[^.]*){2}\.(\d{1,20})\.(\d{1,20})\.(\d{1,20})\.(\d{1,20})\.(\d{1,20})$/;
+/** With <domain>.<account hash> before the stream, and optionally a random token at the end. */
+const longAck = /^\$JS\.ACK(?:\.[^.]*){4}\.(\d{1,20})\.(\d{1,20})\.(\d{1,20})\.(\d{1,20})\.(\d{1,20})(?:\.|$)/;
+
+/** Runs for every message of a verification, where a `bigint` is too slow. */
+function countOf(digits = ''): Count {
+  return digits.length < 16 ? Number(digits) : exact(BigInt(digits));
 }
 
 /** Whether this is the ack subject of a delivery by that consumer. */

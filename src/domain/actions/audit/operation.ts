@@ -30,6 +30,7 @@ const natures = {
   backup: 'copy',
   backupDownload: 'copy',
   messagesSave: 'copy',
+  replicasVerify: 'copy',
 
   streamingPause: 'own',
   runPause: 'own',

@@ -2,6 +2,7 @@ import { keepIdentity } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
+import { withoutReaders } from '../verification/readers';
 import { compareSeverity, type Finding } from './finding';
 import type { ScheduledRule } from './finding-rule';
 import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
@@ -73,7 +74,8 @@ export class Diagnosis {
         (isNewPoll || whileDisconnected) && (ranAt === null || Math.abs(now - ranAt) >= period),
     );
     if (due.length === 0) return;
-    const input = { ruleErrors: this.#rules.flatMap(({ error }) => error ?? []), ...sources };
+    const model = withoutReaders(sources.model);
+    const input = { ruleErrors: this.#rules.flatMap(({ error }) => error ?? []), ...sources, model };
     for (const running of this.#share(due, sources.model)) this.#run(running, input, lateness);
     this.#gather();
   }

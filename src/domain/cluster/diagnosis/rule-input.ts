@@ -9,6 +9,7 @@ import type { Loss } from '../losses/loss';
 import type { ClusterModel } from '../model/cluster-model';
 import type { TopologyModel } from '../topology/topology-model';
 import type { TrendHistory } from '../trends/history';
+import type { Comparisons } from '../verification/comparison';
 import type { AccountSources } from './accounts/sources';
 import type { Deviation } from './expected/deviation';
 
@@ -31,6 +32,8 @@ export interface RuleSources extends AccountSources {
   readonly varz: Surveyed<readonly VarzReply[]> | null;
   /** Routes, gateways and leaf nodes as of their latest poll. */
   readonly links: () => Surveyed<TopologyModel> | null;
+  /** What verifying replicas has found. */
+  readonly comparisons?: Comparisons | undefined;
   /** What restarts have taken, until it is back or a person closes the incident. */
   readonly losses: readonly Loss[];
   /** The streams that the service's cluster had, while nothing at its address is recognised. */

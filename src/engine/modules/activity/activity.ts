@@ -6,6 +6,7 @@ import { personOf, type EvacuationRun, type EvacuationRunState } from '../../../
 import type { LocalMs } from '../../../domain/base/time';
 import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
 import type { Leadership } from '../../../domain/cluster/raft/leadership';
+import { isReader } from '../../../domain/cluster/verification/readers';
 import type { Advisory, Observation } from '../../../domain/replies/observation';
 import { ActivityLog } from './activity-log';
 import { assetSubject, serverSubject, threadOf, type ActivitySubject } from './activity-subject';
@@ -132,7 +133,7 @@ export class Activity {
       this.log.add({ kind, at, ...about, ...rest }, threadOf(kind, about));
     switch (advisory.kind) {
       case 'leaderElected': {
-        if (advisory.consumer === null) return;
+        if (advisory.consumer === null || isReader(advisory.consumer)) return;
         const about = assetSubject(this.#accounts, advisory);
         this.log.endThread(threadOf('consumerElection', about));
         this.log.add({ kind: 'consumerElection', at, ...about, to: advisory.leader });

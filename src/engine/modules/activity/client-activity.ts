@@ -6,6 +6,7 @@ import type { AccountId } from '../../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { RefusedSignIn } from '../../../domain/cluster/diagnosis/accounts/sources';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+import { isReader } from '../../../domain/cluster/verification/readers';
 import type { AccountEvent, EventChannel, RefusedLogin } from '../../../domain/replies/client-event';
 import { subject, tokens } from '../../../transport/subject';
 import type { Reply, Transport } from '../../../transport/transport';
@@ -158,6 +159,7 @@ export class ClientActivity {
   }
 
   #happened(account: AccountId, event: AccountEvent, at: LocalMs): void {
+    if (isReader(event.consumer)) return;
     const { activity, failedMessages } = this.#deps.history;
     const about = assetSubject(this.#model?.accounts ?? new Map(), { ...event, account });
     const client = 'client' in event && event.client !== null ? { client: event.client } : {};

@@ -45,6 +45,7 @@ export class TenantDiagnosis {
       facts: facts(),
       thresholds: all.thresholds,
       balances: all.balances,
+      comparisons: all.comparisons,
       trends: null,
       varz: null,
       links: () => null,

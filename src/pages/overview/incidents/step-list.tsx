@@ -70,7 +70,7 @@ function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host
 function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: boolean }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { CommandButton } = useFlows();
+  const { CommandButton, VerifyButton } = useFlows();
   if (aid.kind === 'screen')
     return (
       <a href={paths[aid.screen](cluster)} className={link}>
@@ -83,6 +83,7 @@ function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: bo
         <Name text={aid.name} />
       </a>
     );
+  if (aid.kind === 'verify') return VerifyButton && <VerifyButton streams={[aid.stream]} />;
   if (aid.kind === 'rebuild') return CommandButton && <RebuildButton stream={aid.stream} isNamed={isNamed} />;
   if (aid.kind !== 'repair' || CommandButton === undefined) return null;
   const { command } = aid;

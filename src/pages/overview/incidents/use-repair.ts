@@ -31,6 +31,8 @@ export function useRepair(cluster: string, incident: Incident): Repair | undefin
 
 /** The action panel may have changed the command's options, such as the new leader. */
 function offers(finding: Finding, command: Command): boolean {
+  // Only another verification can tell whether the repair has worked.
+  if ('verifiedAt' in finding.values) return false;
   return (guides[finding.code]?.(finding) ?? []).flat().some((aid) => {
     // Only the second step completes a rebuild. The first, down to one replica, may have cleared the finding.
     if (aid?.kind === 'rebuild')

@@ -81,6 +81,7 @@ export default {
     wallToken: 'Issue wall token',
     wallRevoke: 'Revoke wall',
     runPause: 'Pause run',
+    replicasVerify: 'Start verifying replicas',
     runCancel: 'Cancel run',
     webhookTest: 'Start webhook test',
   },

@@ -98,8 +98,9 @@ export default {
       '{{first}} differs on {{servers}}. Messages: {{messages}}. Sequences: {{sequences}}. Bytes: {{sizes}}. The fullest replica is on {{fullest}}, and the leader is {{leader}}.',
     risk: 'What clients read depends on which replica is the leader. The servers do not repair this, and the stream’s page may still show every replica as in sync.',
     steps:
-      'Check which replica is right. It is usually the fullest, unless that one keeps messages that were acknowledged or deleted.\nMake {{fullest}} the leader of {{first}}. The rebuild is offered here once it is.\nStep down the leader of {{first}} until {{fullest}} is elected: before 2.11, you cannot choose. The rebuild is offered here once it is.\nBack up {{first}}. The backup is taken from its leader.\nRebuild its other replicas from the leader’s. Messages that only they have are lost.',
-    avoid: 'Do not restart, evacuate or remove {{fullest}}, and do not scale while a wrong replica is the leader.',
+      'Check which replica is right. It is usually the fullest, unless that one keeps messages that were acknowledged or deleted.\nNo majority holds these messages. Check that they were not removed on purpose: a rebuild from {{fullest}} brings them back.\nNo replica is known to be right in every message. Copy the stream’s folder on each server. Then make the best replica the leader, scale to one replica and back, and publish what it lacks again.\nMake {{fullest}} the leader of {{first}}. The rebuild is offered here once it is.\nStep down the leader of {{first}} until {{fullest}} is elected: before 2.11, you cannot choose. The rebuild is offered here once it is.\nBack up {{first}}. The backup is taken from its leader.\nRebuild its other replicas from the leader’s. Messages that only they have are lost.\nVerify the replicas again. This finding stays until they are found equal.',
+    avoid:
+      'Do not restart, evacuate or remove the server of a good replica, and do not scale while a wrong replica is the leader.',
   },
   replicaConfigDiffers: {
     title_one: '{{subject}} has another configuration on {{server}}',

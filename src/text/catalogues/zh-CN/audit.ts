@@ -79,6 +79,7 @@ export default {
     wallToken: '签发大屏令牌',
     wallRevoke: '吊销大屏',
     runPause: '暂停任务',
+    replicasVerify: '开始校验副本',
     runCancel: '取消任务',
     webhookTest: '开始测试 Webhook',
   },

@@ -70,6 +70,7 @@ export default {
     evacuation: '迁空 {{name}}：进行中的迁移会继续，但不再开始新的迁移。',
     streams: '对多个流的操作：已更改的流保持更改。',
     leaders: '迁移领导者：已迁移的领导者保持不变。',
+    verification: '校验副本：已有的结果会保留。',
     streamingMove: '将 {{name}} 迁移到 JetStream：已复制的消息会保留，之后可以继续。',
     stay: '继续运行',
     end: '立即停止',

@@ -16,6 +16,8 @@ export type StepAid =
   | { readonly kind: 'repair'; readonly command: Command; readonly label?: MessageKey }
   /** A button that opens the two steps which rebuild a stream's replicas from its leader's. */
   | { readonly kind: 'rebuild'; readonly stream: StreamKey }
+  /** A button that opens the verification of a stream's replicas. */
+  | { readonly kind: 'verify'; readonly stream: StreamKey }
   | { readonly kind: 'screen'; readonly screen: GuideScreen }
   /** A link to the page of a server, stream or consumer. */
   | { readonly kind: 'page'; readonly part: ClusterPart; readonly name: string };

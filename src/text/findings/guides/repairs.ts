@@ -69,12 +69,18 @@ export const repairGuides: Guides<FindingCode> = {
     const elect = streams.flatMap((stream) =>
       repair({ kind: 'streamStepDown', stream, preferred: canChoose ? fullest : null }),
     );
+    const verify = streams.map((stream) => ({ kind: 'verify', stream }) as const);
+    const isVerified = 'verifiedAt' in finding.values;
+    if (isVerified && !fullest) return [null, null, pages(finding), null, null, null, null, verify];
     return [
-      pages(finding),
+      isVerified ? null : [...pages(finding), ...verify],
+      finding.values['hasMajority'] === 0 ? pages(finding) : null,
+      null,
       isLeader || !canChoose ? null : elect,
       isLeader || canChoose ? null : elect,
       isLeader ? streams.flatMap(backUp) : [],
       isLeader ? streams.map(rebuild) : [],
+      isVerified ? verify : null,
     ];
   },
   replicaCountShort: (finding) => [

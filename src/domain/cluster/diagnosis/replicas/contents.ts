@@ -9,7 +9,8 @@ import { oldestVersion } from '../oldest-version';
 import { countingReports, restartedServers } from '../restart-grace';
 import { serverDownId } from '../subjects';
 import { about, worstFirst } from './assets';
-import { Suspects, type Some } from './suspects';
+import { Suspects } from './suspects';
+import { describeVerified, verifiedDifference, type Verified } from './verified';
 
 /*
  * Replicas report at different moments, so those of a busy stream never show the same state. But they all pass through
@@ -45,15 +46,26 @@ interface Member {
 
 /** Replicas that follow their leader, and yet hold different messages. */
 export function replicasDiffer(): FindingRule {
-  const suspects = new Suspects<Member>();
+  const suspects = new Suspects<Member | Verified>();
   let marks = new Map<StreamKey, Mark>();
   return (input) => {
     const { model, thresholds } = input;
     const restarted = restartedServers(input);
     const before = marks;
     marks = new Map();
+    const suspect = (member: Member | Verified) => {
+      const { key, domain } = member.asset;
+      const id = `replicasDiffer:${domain}:${member.odd.join(',')}`;
+      suspects.add(model.now, { key, id, member, holdFor: 0, asOf: null });
+    };
     for (const asset of model.streams.values()) {
-      const { key, group, config, created, domain } = asset;
+      const { key, group, config, created } = asset;
+      // It knows better than the figures which replica is right.
+      const verified = verifiedDifference(input, asset);
+      if (verified !== null) {
+        suspect(verified);
+        continue;
+      }
       const known = before.get(key);
       if (known === undefined && areAlike(asset.replicas)) continue;
       const comparable = group.desired === null ? asset.replicas.filter(isComparable) : [];
@@ -71,11 +83,12 @@ export function replicasDiffer(): FindingRule {
       const holdFor = thresholdFor(thresholds, 'replicas-differ-for', config);
       const mark = advance(earlier, replicas, holdFor, { at: model.now, created });
       marks.set(key, mark);
-      if (mark.odd === null) continue;
-      const id = `replicasDiffer:${domain}:${mark.odd.join(',')}`;
-      suspects.add(model.now, { key, id, member: { asset, replicas, mark, odd: mark.odd }, holdFor: 0, asOf: null });
+      if (mark.odd !== null) suspect({ asset, replicas, mark, odd: mark.odd });
     }
-    return suspects.results((members) => describe(model, worstFirst(members, gapOf), restarted));
+    return suspects.results((members) => {
+      const [first, ...others] = worstFirst(members, (member) => ('mark' in member ? gapOf(member) : Infinity));
+      return 'mark' in first ? describe(model, [first, ...others], restarted) : describeVerified(model, first, others);
+    });
   };
 }
 
@@ -169,7 +182,7 @@ function sideBySide(
 
 function describe(
   model: ClusterModel,
-  members: Some<Member>,
+  members: readonly [Member, ...(Member | Verified)[]],
   restarted: ReadonlySet<ServerName>,
 ): Omit<FindingCandidate, 'id'> {
   const [{ replicas, mark, odd }] = members;

@@ -1,0 +1,97 @@
+import { parseAckSubject } from '../../domain/account/queries/consume';
+import type { DurationMs } from '../../domain/base/time';
+import { err, ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import { pull, type Pulled, type PulledMessage } from '../../transport/account-client';
+import { subject } from '../../transport/subject';
+import { failureOf } from '../account/api-request';
+import { digestOf } from './digest';
+import { withConsumerOn } from './placed-consumer';
+import {
+  hindranceOf,
+  maxFailures,
+  mayPass,
+  pauseAfterFailure,
+  type DigestedMessage,
+  type ReadContext,
+  type ReplicaReader,
+  type Tried,
+} from './reader';
+
+const batchMessages = 2000;
+const batchBytes = 2 * 1024 * 1024;
+
+/** Reads a replica through a temporary consumer. After a fault, a new one continues where it stopped. */
+export function consumerReader(context: ReadContext, maxInactivity: DurationMs): ReplicaReader {
+  return async (server, { from, to }, take) => {
+    let next = from;
+    let failures = 0;
+    const advance = async (batch: readonly DigestedMessage[]) => {
+      next = (batch.at(-1)?.seq ?? to) + 1;
+      failures = 0;
+      return (await take(batch.filter(({ seq }) => seq <= to))) && next <= to;
+    };
+    for (; failures < maxFailures && !context.signal.aborted; failures += 1) {
+      const read = await withConsumerOn(context, { server, from: next, maxInactivity }, (name, maxBatch) =>
+        drain(context, name, Math.min(batchMessages, maxBatch || Infinity, to - next + 1), advance),
+      );
+      if (read.ok || !mayPass(read.error)) return read;
+      await pauseAfterFailure(context);
+    }
+    return err({ kind: 'unread', servers: [server] });
+  };
+}
+
+async function drain(
+  context: ReadContext,
+  name: string,
+  size: number,
+  take: Parameters<ReplicaReader>[2],
+): Tried<null> {
+  let delivered = 0;
+  let next = pullBatch(context, name, size);
+  for (;;) {
+    const pulled = await next;
+    if (!pulled.ok) return pulled;
+    const { messages, end } = pulled.value;
+    // An import without `response_type: stream` lets only the first reply through.
+    if (end.kind === 'silent' && messages.length === 1 && context.deps.senders.own(context.place.account) === null)
+      return err({ kind: 'noAccess' });
+    const hasMore = end.kind === 'complete' || (end.kind === 'status' && end.code === 409 && messages.length > 0);
+    if (hasMore) next = pullBatch(context, name, size);
+    // Lets the request leave, so that the server reads on meanwhile.
+    await sleep(context.deps.clock, 0);
+    const batch = digestInOrder(messages, delivered);
+    delivered += batch.length;
+    if (batch.length > 0 && !(await take(batch))) return ok(null);
+    if (batch.length < messages.length) break;
+    if (end.kind === 'status' && (end.code === 404 || end.code === 408)) return ok(null);
+    if (!hasMore) break;
+  }
+  return err({ kind: 'noResponse' });
+}
+
+async function pullBatch(context: ReadContext, name: string, batch: number): Tried<Pulled> {
+  const { deps, place, signal } = context;
+  const prefix = deps.apiPrefix(place.account, place.domain);
+  if (prefix === null) return err({ kind: 'noAccess' });
+  const request = { subject: subject(...prefix, 'CONSUMER', 'MSG', 'NEXT', place.name, name), batch, expiresMs: 0 };
+  const limited = batch === 1 ? request : { ...request, maxBytes: batchBytes };
+  const pulled = await pull(deps.senders.own(place.account) ?? deps.transport, deps.clock, limited, signal);
+  if (!pulled.ok) return err(hindranceOf(failureOf(pulled.error)));
+  const { messages, end } = pulled.value;
+  const isTooLarge = batch > 1 && messages.length === 0 && end.kind === 'status' && end.text.includes('MaxBytes');
+  return isTooLarge ? pullBatch(context, name, 1) : pulled;
+}
+
+/** Stops at a delivery that was lost on its way, which would look like a message that the replica lacks. */
+function digestInOrder(messages: readonly PulledMessage[], delivered: number): readonly DigestedMessage[] {
+  const batch: DigestedMessage[] = [];
+  for (const { subject: sentTo, reply, headers, body } of messages) {
+    const facts = parseAckSubject(reply);
+    if (facts?.delivery !== delivered + batch.length + 1) break;
+    const digest = digestOf(sentTo, headers?.join('\n') ?? '', body);
+    batch.push({ seq: Number(facts.sequence), time: facts.at, bytes: body.length, digest });
+  }
+  return batch;
+}

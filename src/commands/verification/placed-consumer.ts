@@ -1,0 +1,72 @@
+import type { ServerName } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { readerPrefix } from '../../domain/cluster/verification/readers';
+import { randomId } from '../../lib/random-id';
+import { err, ok } from '../../lib/result';
+import { placedConsumerReply, type PlacedConsumer } from '../../wire/ops/verification';
+import { failureOf, refusalOf } from '../account/api-request';
+import { hindranceOf, type ReadContext, type Tried } from './reader';
+
+/** After this long without a pull, the server deletes the consumer by itself (ms). */
+const inactivity: DurationMs = 10_000;
+const deadline: DurationMs = 5000;
+/** One of five peers is missed this often in a row once in 50 million times. */
+const maxPlacements = 80;
+
+interface Wanted {
+  readonly server: ServerName;
+  readonly from: number;
+  /** The stream's limit for its consumers, or 0. */
+  readonly maxInactivity: DurationMs;
+}
+
+/**
+ * An R1 consumer reads the replica on its own server. The servers choose that at random, so it is created again until it
+ * is the wanted one. They refuse such a consumer where reading would remove messages.
+ */
+export async function withConsumerOn<Value>(
+  context: ReadContext,
+  wanted: Wanted,
+  use: (name: string, maxBatch: number) => Tried<Value>,
+): Tried<Value> {
+  for (let placements = 0; placements < maxPlacements && !context.signal.aborted; placements += 1) {
+    // Short, because every delivery carries it.
+    const name = readerPrefix + randomId().slice(0, 8);
+    const placed = await create(context, name, wanted);
+    const isWanted = placed.ok && placed.value.server === wanted.server;
+    const used = isWanted ? await use(name, placed.value.maxBatch) : null;
+    // Also after a failure: a request without a response may have created it.
+    const deleted = await send(context, 'DELETE', name, '');
+    if (!placed.ok) return placed;
+    if (used !== null) return used;
+    if (!deleted.ok) return deleted;
+  }
+  return err({ kind: 'unread', servers: [wanted.server] });
+}
+
+async function create(context: ReadContext, name: string, { from, maxInactivity }: Wanted): Tried<PlacedConsumer> {
+  const config = {
+    name,
+    deliver_policy: 'by_start_sequence',
+    opt_start_seq: from,
+    ack_policy: 'none',
+    num_replicas: 1,
+    mem_storage: true,
+    inactive_threshold: Math.floor(Math.min(inactivity, maxInactivity || inactivity)) * 1_000_000,
+  };
+  const sent = await send(context, 'CREATE', name, JSON.stringify({ stream_name: context.place.name, config }));
+  if (!sent.ok) return sent;
+  const reply = placedConsumerReply.read(sent.value);
+  if (reply.ok) return reply;
+  const why = hindranceOf(refusalOf(reply.error));
+  return err(why.kind === 'refused' ? { ...why, kind: 'consumerRefused' } : why);
+}
+
+async function send({ deps, place }: ReadContext, verb: string, name: string, body: string): Tried<Uint8Array> {
+  const prefix = deps.apiPrefix(place.account, place.domain);
+  if (prefix === null) return err({ kind: 'noAccess' });
+  const request = { subject: [...prefix, 'CONSUMER', verb, place.name, name], body };
+  const over = deps.senders.over(place.account, request);
+  const answer = await deps.senders.change(over === null ? request : { ...request, over }, deadline);
+  return answer.ok ? ok(answer.value.payload) : err(hindranceOf(failureOf(answer.error)));
+}

@@ -1,0 +1,147 @@
+import type { RunStart } from '../../../contract/features/runs';
+import { keepMapIdentity } from '../../../domain/base/equality';
+import { streamPlace, type StreamKey } from '../../../domain/base/ids';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { isOfStream } from '../../../domain/cluster/verification/comparison';
+import { phaseOfRun, type RunStatus } from '../../../domain/runs/run';
+import {
+  defaultReadRate,
+  isUnderWay,
+  type StreamVerification,
+  type VerificationAttempt,
+  type VerificationTask,
+} from '../../../domain/runs/verification';
+import { err, ok } from '../../../lib/result';
+import type { OpHandlers } from '../../serving/op-server';
+import { atMostOne, noRows, type TopicRows } from '../../session/engine-view';
+import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
+import { ActionsModule, type Asker } from '../actions/module';
+import { RunsModule } from '../runs/module';
+import { maxActiveRuns } from '../sequences/module';
+import { ComparisonBook } from './comparison-book';
+import { stepDownsOf } from './step-down';
+
+interface VerifyOptions extends Asker {
+  readonly movesLeaders: boolean;
+  /** MiB a second. */
+  readonly rate: number;
+  readonly signal: AbortSignal;
+}
+
+const cancelled: VerificationAttempt = { kind: 'hindered', why: { kind: 'cancelled' } };
+
+/** Verifies that replicas hold the same messages, and remembers the results. */
+export class VerificationModule implements EngineModule {
+  readonly comparisons: ComparisonBook;
+  readonly #attempts = new Map<StreamKey, VerificationAttempt>();
+  readonly #running = new Set<AbortController>();
+
+  constructor(private readonly context: ModuleContext) {
+    this.comparisons = new ComparisonBook(context);
+  }
+
+  readonly topics = this.#topics();
+
+  readonly operations: Partial<OpHandlers> = {
+    verifyReplicas: ({ streams, movesLeaders, resumes }, { page }) => {
+      const task = { kind: 'verification', streams: [...new Set(streams)], movesLeaders } as const;
+      const start = () => Promise.resolve(ok(this.#start(task, page.service ?? {}, resumes)));
+      return this.context.modules.get(ActionsModule).use(start);
+    },
+  };
+
+  update({ streams }: ClusterModel): void {
+    this.comparisons.tick();
+    for (const [key, attempt] of this.#attempts)
+      if (!streams.has(key) && !isUnderWay(attempt)) this.#attempts.delete(key);
+  }
+
+  /** Only the streams of the tenant's model have rows. */
+  forTenant(): TopicSource {
+    return { topics: this.#topics() };
+  }
+
+  stop(): void {
+    for (const run of this.#running) run.abort();
+  }
+
+  async verify(stream: StreamKey, options: VerifyOptions): Promise<StreamVerification> {
+    const { modules, model, clock } = this.context;
+    const { rate, signal, tenant, movesLeaders } = options;
+    const onRead = (reads: number) => void this.#attempts.set(stream, { kind: 'reading', reads });
+    onRead(0);
+    const stepDown = movesLeaders ? stepDownsOf(this.context, options, stream) : null;
+    const commands = await modules.get(ActionsModule).commands();
+    const result = await commands?.verifyStream({ stream, rate, signal, stepDown, onRead }, tenant);
+    if (result?.ok) {
+      const created = model().streams.get(stream)?.created ?? null;
+      await this.comparisons.keep(stream, { ...result.value, created, at: clock.now() });
+      this.#attempts.delete(stream);
+    } else {
+      const why = result?.error ?? { kind: 'denied' };
+      // Nothing else would end the finding of a stream that stays at one replica.
+      if (why.kind === 'oneReplica' && this.comparisons.all.has(stream)) await this.comparisons.keep(stream, null);
+      this.#attempts.set(stream, signal.aborted ? cancelled : { kind: 'hindered', why });
+    }
+    return this.#rowOf(model(), stream);
+  }
+
+  #start(task: VerificationTask, asker: Asker, resumes: string | null): RunStart {
+    const { modules, clock, onChange, onError } = this.context;
+    const runs = modules.get(RunsModule);
+    const { streams, movesLeaders } = task;
+    const [first = null, other] = new Set(streams.map((stream) => streamPlace(stream).account));
+    const { person = null, tenant } = asker;
+    const account = tenant?.account ?? (other === undefined ? first : null);
+    const head = { task, account, person, byTenant: tenant !== undefined, startedAt: clock.now() };
+    const siblings = runs.siblingsOf(head);
+    if (streams.some((stream) => isUnderWay(this.#attempts.get(stream)))) return err('taken');
+    if (siblings.filter((run) => phaseOfRun(run) === 'active').length >= maxActiveRuns) return err('tooMany');
+    const earlier = (tenant ? siblings : [...runs.rows.values()]).find(({ id }) => id === resumes);
+    if (earlier?.task.kind === task.kind && phaseOfRun(earlier) === 'idle') runs.replace(earlier.id);
+
+    const control = new AbortController();
+    const { signal } = control;
+    let done = 0;
+    const status = (): RunStatus => {
+      const progress = { done, of: streams.length };
+      if (this.#running.has(control)) return { progress, state: signal.aborted ? 'cancelling' : 'running' };
+      return { progress, state: done === streams.length ? 'done' : signal.aborted ? 'cancelled' : 'stopped' };
+    };
+    const run = async () => {
+      for (const stream of streams) {
+        await this.verify(stream, { ...asker, movesLeaders, signal, rate: defaultReadRate });
+        if (signal.aborted) return;
+        done += 1;
+      }
+    };
+    const end = () => {
+      this.#running.delete(control);
+      for (const stream of streams.slice(done)) this.#attempts.set(stream, cancelled);
+      onChange();
+    };
+    this.#running.add(control);
+    for (const stream of streams) this.#attempts.set(stream, { kind: 'waiting' });
+    const id = runs.add(head, { status, cancel: () => control.abort() });
+    run().catch(onError).finally(end);
+    onChange();
+    return ok(id);
+  }
+
+  #rowOf({ streams }: ClusterModel, stream: StreamKey): StreamVerification {
+    const [known, asset] = [this.comparisons.all.get(stream), streams.get(stream)];
+    const comparison = known && (!asset || isOfStream(known, asset)) ? known : null;
+    return { stream, comparison, attempt: this.#attempts.get(stream) ?? null };
+  }
+
+  #topics(): TopicReaders {
+    let rows: TopicRows<StreamVerification> = noRows;
+    return {
+      verifications: (model, { stream }) => {
+        const keys = [...this.comparisons.all.keys(), ...this.#attempts.keys()].filter((key) => model.streams.has(key));
+        rows = keepMapIdentity(rows, new Map(keys.map((key) => [key, this.#rowOf(model, key)])));
+        return stream === undefined ? rows : atMostOne(rows.get(stream));
+      },
+    };
+  }
+}

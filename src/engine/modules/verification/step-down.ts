@@ -1,0 +1,20 @@
+import { allServersSupport } from '../../../domain/actions/commands/action';
+import type { RefusalReason } from '../../../domain/actions/commands/refusal';
+import { preferredSince } from '../../../domain/actions/preconditions/min-versions';
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import type { ModuleContext } from '../../session/module';
+import type { Asker } from '../actions/module';
+import { Sequence } from '../sequences/sequence';
+
+/** Each is an ordinary action, with its checks and its audit entry. */
+export function stepDownsOf(context: ModuleContext, asker: Asker, stream: StreamKey) {
+  return async (from: ServerName, to: ServerName): Promise<RefusalReason | null> => {
+    const preferred = allServersSupport(context.model(), preferredSince) ? to : null;
+    const steps = [{ command: { kind: 'streamStepDown', stream, preferred }, from } as const];
+    const sequence = new Sequence(context, asker, steps);
+    await sequence.run(steps);
+    const state = sequence.steps[0]?.state;
+    if (state?.kind !== 'stopped' || state.why.kind !== 'refused') return null;
+    return state.why.reason === 'planChanged' ? null : state.why.reason;
+  };
+}

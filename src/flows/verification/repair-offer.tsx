@@ -1,0 +1,47 @@
+import { rebuildOf } from '../../domain/actions/commands/rebuild';
+import { leaderOf } from '../../domain/actions/preconditions/group';
+import { preferredSince } from '../../domain/actions/preconditions/min-versions';
+import type { StreamKey } from '../../domain/base/ids';
+import { isAtLeast } from '../../domain/base/version';
+import { rebuildSource, type Comparison } from '../../domain/cluster/verification/comparison';
+import { useServers } from '../../state/cluster/use-rows';
+import { useStream } from '../../state/cluster/use-streams';
+import { literal } from '../../text/literal';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { CommandButton } from '../command-button';
+import { useOpenCommand } from '../open-command';
+
+interface RepairOfferProps {
+  readonly stream: StreamKey;
+  readonly comparison: Comparison;
+  readonly offersRebuild: boolean;
+}
+
+/** The next step for replicas that differ. A rebuild keeps only the leader's, so an intact one must lead first. */
+export function RepairOffer({ stream: key, comparison, offersRebuild }: RepairOfferProps) {
+  const { t } = useTranslation();
+  const open = useOpenCommand();
+  const stream = useStream(key);
+  const canChoose = useServers().rows.every(({ version }) => version === null || isAtLeast(version, preferredSince));
+  if (!stream) return null;
+  const { name, configuredReplicas: size } = stream;
+  const source = rebuildSource(comparison, stream);
+  if (source === null || source !== leaderOf(stream)) {
+    const elect = source !== null && (
+      <CommandButton
+        command={{ kind: 'streamStepDown', stream: key, preferred: canChoose ? source : null }}
+        name={name}
+        label={canChoose ? t('verify:makeLeader', { server: literal(source) }) : t('streams:menu.stepDown')}
+        onSent={() => open({ verify: [key] })}
+      />
+    );
+    return <Notice tone="crit" title={t('verify:leaderDamaged')} actions={elect} />;
+  }
+  if (!offersRebuild || size === null || size < 2) return null;
+  return (
+    <div>
+      <CommandButton command={rebuildOf(key, size)} name={name} label={t('actions:repair.button')} />
+    </div>
+  );
+}

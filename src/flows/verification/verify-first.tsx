@@ -1,0 +1,34 @@
+import { useState } from 'react';
+import type { Plan } from '../../domain/actions/commands/command';
+import { useVerifications } from '../../state/cluster/use-verifications';
+import type { StreamKey } from '../../domain/base/ids';
+import { useTranslation } from '../../ui/translate';
+import { Verifier } from './verifier';
+
+/** Offers a verification before plans that discard replicas. */
+export function VerifyFirst({ plans }: { readonly plans: readonly Plan[] }) {
+  const streams = plans.flatMap(({ command, effect }) => {
+    const isScaledDown = effect.kind === 'replicasChange' && effect.to < effect.from;
+    return 'stream' in command && (isScaledDown || command.kind === 'streamPeerRemove') ? [command.stream] : [];
+  });
+  return streams.length > 0 && <Offer streams={streams} />;
+}
+
+/** Folded, unless replicas are known to differ. */
+function Offer({ streams }: { readonly streams: readonly StreamKey[] }) {
+  const { t } = useTranslation();
+  const [isOpened, setOpened] = useState(false);
+  const differs = useVerifications(streams).some(({ comparison }) => Boolean(comparison?.faults.length));
+  const isOpen = isOpened || differs;
+  return (
+    <details open={isOpen} onToggle={(event) => setOpened(event.currentTarget.open)}>
+      <summary className="py-0.5">{t('verify:first')}</summary>
+      {isOpen && (
+        <div className="flex flex-col gap-3 pt-2">
+          <p className="text-text-2">{t('verify:before')}</p>
+          <Verifier streams={streams} isInPlan />
+        </div>
+      )}
+    </details>
+  );
+}

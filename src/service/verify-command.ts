@@ -1,0 +1,105 @@
+import { createCommands } from '../commands/create-commands';
+import { accountId, domainName, streamKey, streamName, type StreamKey } from '../domain/base/ids';
+import { defaultReadRate, verdictOf, type StreamVerification } from '../domain/runs/verification';
+import type { EngineDeps } from '../engine/deps';
+import { ActionsModule } from '../engine/modules/actions/module';
+import { VerificationModule } from '../engine/modules/verification/module';
+import type { Modules } from '../engine/session/module';
+import { memoryAuditStore } from '../engine/storage/audit-store';
+import { memoryDocumentStore } from '../engine/storage/document-store';
+import { memoryInventoryStore } from '../engine/storage/inventory-store';
+import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
+import { systemClock } from '../engine/system-clock';
+import { err, ok, type Result } from '../lib/result';
+import { sleep } from '../lib/waiting';
+import { englishTranslator } from '../text/english';
+import { withLabel } from '../text/locale';
+import { describeComparison, describeHindrance } from '../text/verification';
+import { ClusterSession } from './cluster-session';
+import { readClusters, type ClusterSetup } from './clusters/read-clusters';
+import type { ServiceFlags } from './command-line';
+import type { StartFailure } from './failure';
+import { serviceTransport } from './nats/service-transport';
+import type { Terminal } from './terminal';
+
+const exitCodes = { equal: 0, different: 2, notVerifiable: 3 } as const;
+
+/** `conclave verify`: compares the replicas of streams in a session of its own. Resolves with the exit code. */
+export async function runVerifyCommand(
+  streams: readonly string[],
+  flags: ServiceFlags,
+  { env, terminal, signal }: { env: NodeJS.ProcessEnv; terminal: Terminal; signal: AbortSignal },
+): Promise<Result<number, StartFailure>> {
+  const rate = Number(flags.rate ?? defaultReadRate);
+  if (!(rate >= 0)) return err({ problem: '--rate must be a number of MiB a second.', next: 'Use 0 for no limit.' });
+  const clusters = readClusters(flags, env, terminal);
+  if (!clusters.ok) return clusters;
+  const [setup, another] = clusters.value;
+  if (another !== undefined || setup.accounts.length > 0 || setup.monitors.length > 0)
+    return err({
+      problem: '"conclave verify" takes one connection, without --account-context or --monitor.',
+      next: "Name a user of the streams' account with --context.",
+    });
+  const quiet = { ...terminal, say: () => undefined };
+  const onConnected = () => Promise.resolve();
+  const session = new ClusterSession(engineOf(setup), { ...setup, monitoring: null, terminal: quiet, onConnected });
+  try {
+    const started = await session.start();
+    if (!started.ok) terminal.explain(session.explain(started.error));
+    const modules = session.holder.session?.modules;
+    if (!started.ok || !modules) return ok(exitCodes.notVerifiable);
+    const keyOf = await ownStreams(modules, signal);
+    const options = { signal, rate: rate || Infinity, movesLeaders: flags['move-leaders'] === true };
+    const verdicts = [];
+    for (const name of streams) {
+      const verification = await modules.get(VerificationModule).verify(keyOf(name), options);
+      terminal.say(report(name, verification));
+      verdicts.push(verdictOf(verification));
+    }
+    if (verdicts.includes('different')) return ok(exitCodes.different);
+    return ok(verdicts.every((verdict) => verdict === 'equal') ? exitCodes.equal : exitCodes.notVerifiable);
+  } finally {
+    session.stop();
+  }
+}
+
+/** It stores nothing, so it can run beside a service. */
+function engineOf({ target }: ClusterSetup): EngineDeps {
+  return {
+    entry: 'full',
+    build: '',
+    clock: systemClock(),
+    connectTransport: serviceTransport(target, [], { remembered: [], remember: () => undefined }),
+    clusters: memoryKnownClusterStore(),
+    inventory: memoryInventoryStore(),
+    audit: memoryAuditStore(),
+    documents: memoryDocumentStore(),
+    history: null,
+    keys: null,
+    locks: null,
+    commands: () => Promise.resolve(createCommands),
+  };
+}
+
+/** Waits up to 10 s for the API of the user's account, and names its streams. */
+async function ownStreams(modules: Modules, signal: AbortSignal): Promise<(name: string) => StreamKey> {
+  const { tenant, model, transport, apiPrefix, clock } = modules.get(ActionsModule).commandDeps();
+  const domain = () => model()?.summary.listing?.domain ?? domainName(transport.server?.domain ?? '');
+  const isAwaited = () => tenant !== undefined && (model() === null || apiPrefix(tenant, domain()) === null);
+  for (let looks = 0; looks < 100 && isAwaited(); looks += 1) await sleep(clock, 100, signal);
+  return (name) => streamKey(domain(), tenant ?? accountId(''), streamName(name));
+}
+
+function report(name: string, verification: StreamVerification): string {
+  const t = englishTranslator();
+  const { attempt, comparison } = verification;
+  const verdict = verdictOf(verification);
+  const lines = [withLabel(name, t(`verify:verdict.${verdict}`))];
+  if (attempt?.kind === 'hindered') {
+    lines.push(describeHindrance(t, attempt.why));
+    if (attempt.why.kind === 'needsLeaders' || attempt.why.kind === 'consumerRefused')
+      lines.push('Add --move-leaders. Each election interrupts publishing briefly.');
+  } else if (comparison !== null) lines.push(...describeComparison(t, comparison));
+  if (verdict === 'different') lines.push('For the repair, see docs/use/verify-replicas.md.');
+  return lines.join('\n  ');
+}

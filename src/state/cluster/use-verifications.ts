@@ -1,0 +1,13 @@
+import type { StreamKey } from '../../domain/base/ids';
+import type { StreamVerification } from '../../domain/runs/verification';
+import { useRows } from '../engine/use-topic';
+import { useMay } from '../sign-in/use-person';
+
+/** One for each stream, in their order. Empty until they are known. */
+export function useVerifications(streams: readonly StreamKey[]): readonly StreamVerification[] {
+  const [only, other] = streams;
+  const filter = only !== undefined && other === undefined ? { stream: only } : {};
+  const { rows, loaded } = useRows('verifications', useMay('watch:verifications') ? filter : null);
+  const known = new Map(rows.map((row) => [row.stream, row]));
+  return loaded ? streams.map((stream) => known.get(stream) ?? { stream, comparison: null, attempt: null }) : [];
+}

@@ -1,0 +1,62 @@
+export default {
+  title: 'Verify replicas',
+  open: 'Verify replicas…',
+  lead: 'Reads every message from each replica, at up to {{rate}} MiB/s, and compares them. Nothing is acknowledged or removed.',
+  start_one: 'Verify {{count}} stream',
+  start_other: 'Verify {{count}} streams',
+  movesLeaders: 'Move leaders where needed',
+  movesLeadersHint:
+    'Work queues, interest streams and streams that take no further consumer need this: each replica is read while it leads. Each election interrupts publishing briefly, and a damaged replica leads for a while too. Back up first if you suspect damage.',
+  verdict: {
+    never: 'Replicas not verified yet',
+    waiting: 'Waiting',
+    reading: 'Verifying',
+    hindered: 'Not verifiable',
+    equal: 'Replicas equal',
+    different: 'Replicas differ',
+  },
+  last: 'Last verified {{time}}',
+  reads: 'Messages read from all replicas: {{reads}}',
+  tally: 'Latest results: {{equal}} equal, {{different}} different, {{hindered}} not verifiable.',
+  results: 'Results',
+  compared_one: '{{count}} message was compared on {{servers}}.',
+  compared_other: '{{count}} messages were compared on {{servers}}.',
+  fault: {
+    missing_one: '{{server}} lacks or cannot read {{count}} message: sequence {{sequences}}.',
+    missing_other: '{{server}} lacks or cannot read {{count}} messages: sequences {{sequences}}.',
+    changed_one: '{{server}} has other contents in {{count}} message: sequence {{sequences}}.',
+    changed_other: '{{server}} has other contents in {{count}} messages: sequences {{sequences}}.',
+  },
+  source: {
+    majority: 'Every message is intact on {{servers}}.',
+    minority:
+      'No majority holds these messages. A rebuild from {{servers}} loses none, but may bring back some that were removed on purpose.',
+    none: 'No replica is known to be right in every message, so any rebuild may lose some.',
+  },
+  why: {
+    oneReplica: 'The stream has one replica, so there is nothing to compare.',
+    needsLeaders: 'A consumer would remove messages from this stream. To verify it, allow its leader to be moved.',
+    changed: 'The stream’s peers or retention changed during the verification. Verify it again.',
+    unsettled:
+      'The replicas differed, but not in the same way twice. One may be behind. Verify again when the stream is less busy.',
+    cancelled: 'The verification was stopped before it had a result.',
+    noAccess: 'Conclave needs a user of this stream’s account, with access to JetStream.',
+    denied: 'The NATS user lacks a permission: to read the stream, or to create, pull from and delete its consumers.',
+    noResponse: 'The stream has no leader that responds, or the connection is down.',
+    unreadable: 'Conclave cannot handle the stream’s name or the server’s response.',
+    refused: 'The server rejected the request: {{text}}',
+    consumerRefused:
+      'The server rejected a temporary consumer ({{text}}). To verify without one, allow the leader to be moved.',
+    peerAway: 'Down or not in sync: {{servers}}.',
+    othersEqual: 'Down or not in sync: {{servers}}. The other replicas are equal.',
+    unread: 'The replica on {{servers}} could not be read to its end. Check that server’s log.',
+    notLeader: '{{servers}} could not be made the leader.',
+  },
+  evidence:
+    'A verification of {{first}} ({{verifiedAt}}) found messages that are missing, unreadable or different on {{servers}}. Sequences: {{sequences}}.',
+  first: 'Verify the replicas first',
+  before: 'This discards replicas. Equal counts do not prove that the remaining ones are intact.',
+  leaderDamaged: 'The leader’s replica was not found intact. Discarding others may lose messages permanently.',
+  makeLeader: 'Make {{server}} the leader…',
+  after: 'Then verify the new replicas',
+} as const;
