@@ -123,6 +123,10 @@ export const parts = {
     what: 'Losses that hide behind good figures are found, and planned waits raise no alarm',
     ...onServers('workloads', 'known.workloads'),
   },
+  'workloads/busy': {
+    what: 'Busy consumers show no loss in elections and a crash',
+    ...onServers('workloads', 'busy.workloads'),
+  },
   quiet: {
     what: 'Half an hour of traffic and hard but healthy workloads with a rolling restart raises no false finding',
     ...onServers('findings', 'quiet.findings'),

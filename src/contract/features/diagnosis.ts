@@ -10,7 +10,7 @@ import {
   type TriageDecision,
   type WithdrawIntentRequest,
 } from '../../domain/cluster/diagnosis/incident';
-import type { Intent } from '../../domain/cluster/diagnosis/intent';
+import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
 import type { Loss } from '../../domain/cluster/losses/loss';
 import { ofAccount, ofCluster } from '../access';
 import { byKind, list, localTime, server, shape, text, whole } from '../arguments/fields';
@@ -23,7 +23,7 @@ export const diagnosisContract = {
   /** What is wrong now or was just resolved, one row for each cause. Includes advice. */
   'watch:incidents': topic<Incident>(ofAccount('wall', 'read')),
   'watch:losses': topic<Loss>(ofAccount('viewer', 'read')),
-  'watch:intents': topic<Intent>(ofCluster('viewer')),
+  'watch:intents': topic<FindingIntent>(ofCluster('viewer')),
   /** Acknowledges, mutes or accepts an incident, or marks a finding as intended. */
   triage: operation({
     access: ofCluster('operator'),

@@ -69,18 +69,19 @@ test.each(['2.15', '2.10'] as const)(
     for (const { user, watch } of watches) {
       const all = watch.patches.flatMap(({ rows }) => rows.map(({ row }) => row as MessageBalance));
       const what = `${user}: ${all[0]?.key.replaceAll('\n', ' ')}`;
-      const most = (read: (one: MessageBalance) => number | undefined) => Math.max(...all.map((one) => read(one) ?? 0));
+      const highest = (read: (one: MessageBalance) => number | undefined) =>
+        Math.max(...all.map((one) => read(one) ?? 0));
       expect
         .soft(
-          most((one) => one.acknowledged.most),
+          highest((one) => one.acknowledged.most),
           what,
         )
         .toBeGreaterThan(2000);
       const found = {
-        removedUnread: most((one) => one.removedUnread.least),
-        failed: most((one) => one.failed.least),
-        ahead: most((one) => (one.kind === 'consumer' ? one.ahead : 0)),
-        discarded: most((one) => (one.kind === 'stream' ? one.discarded?.least : 0)),
+        removedUnread: highest((one) => one.removedUnread.least),
+        failed: highest((one) => one.failed.least),
+        ahead: highest((one) => (one.kind === 'consumer' ? one.ahead : 0)),
+        discarded: highest((one) => (one.kind === 'stream' ? one.discarded?.least : 0)),
       };
       expect.soft(found, what).toEqual({ removedUnread: 0, failed: 0, ahead: 0, discarded: 0 });
     }

@@ -50,7 +50,7 @@ const behaviours = {
 } as const;
 export type Behaviour = keyof typeof behaviours;
 
-export interface Reader {
+export interface WorkloadReader {
   readonly name: string;
   readonly filter: readonly string[];
   readonly behaviour: Behaviour;
@@ -68,7 +68,7 @@ export interface Combination {
   readonly storage: 'file' | 'memory';
   readonly replicas: number;
   readonly publisher: 'steady' | 'bursts';
-  readonly readers: readonly Reader[];
+  readonly readers: readonly WorkloadReader[];
 }
 
 const namesOf = <Name extends string>(table: Readonly<Record<Name, unknown>>) => Object.keys(table) as Name[];
@@ -96,10 +96,10 @@ export function combinations(random: Random, count: number, version: string): re
   return [...found.values()];
 }
 
-function reader(random: Random, name: string, filter: readonly string[], retention: string): Reader {
+function reader(random: Random, name: string, filter: readonly string[], retention: string): WorkloadReader {
   const behaviour = random.chance(0.15) ? 'prompt' : random.pick(namesOf(behaviours));
   const mode = behaviour === 'batch' || random.chance(0.6) ? 'pull' : 'push';
-  const policies: Reader['ackPolicy'][] = ['explicit'];
+  const policies: WorkloadReader['ackPolicy'][] = ['explicit'];
   if (retention !== 'workqueue') {
     if (!['nak', 'delayedNak', 'poison'].includes(behaviour)) policies.push('all');
     if (['prompt', 'batch', 'absent', 'paused'].includes(behaviour)) policies.push('none');
@@ -118,7 +118,10 @@ export function streamConfig({ name, retention, limit, storage, replicas }: Comb
   return { subjects: [`${name}.*`], retention, storage, num_replicas: replicas, ...limits[limit] };
 }
 
-export function consumerConfig(stream: string, { name, filter, behaviour, ackPolicy, mode, life }: Reader): object {
+export function consumerConfig(
+  stream: string,
+  { name, filter, behaviour, ackPolicy, mode, life }: WorkloadReader,
+): object {
   const own = filter.map((subject) => `${stream}.${subject}`);
   return {
     ...(life === 'durable' ? { durable_name: name } : { name, inactive_threshold: 86_400 * second }),
@@ -133,7 +136,7 @@ export function consumerConfig(stream: string, { name, filter, behaviour, ackPol
 
 export const inboxOf = (stream: string, consumer: string) => `to.${stream}.${consumer}`;
 
-export function takes({ filter }: Reader, subject: string): boolean {
+export function takes({ filter }: WorkloadReader, subject: string): boolean {
   return filter.length === 0 || filter.includes('*') || filter.includes(subject);
 }
 

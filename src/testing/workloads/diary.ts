@@ -1,4 +1,4 @@
-import type { Combination, Reader } from './combinations';
+import type { Combination, WorkloadReader } from './combinations';
 
 /** The server did it at some moment between these two, in Unix ms. */
 export interface Span {
@@ -23,7 +23,7 @@ export interface Received {
 }
 
 export interface WorkerDiary {
-  readonly reader: Reader;
+  readonly reader: WorkloadReader;
   /** By stream sequence. */
   readonly received: Map<number, Received>;
   diedAt?: number;

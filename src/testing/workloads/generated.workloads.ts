@@ -6,7 +6,7 @@ import { Random } from '../asset-config/random';
 import type { WorkClient } from '../findings/work-client';
 import { combinations, consumerConfig, streamConfig } from './combinations';
 import { emptyDiary, type Diary } from './diary';
-import { Judge } from './judge';
+import { WorkloadJudge } from './judge';
 import { noteRemovals, readStream, startPublisher } from './publisher';
 import { Shift } from './shift';
 import { startStage, thresholds } from './stage';
@@ -92,7 +92,7 @@ test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 
   await Promise.all(workloads.map(({ app, diary }) => expectComplete(app, diary)));
 
   for (const { level, heard } of levels) {
-    const judge = new Judge(traffic, end);
+    const judge = new WorkloadJudge(traffic, end);
     for (const one of heard) judge.hear(...one);
     console.log([`At the ${level} level:`, judge.summary, ...judge.errors].join('\n'));
     expect.soft(judge.errors.length, `errors at the ${level} level`).toBe(0);

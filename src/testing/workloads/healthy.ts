@@ -8,7 +8,7 @@ import type { Shift } from './shift';
 
 /* Applications that work as designed, but whose figures look like failures. They survive restarts of the servers. */
 
-export interface Site {
+export interface WorkloadSite {
   readonly cluster: Cluster;
   readonly app: WorkClient;
   readonly shift: Shift;
@@ -17,7 +17,7 @@ export interface Site {
 }
 
 /** Calls `done` for each piece of its work, which shows that it really ran. */
-export type HealthyWorkload = (site: Site, done: () => void) => Promise<void> | void;
+export type HealthyWorkload = (site: WorkloadSite, done: () => void) => Promise<void> | void;
 
 /** For `extraConfig`. Each server chooses a free port. */
 export const mqttListener = 'mqtt { host: "127.0.0.1", port: -1 }';
@@ -27,7 +27,12 @@ const nextTime = () => undefined;
 
 const runningServer = ({ servers }: Cluster) => servers.find(({ state }) => state === 'running')!;
 
-function keepPulling({ app, shift }: Site, stream: string, handle: (message: Msg) => void, isAwake = () => true) {
+function keepPulling(
+  { app, shift }: WorkloadSite,
+  stream: string,
+  handle: (message: Msg) => void,
+  isAwake = () => true,
+) {
   const reply = `pulled.${stream}`;
   app.connection.subscribe(reply, {
     callback: (_, message) => {

@@ -4,16 +4,16 @@ import { plus, type Bounds } from '../../domain/cluster/balance/bounds';
 import { compareSeverity } from '../../domain/cluster/diagnosis/finding';
 import { describeCombination } from './combinations';
 import type { Diary, Span } from './diary';
-import { step, troublesOf, type Trouble } from './troubles';
+import { step, troublesOf, type TrueTrouble } from './troubles';
 import { consumerCounts, flows, streamCounts, transit } from './true-counts';
 import { whyUnrevealed } from './unrevealed';
-import { isAlarm, type Statement, type Testimony, type Told } from './witness';
+import { isAlarm, type Statement, type Testimony, type ToldFinding } from './witness';
 
 /** By how many a server's `num_pending` may drift while a limit takes a consumer's messages. */
 const miscounted = 5;
 
 /** Compares what Conclave said with what happened, workload by workload. */
-export class Judge {
+export class WorkloadJudge {
   /** The first of each kind for each workload. */
   readonly #errors = new Map<string, string>();
   readonly #tally = new Map<string, number>();
@@ -46,7 +46,7 @@ export class Judge {
     for (const statement of statements) this.#expectWithin(diary, statement);
   }
 
-  #expectTold(diary: Diary, trouble: Trouble, told: readonly Told[], reason: string | null): void {
+  #expectTold(diary: Diary, trouble: TrueTrouble, told: readonly ToldFinding[], reason: string | null): void {
     const { kind, worker, tellers } = trouble;
     const name = worker?.reader.name ?? null;
     const isTold = told.some(({ code, severity, consumer }) => {

@@ -8,7 +8,7 @@ import { consumerCounts, streamCounts } from './true-counts';
 type Tellers = Readonly<Partial<Record<FindingCode, Severity>>>;
 
 /** Something that really went wrong. */
-export interface Trouble {
+export interface TrueTrouble {
   readonly kind:
     | 'removed unread'
     | 'removed unacknowledged'
@@ -38,17 +38,20 @@ function removalTellers({ limit, retention }: Combination): Tellers {
 }
 
 /** Empty for a healthy workload. `traffic`: while publishers ran. `end`: of the watch. */
-export function troublesOf(diary: Diary, traffic: Span, end: number): readonly Trouble[] {
+export function troublesOf(diary: Diary, traffic: Span, end: number): readonly TrueTrouble[] {
   const times = Array.from({ length: (traffic.to - traffic.from) / step + 1 }, (_, n) => traffic.from + n * step);
 
   /** Sustained: it happened in four different steps. */
-  function growing(trouble: Omit<Trouble, 'isSustained' | 'count'>, countAt: (time: number) => number): Trouble[] {
+  function growing(
+    trouble: Omit<TrueTrouble, 'isSustained' | 'count'>,
+    countAt: (time: number) => number,
+  ): TrueTrouble[] {
     const rises = times.filter((time) => countAt(time) > countAt(time - step));
     const count = countAt(end);
     return count === 0 ? [] : [{ ...trouble, count, isSustained: rises.length >= 4 }];
   }
 
-  function ofWorker(worker: WorkerDiary): Trouble[] {
+  function ofWorker(worker: WorkerDiary): TrueTrouble[] {
     const counts = (time: number) => consumerCounts(diary, worker, at(time));
     const records = [...worker.received.values()];
     const givenUp = (time: number) => records.filter((one) => (one.givenUp?.from ?? Infinity) <= time).length;

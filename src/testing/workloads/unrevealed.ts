@@ -1,11 +1,15 @@
 import type { Diary, WorkerDiary } from './diary';
-import type { Trouble } from './troubles';
+import type { TrueTrouble } from './troubles';
 
 const redeliveriesOf = ({ received }: WorkerDiary) =>
   [...received.values()].reduce((sum, { deliveries }) => sum + deliveries.length - 1, 0);
 
 /** Why the servers' figures need not show a trouble, or `null` if they must. The manual lists the same cases. */
-export function whyUnrevealed(diary: Diary, { kind, worker, count }: Trouble, hasAdvisories: boolean): string | null {
+export function whyUnrevealed(
+  diary: Diary,
+  { kind, worker, count }: TrueTrouble,
+  hasAdvisories: boolean,
+): string | null {
   const { limit } = diary.combination;
   const isFiltered = worker?.reader.filter.some((subject) => subject !== '*') === true;
   const takesOldest = limit === 'messages' || limit === 'bytes' || limit === 'age';

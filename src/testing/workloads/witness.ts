@@ -12,7 +12,7 @@ import { memoryEngineDeps } from '../engine/test-page';
 import { Shift } from './shift';
 
 /** A finding that was open for a stream or one of its consumers. */
-export interface Told {
+export interface ToldFinding {
   readonly code: FindingCode;
   readonly severity: Severity;
   readonly consumer: string | null;
@@ -27,11 +27,11 @@ export interface Statement {
 
 /** All that Conclave said about one stream. */
 export interface Testimony {
-  readonly told: readonly Told[];
+  readonly told: readonly ToldFinding[];
   readonly statements: readonly Statement[];
 }
 
-export const isAlarm = ({ severity }: Told) => severity === 'P1' || severity === 'P2';
+export const isAlarm = ({ severity }: ToldFinding) => severity === 'P1' || severity === 'P2';
 
 /** `ws` inflates one frame at a time on another thread, which on a busy machine delays reports by seconds. */
 class UncompressedSocket extends WebSocket {
@@ -62,8 +62,8 @@ export async function startWitness(cluster: Cluster, request: Partial<ConnectReq
   expect(signedIn).toMatchObject({ ok: true });
 
   const shift = new Shift();
-  const heard = new Map<string, Told & { readonly stream: string }>();
-  const told = (name: string): readonly Told[] => [...heard.values()].filter(({ stream }) => stream === name);
+  const heard = new Map<string, ToldFinding & { readonly stream: string }>();
+  const told = (name: string): readonly ToldFinding[] => [...heard.values()].filter(({ stream }) => stream === name);
   shift.repeat(1000, () => {
     const findings = [...(holder.view?.rows('incidents')?.values() ?? [])].flatMap((one) => one.findings);
     for (const { code, severity, subjects } of findings)

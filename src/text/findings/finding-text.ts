@@ -3,7 +3,7 @@ import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import { conclaveCodes } from '../../domain/cluster/diagnosis/conclave/codes';
 import { expectedCodes } from '../../domain/cluster/diagnosis/expected/codes';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
-import type { Intent } from '../../domain/cluster/diagnosis/intent';
+import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
 import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
@@ -62,7 +62,7 @@ export function findingHeadline(t: Translate, finding: Finding): FindingHeadline
   return { problem: asSentence(problem), name, text: withLabel(asSentence(problem), literal(name)) };
 }
 
-export function intentTitle(t: Translate, { code, name }: Pick<Intent, 'code' | 'name'>): string {
+export function intentTitle(t: Translate, { code, name }: Pick<FindingIntent, 'code' | 'name'>): string {
   return t(messageOf({ code, values: {} }, 'title'), { subject: fullName(name), count: 1 });
 }
 

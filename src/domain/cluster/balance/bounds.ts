@@ -9,8 +9,8 @@ export interface Bounds {
 export const none: Bounds = { least: 0, most: 0 };
 
 /** Figures that were read a moment apart may cross. What is proven wins. */
-export function between(least: number, most: number): Bounds {
-  return least <= 0 && most <= 0 ? none : { least: Math.max(0, least), most: Math.max(least, most) };
+export function between(from: number, to: number): Bounds {
+  return from <= 0 && to <= 0 ? none : { least: Math.max(0, from), most: Math.max(from, to) };
 }
 
 export function exactly(count: number): Bounds {

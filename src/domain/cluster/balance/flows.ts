@@ -12,11 +12,11 @@ import { mostGaps } from './unread';
 /** Servers count deliveries and redeliveries together. */
 export function firstDeliveries(before: ConsumerReading, now: ConsumerReading, removedUnread: Bounds): Bounds {
   const passed = passedBetween(before, now);
-  const most = Math.min(deliveriesBetween(before, now), passed);
-  if (now.config.ackPolicy === 'none' || now.config.maxDeliver === 1) return exactly(most);
+  const atMost = Math.min(deliveriesBetween(before, now), passed);
+  if (now.config.ackPolicy === 'none' || now.config.maxDeliver === 1) return exactly(atMost);
   const left = readsEverySequence(before) ? passed - mostGaps(before) : before.pending - now.pending;
   const least = Math.max(left - removedUnread.most, now.outstanding - before.outstanding);
-  return between(Math.min(least, most), most);
+  return between(Math.min(least, atMost), atMost);
 }
 
 /** What was delivered, removed or added to the backlog must have arrived. A removal may be proven late, so it is no least. */

@@ -63,7 +63,7 @@ export class Reach {
     const needs = now.consumers.map(({ latest }) => latest.pending + latest.outstanding);
     const sum = needs.reduce((all, one) => all + one, 0);
     // The consumers of an interest stream may need the same messages.
-    const least = config.retention === 'workqueue' ? sum : needs.reduce((most, one) => Math.max(most, one), 0);
+    const least = config.retention === 'workqueue' ? sum : needs.reduce((largest, one) => Math.max(largest, one), 0);
     const moved = Math.max(acceptedBetween(before.stream, now.stream), removedBetween(before.stream, now.stream));
     const rate = needs.length === 0 ? 0 : moved / (stamp.at - before.stream.stamp.at);
     const underWay = Math.ceil(rate * (now.at - stamp.at + removalDelay));
@@ -79,9 +79,9 @@ export class Reach {
     );
     // A consumer reports beside its own server's replica, which may have removed more than the leader's.
     const ofLeader = excess(leader.state.messages, acceptedBetween(now.stream, leader));
-    const most = excess(Math.max(approximate(state.messages), ofLeader), excess(least, underWay + arrived));
+    const atMost = excess(Math.max(approximate(state.messages), ofLeader), excess(least, underWay + arrived));
     // One round alone may have met a batch of acks.
-    this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), most);
+    this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), atMost);
     this.#storedBefore = stored;
   }
 

@@ -1,6 +1,7 @@
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
 import { isLeftOver } from '../model/consumer-plan';
+import { isReader } from '../verification/readers';
 import type { ConsumerBalance, StreamBalance, Writes } from './balance';
 import { between, excess, none, plus, type Bounds } from './bounds';
 import type { ConsumerLedger } from './consumer-ledger';
@@ -37,11 +38,11 @@ export class StreamLedger {
 
   enter(now: StreamReading): void {
     const before = this.#highest;
-    const most = acceptedBetween(before, now);
+    const atMost = acceptedBetween(before, now);
     // A mirror skips sequences.
     const least =
-      now.config.mirrorOf === null ? most : Math.min(most, excess(now.state.messages, before.state.messages));
-    this.#accepted = plus(this.#accepted, between(least, most));
+      now.config.mirrorOf === null ? atMost : Math.min(atMost, excess(now.state.messages, before.state.messages));
+    this.#accepted = plus(this.#accepted, between(least, atMost));
     if (now.state.lastSeq >= before.state.lastSeq || before !== this.latest) this.#highest = now;
     this.#previous = this.latest;
     this.latest = now;
@@ -69,7 +70,7 @@ export class StreamLedger {
 
   balanceIn(model: ClusterModel, stream: StreamModel): StreamBalance {
     const parts = this.consumers.flatMap(({ latest, balance }) =>
-      isLeftOver(latest.row, latest.stamp.time) ? [] : balance,
+      isLeftOver(latest.row, latest.stamp.time) || isReader(latest.row.name) ? [] : balance,
     );
     const sum = (part: (one: ConsumerBalance) => Bounds) => parts.map(part).reduce(plus, none);
     return {

@@ -1,7 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import { compareSeverity, type Finding, type Severity } from './finding';
-import type { Intent } from './intent';
+import type { FindingIntent } from './intent';
 
 /** One cause with all its findings, from the first of them until the cluster has recovered. */
 export interface Incident {
@@ -43,7 +43,7 @@ export interface IncidentExtent {
   readonly critical: readonly string[];
 }
 
-export type Triage = IncidentTriage | (Intent & { readonly planned?: never });
+export type Triage = IncidentTriage | (FindingIntent & { readonly planned?: never });
 
 /** What a person has decided about an incident, and how bad it was then. */
 type IncidentTriage = TriageDecision &

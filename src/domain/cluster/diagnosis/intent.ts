@@ -34,7 +34,7 @@ export const intendableCodes = [
 ] as const satisfies readonly FindingCode[];
 
 /** A person has said that one kind of finding about one subject is meant to be. It lasts until it is withdrawn. */
-export interface Intent {
+export interface FindingIntent {
   readonly kind: 'intended';
   readonly id: string;
   readonly code: FindingCode;
@@ -46,7 +46,7 @@ export interface Intent {
   readonly at: LocalMs;
 }
 
-export type Intents = ReadonlyMap<string, Intent>;
+export type Intents = ReadonlyMap<string, FindingIntent>;
 
 /** Whoever intends a state also intends the way there. */
 const leadsTo: Readonly<Partial<Record<FindingCode, FindingCode>>> = {
@@ -66,7 +66,7 @@ export function intentsCovering(
   intents: Intents,
   { code, severity }: Pick<Finding, 'code' | 'severity'>,
   subject: FindingSubject,
-): readonly Intent[] {
+): readonly FindingIntent[] {
   return [code, leadsTo[code]]
     .flatMap((one) => (one && intents.get(intentId(one, subject))) ?? [])
     .filter((intent) => compareSeverity(severity, intent.severity) >= 0);

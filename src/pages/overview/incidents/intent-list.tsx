@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Intent } from '../../../domain/cluster/diagnosis/intent';
+import type { FindingIntent } from '../../../domain/cluster/diagnosis/intent';
 import { useRows } from '../../../state/engine/use-topic';
 import { useFlows } from '../../../state/flows';
 import { useMay } from '../../../state/sign-in/use-person';
@@ -35,7 +35,7 @@ export function IntentList({ className }: { readonly className: string }) {
   );
 }
 
-function Row({ intent }: { readonly intent: Intent }) {
+function Row({ intent }: { readonly intent: FindingIntent }) {
   const { t } = useTranslation();
   const { IntentButton } = useFlows();
   return (

@@ -6,7 +6,7 @@ import type { Case, Verdict } from './case';
 import { fillOf, fillValues } from './fill';
 
 /** How near a consumer's oldest unread message is to being removed. At a `share` of 1, it is. */
-export interface Exposure extends Pick<Verdict, 'code' | 'values'> {
+interface Exposure extends Pick<Verdict, 'code' | 'values'> {
   readonly share: number;
 }
 

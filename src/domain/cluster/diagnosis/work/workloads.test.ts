@@ -4,6 +4,7 @@ import { englishTranslator } from '../../../../testing/messages';
 import { Watch, type ClusterState } from '../../../../testing/rule-table';
 import { SimulatedStream } from '../../../../testing/simulated-stream';
 import { position, serverTime, work, worker } from '../../../../testing/work-states';
+import type { FindingCode } from '../codes';
 import { workRules } from './rules';
 
 const minute = 60_000;
@@ -21,8 +22,8 @@ function raisedBy(state: ClusterState, duration: number, watch = new Watch(workR
   return [...seen];
 }
 
-async function textOf(watch: Watch) {
-  const { title, evidence, ...rest } = describeFinding(await englishTranslator(), watch.replay.findings[0]!);
+async function textOf(watch: Watch, code: FindingCode) {
+  const { title, evidence, ...rest } = describeFinding(await englishTranslator(), watch.find(code)!);
   expect(JSON.stringify(rest)).not.toMatch(/\{\{|undefined/);
   return `${title} | ${evidence}`;
 }
@@ -41,7 +42,9 @@ describe('a worker that dies with 50 jobs', () => {
   it('is warned of before they expire, and told of afterwards', async () => {
     const [state, watch] = [dying({ maxAge: 7 * minute }), new Watch(workRules)];
     expect(raisedBy(state, 6 * minute, watch)).toContain('P2 consumerExpiring');
-    expect(await textOf(watch.keep(state, 2 * minute))).toMatch(/has lost messages .* at least 50 since .* is max_age/);
+    expect(await textOf(watch.keep(state, 2 * minute), 'consumerExpiring')).toMatch(
+      /has lost messages .* at least 50 since .* is max_age/,
+    );
     expect(watch.keep(state, 5 * minute).replay.findings).toEqual([]);
   });
 });
@@ -92,7 +95,7 @@ describe('a consumer that is ahead of its stream', () => {
   it('is a P1', async () => {
     const watch = new Watch(workRules);
     expect(raisedBy(at1000(1000), minute, watch)).toEqual(['P1 consumerAhead']);
-    expect(await textOf(watch)).toMatch(/up to sequence 1000, but its stream ends at 328/);
+    expect(await textOf(watch, 'consumerAhead')).toMatch(/up to sequence 1000, but its stream ends at 328/);
   });
 
   it('may only wait for its start sequence', () => expect(raisedBy(at1000(0), minute)).toEqual([]));
@@ -113,7 +116,9 @@ describe('subjects without a consumer', () => {
     const watch = new Watch(workRules);
     const state = new SimulatedStream(queue, onlyA).running((one, second) => second <= 270 && both(one));
     expect(raisedBy(state, 7 * minute, watch)).toEqual(['P2 messagesUnreachable']);
-    expect(await textOf(watch)).toMatch(/at least 270\. Its subjects: q\.>\. Its consumers’ filters: q\.a$/);
+    expect(await textOf(watch, 'messagesUnreachable')).toMatch(
+      /at least 270\. Its subjects: q\.>\. Its consumers’ filters: q\.a$/,
+    );
   });
 
   it('stay when the filter is widened too late, however busy the queue is', () => {
@@ -133,7 +138,7 @@ describe('subjects without a consumer', () => {
     expect(raisedBy(new SimulatedStream(config, onlyA).running(both), 2 * minute, watch)).toEqual([
       `${severity} messagesDiscarded`,
     ]);
-    expect(await textOf(watch)).toMatch(/has removed at least \d+ more messages/);
+    expect(await textOf(watch, 'messagesDiscarded')).toMatch(/has removed at least \d+ more messages/);
   });
 });
 
@@ -182,7 +187,7 @@ describe('a limit that removes messages unread', () => {
       .publish(40)
       .running((one, second) => one.remove(() => second === 20));
     expect(raisedBy(state, minute, watch)).toEqual(['P3 consumerMissed']);
-    expect(await textOf(watch)).toMatch(/at least 40 since .*: —$/);
+    expect(await textOf(watch, 'consumerMissed')).toMatch(/at least 40 since .*: —$/);
   });
 
   it('does not count what was older than a new consumer', () => {
