@@ -77,6 +77,8 @@ export type ClusterEventKind =
   | 'apiLimitReached'
   | 'metaRescue'
   | 'loginRefused'
+  /** A connection that never tried to sign in, such as a health check. */
+  | 'portProbed'
   | `${'stream' | 'consumer'}${'Created' | 'Changed' | 'Deleted'}`
   | 'streamPurged'
   | 'messageDeleted'
@@ -125,6 +127,7 @@ const groups: Readonly<Record<ActivityRow['kind'], ActivityGroup>> = {
   messageDeleted: 'messages',
   batchAbandoned: 'messages',
   loginRefused: 'logins',
+  portProbed: 'logins',
   streamElection: 'elections',
   consumerElection: 'elections',
   quorumLost: 'elections',
@@ -157,6 +160,7 @@ export function groupOf({ kind }: ActivityEvent): ActivityGroup {
 }
 
 const routineKinds: readonly ActivityRow['kind'][] = [
+  'portProbed',
   'consumerElection',
   'ephemeralCreated',
   'ephemeralDeleted',

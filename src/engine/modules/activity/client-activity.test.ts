@@ -147,6 +147,14 @@ describe('a change by a client', () => {
     expect(row).not.toHaveProperty('client');
   });
 
+  it('is no refused sign-in if the client never tried one', async () => {
+    const one = listening();
+    const server = { name: 'n1', id: 'N1', ver: '2.15.3', seq: 1, time: '2026-01-01T00:00:00Z' };
+    const json = { id: 'probe', server, client: { client_type: 'nats', host: '10.0.0.9' } };
+    one.transport.emit({ subject: '$SYS.SERVER.N1.CLIENT.AUTH.ERR', json });
+    expect(await one.rows()).toMatchObject([{ kind: 'portProbed', client: { address: '10.0.0.9' } }]);
+  });
+
   it('outlasts any number of ephemeral consumers and refused sign-ins', async () => {
     const one = listening();
     one.audit('STREAM.DELETE.GONE', 'stream_delete');

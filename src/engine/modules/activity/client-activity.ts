@@ -151,11 +151,9 @@ export class ClientActivity {
     const { user, address } = client;
     const count = this.refusedSignIns.push({ at, user, address, waited, ...(isProbe && { isProbe }) });
     if (count > maxRefusedSignIns) this.refusedSignIns.shift();
-    const thread = threadOf('loginRefused', client.user, client.address, reason);
-    this.#deps.history.activity.log.add(
-      { kind: 'loginRefused', at, ...serverSubject(server), client, from: reason },
-      thread,
-    );
+    const kind = isProbe ? 'portProbed' : 'loginRefused';
+    const entry = { kind, at, ...serverSubject(server), client, from: reason } as const;
+    this.#deps.history.activity.log.add(entry, threadOf(kind, user, address, reason));
   }
 
   #happened(account: AccountId, event: AccountEvent, at: LocalMs): void {

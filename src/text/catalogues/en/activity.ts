@@ -19,6 +19,7 @@ export default {
     outOfStorage: 'Disk full, JetStream off',
     apiLimitReached: 'API limit reached',
     metaRescue: 'Rescue: quorum changed',
+    portProbed: 'Connection without a sign-in',
     loginRefused: 'Sign-in refused',
     streamCreated: 'Stream created',
     streamChanged: 'Stream changed',

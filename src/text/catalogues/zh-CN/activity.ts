@@ -18,6 +18,7 @@ export default {
     outOfStorage: '磁盘已满，JetStream 停用',
     apiLimitReached: '达到 API 上限',
     metaRescue: '救援：法定人数变更',
+    portProbed: '未尝试登录的连接',
     loginRefused: '登录被拒绝',
     streamCreated: '流已创建',
     streamChanged: '流已修改',
