@@ -50,7 +50,7 @@ export interface Flows {
   /** Acknowledges, mutes or accepts an incident. */
   readonly TriageActions?: ComponentType<{ readonly incident: Incident }>;
   readonly IntentButton?: ComponentType<{ readonly request: IntendRequest | WithdrawIntentRequest }>;
-  /** The message that blocks a consumer, and its likely workers. */
+  /** For guides: the part of a consumer's page that names the blocking message and the likely workers. */
   readonly HoldUp?: ComponentType<{ readonly consumer: ConsumerKey }>;
   readonly LossActions?: ComponentType<{ readonly incident: Incident }>;
   /** Saves the list of expected assets. `replaces`: how many entries that changes; `null` for the first list. */

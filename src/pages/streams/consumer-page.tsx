@@ -1,3 +1,4 @@
+import { HoldUp } from './hold-up/hold-up';
 import { useState } from 'react';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
@@ -183,7 +184,6 @@ interface ConsumerBodyProps {
 }
 
 function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
-  const { HoldUp } = useFlows();
   const detail = answer?.ok === true ? answer.value : null;
   const failure = answer === null || answer.ok ? null : answer.error;
   const facts = detail?.facts ?? null;
@@ -191,7 +191,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
     <>
       {isPaused && <ConsumerPaused facts={facts} />}
       <ConsumerStats consumer={consumer} facts={facts} />
-      {HoldUp !== undefined && <HoldUp consumer={consumer.key} />}
+      <HoldUp consumer={consumer.key} />
       {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
       <BalancePanel stream={consumer.stream} consumer={consumer.name} />
       <History consumer={consumer} />
