@@ -58,6 +58,8 @@ test('a damaged leader is found, replaced, rebuilt and verified again', { tag: '
   await chooseAction(page, 'Scale…');
   await dialog.getByRole('combobox').selectOption('1');
   await expect(dialog).toContainText('The leader’s replica was not found intact.');
+  await expect(dialog).toContainText('Make an intact replica the leader first.');
+  await expectCleanInBothThemes(page, 'damaged-leader');
   await press(/^Make n[12] the leader…/);
   await press(/^Step down n3/);
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);

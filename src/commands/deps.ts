@@ -4,6 +4,7 @@ import type { Clock } from '../domain/base/clock';
 import type { AccountId, DomainName, ServerName, StreamName } from '../domain/base/ids';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import type { Comparisons } from '../domain/cluster/verification/comparison';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { RunDriver, RunHead } from '../domain/runs/run';
 import type { AccountSignIn } from '../domain/session/access/identity';
@@ -29,6 +30,8 @@ export interface CommandDeps {
   readonly listRun?: (head: RunHead, driver: RunDriver) => void;
   /** Of a meta group. In the service, it includes earlier runs. */
   readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
+  /** What verifying replicas has found. */
+  readonly comparisons?: () => Comparisons;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

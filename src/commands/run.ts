@@ -46,8 +46,9 @@ export async function planNow(deps: PipelineDeps, command: Command, maxAge = def
   const now = deps.clock.now();
   const model = deps.model();
   if (!model) return unknown(command, now);
-  const plan = planCommand(model, command, { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight });
-  return withConnection(deps, plan);
+  const comparisons = deps.comparisons?.();
+  const context = { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight, comparisons };
+  return withConnection(deps, planCommand(model, command, context));
 }
 
 /** Plans a command that no dialog keeps up to date: if the data is too old, it is read first. */

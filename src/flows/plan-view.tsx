@@ -29,7 +29,13 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   const over = literal(nameOf(request?.over ?? ''));
   const sent =
     request === null ? '' : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
-  if (permit.kind === 'refused' && isBlocked(plan)) return <Refused command={plan.command} reason={permit.reason} />;
+  if (permit.kind === 'refused' && isBlocked(plan))
+    return (
+      <>
+        <Refused command={plan.command} reason={permit.reason} />
+        {permit.reason === 'leaderDamaged' && <VerifyFirst plans={[plan]} />}
+      </>
+    );
   return (
     <div className="flex flex-col gap-3">
       {permit.kind === 'refused' && <Refused command={plan.command} reason={permit.reason} />}

@@ -1,3 +1,4 @@
+import { ComparisonsModule } from './comparisons/module';
 import type { ModuleClass } from '../session/module';
 import { ActionsModule } from './actions/module';
 import { ActivityModule } from './activity/module';
@@ -35,6 +36,7 @@ export const engineModules: readonly ModuleClass[] = [
   RaftLogModule,
   UsageModule,
   ExpectedModule,
+  ComparisonsModule,
   VerificationModule,
   DiagnosisModule,
   StreamingModule,

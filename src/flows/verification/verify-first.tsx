@@ -5,11 +5,14 @@ import type { StreamKey } from '../../domain/base/ids';
 import { useTranslation } from '../../ui/translate';
 import { Verifier } from './verifier';
 
-/** Offers a verification before plans that discard replicas. */
+/** Offers a verification before plans that discard replicas, and shows the one that has stopped a plan. */
 export function VerifyFirst({ plans }: { readonly plans: readonly Plan[] }) {
-  const streams = plans.flatMap(({ command, effect }) => {
+  const streams = plans.flatMap(({ command, effect, permit }) => {
     const isScaledDown = effect.kind === 'replicasChange' && effect.to < effect.from;
-    return 'stream' in command && (isScaledDown || command.kind === 'streamPeerRemove') ? [command.stream] : [];
+    const isDamaged = permit.kind === 'refused' && permit.reason === 'leaderDamaged';
+    return 'stream' in command && (isScaledDown || isDamaged || command.kind === 'streamPeerRemove')
+      ? [command.stream]
+      : [];
   });
   return streams.length > 0 && <Offer streams={streams} />;
 }

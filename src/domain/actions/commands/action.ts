@@ -2,6 +2,7 @@ import type { AccountId, DomainName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import type { Comparisons } from '../../cluster/verification/comparison';
 import type { AccessLevel } from '../../session/access/levels';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
 import type { Preflight, PreflightResult } from './preflight';
@@ -19,6 +20,8 @@ export interface PermitContext {
   readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
   /** What was asked for this command alone; see {@link Action.preflight}. */
   readonly preflight?: PreflightResult;
+  /** What verifying replicas has found. */
+  readonly comparisons?: Comparisons | undefined;
 }
 
 /** Defines one kind of action: its pre-flight check, plan and verification. Pure. */

@@ -34,6 +34,8 @@ export type RefusalReason =
   /** An unresponsive replica must be removed, not moved. */
   | 'copySilent'
   | 'othersIncomplete'
+  /** An intact replica could be discarded, and its replacement would be copied from a damaged leader. */
+  | 'leaderDamaged'
   /** No other server could take the replica. */
   | 'noRoomElsewhere'
   /** Too few servers could take the requested replicas. */

@@ -1,5 +1,6 @@
 import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import {
   allServersSupport,
   cliWithFallback,
@@ -13,7 +14,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { evacuationClusterOf } from '../evacuation/evacuation';
 import { alarmIn } from '../evacuation/next-step';
 import { evacuation } from '../evacuation/plan';
-import { isChanging } from '../preconditions/group';
+import { isChanging, peersOf } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
 
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
@@ -68,6 +69,8 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   if (server?.presence.kind !== 'answering') return 'copySilent';
   if (alarmIn(evacuationClusterOf(model), domain, new Set()) !== null) return 'othersIncomplete';
   for (const stream of model.streams.values()) if (stream.domain === domain && isChanging(stream)) return 'changing';
+  const leaving = [...model.streams.values()].filter((stream) => peersOf(stream).includes(name));
+  if (leaving.some((stream) => hasDamagedLeader(context.comparisons, stream))) return 'leaderDamaged';
   const phases = rowsOf(model, command).map(({ phase }) => phase);
   // The server has more streams than have been loaded.
   if (server.totals === null || server.totals.streams > phases.length) return 'dataTooOld';

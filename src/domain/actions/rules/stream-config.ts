@@ -1,6 +1,7 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { ConfigComparison } from '../../config/schema/compare-config';
 import {
   allServersSupport,
@@ -173,6 +174,7 @@ function updateRefusal(
   if (comparison.seals && isSystemMade(key)) return 'systemMade';
   if (!comparison.moves) return null;
   if (isChanging(stream)) return 'changing';
+  if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   if (comparison.replicas === comparison.replicasNow)
     return isSingleReplicaAtRisk(stream, allServersSupport(model, durableMoveSince)) ? 'onlyCopyAtRisk' : null;
   return replicasRefusal(model, stream, comparison.replicasNow, comparison.replicas);

@@ -1,6 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import {
   allServersSupport,
   cliWithFallback,
@@ -111,6 +112,7 @@ function refusal(
   const replica = stream.replicas.find(({ server }) => server === command.from);
   if (!replica) return 'notACopy';
   if (replica.presence.kind !== 'answering') return 'copySilent';
+  if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   if (isSingleReplicaAtRisk(stream, allServersSupport(model, durableMoveSince))) return 'onlyCopyAtRisk';
   if (command.tag !== undefined && effect.tags === 'versionTooOld') return 'versionTooOld';
   return effect.candidates.length > 0 ? null : 'noRoomElsewhere';

@@ -2,6 +2,7 @@ import { natsCommand } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { constraintsOf, placementContext, tagOf } from '../../cluster/placement/constraints';
 import { maxStreamReplicas } from '../../cluster/raft/quorum';
+import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { Action, PermitContext, Verification } from '../commands/action';
 import type { Command, Effect, GroupSize } from '../commands/command';
 import { noPreflight, noPreflightResult } from '../commands/preflight';
@@ -89,6 +90,7 @@ function refusal(
   if (context.preflight?.kind !== 'streamConfig') return 'configUnread';
   if (isChanging(stream)) return 'changing';
   if (replicas === stream.configuredReplicas || replicas < 1 || replicas > maxStreamReplicas) return 'sameReplicas';
+  if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   return replicasRefusal(model, stream, stream.configuredReplicas, replicas);
 }
 

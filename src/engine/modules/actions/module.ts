@@ -1,3 +1,4 @@
+import { ComparisonsModule } from '../comparisons/module';
 import type { CommandDeps, Commands } from '../../../commands/deps';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
 import type { OpError } from '../../../domain/session/access/errors';
@@ -126,6 +127,7 @@ export class ActionsModule implements EngineModule {
       },
       listRun: (head, driver) => void modules.get(RunsModule).add(head, driver),
       model: () => host.model,
+      comparisons: () => modules.get(ComparisonsModule).all,
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,

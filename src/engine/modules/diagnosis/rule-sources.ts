@@ -7,7 +7,7 @@ import { ActivityModule } from '../activity/module';
 import { BalancesModule } from '../balances/module';
 import { TrendsModule } from '../trends/module';
 import { UsageModule } from '../usage/module';
-import { VerificationModule } from '../verification/module';
+import { ComparisonsModule } from '../comparisons/module';
 import { createAccountSources } from './account-sources';
 import { LinkPolls, LinkSurvey } from './link-survey';
 
@@ -37,7 +37,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       thresholds: request.thresholds ?? {},
       trends: trends.history,
       varz: varz.read(model.now, model.link === 'live' && collector.isVisible),
-      comparisons: modules.get(VerificationModule).comparisons.all,
+      comparisons: modules.get(ComparisonsModule).all,
       failedMessages: modules.get(ActivityModule).failedMessages.all,
     };
   };

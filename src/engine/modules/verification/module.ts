@@ -18,7 +18,7 @@ import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../
 import { ActionsModule, type Asker } from '../actions/module';
 import { RunsModule } from '../runs/module';
 import { maxActiveRuns } from '../sequences/module';
-import { ComparisonBook } from './comparison-book';
+import { ComparisonsModule } from '../comparisons/module';
 import { stepDownsOf } from './step-down';
 
 interface VerifyOptions extends Asker {
@@ -30,15 +30,12 @@ interface VerifyOptions extends Asker {
 
 const cancelled: VerificationAttempt = { kind: 'hindered', why: { kind: 'cancelled' } };
 
-/** Verifies that replicas hold the same messages, and remembers the results. */
+/** Verifies that replicas hold the same messages. */
 export class VerificationModule implements EngineModule {
-  readonly comparisons: ComparisonBook;
   readonly #attempts = new Map<StreamKey, VerificationAttempt>();
   readonly #running = new Set<AbortController>();
 
-  constructor(private readonly context: ModuleContext) {
-    this.comparisons = new ComparisonBook(context);
-  }
+  constructor(private readonly context: ModuleContext) {}
 
   readonly topics = this.#topics();
 
@@ -51,7 +48,6 @@ export class VerificationModule implements EngineModule {
   };
 
   update({ streams }: ClusterModel): void {
-    this.comparisons.tick();
     for (const [key, attempt] of this.#attempts)
       if (!streams.has(key) && !isUnderWay(attempt)) this.#attempts.delete(key);
   }
@@ -75,15 +71,19 @@ export class VerificationModule implements EngineModule {
     const result = await commands?.verifyStream({ stream, rate, signal, stepDown, onRead }, tenant);
     if (result?.ok) {
       const created = model().streams.get(stream)?.created ?? null;
-      await this.comparisons.keep(stream, { ...result.value, created, at: clock.now() });
+      await this.#comparisons.keep(stream, { ...result.value, created, at: clock.now() });
       this.#attempts.delete(stream);
     } else {
       const why = result?.error ?? { kind: 'denied' };
       // Nothing else would end the finding of a stream that stays at one replica.
-      if (why.kind === 'oneReplica' && this.comparisons.all.has(stream)) await this.comparisons.keep(stream, null);
+      if (why.kind === 'oneReplica' && this.#comparisons.all.has(stream)) await this.#comparisons.keep(stream, null);
       this.#attempts.set(stream, signal.aborted ? cancelled : { kind: 'hindered', why });
     }
     return this.#rowOf(model(), stream);
+  }
+
+  get #comparisons(): ComparisonsModule {
+    return this.context.modules.get(ComparisonsModule);
   }
 
   #start(task: VerificationTask, asker: Asker, resumes: string | null): RunStart {
@@ -129,7 +129,7 @@ export class VerificationModule implements EngineModule {
   }
 
   #rowOf({ streams }: ClusterModel, stream: StreamKey): StreamVerification {
-    const [known, asset] = [this.comparisons.all.get(stream), streams.get(stream)];
+    const [known, asset] = [this.#comparisons.all.get(stream), streams.get(stream)];
     const comparison = known && (!asset || isOfStream(known, asset)) ? known : null;
     return { stream, comparison, attempt: this.#attempts.get(stream) ?? null };
   }
@@ -138,7 +138,9 @@ export class VerificationModule implements EngineModule {
     let rows: TopicRows<StreamVerification> = noRows;
     return {
       verifications: (model, { stream }) => {
-        const keys = [...this.comparisons.all.keys(), ...this.#attempts.keys()].filter((key) => model.streams.has(key));
+        const keys = [...this.#comparisons.all.keys(), ...this.#attempts.keys()].filter((key) =>
+          model.streams.has(key),
+        );
         rows = keepMapIdentity(rows, new Map(keys.map((key) => [key, this.#rowOf(model, key)])));
         return stream === undefined ? rows : atMostOne(rows.get(stream));
       },

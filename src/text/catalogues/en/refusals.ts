@@ -23,6 +23,8 @@ export default {
   notACopy: 'This server holds no replica of the stream.',
   copyAnswers: 'This replica is responding. Move it instead of removing it.',
   copySilent: 'This replica is not responding. It can be removed, but not moved.',
+  leaderDamaged:
+    'A stream’s leader was found damaged, and this could copy the damage or discard an intact replica. Make an intact replica the leader first. After a repair, verify the replicas again.',
   othersIncomplete:
     'Some replicas are not responding or are missing messages, so a replica that would be removed may still be needed.',
   noRoomElsewhere: 'No other server is eligible for the replica.',

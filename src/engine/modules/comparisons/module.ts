@@ -5,7 +5,7 @@ import type { StreamKey } from '../../../domain/base/ids';
 import type { DurationMs } from '../../../domain/base/time';
 import type { Comparisons, DatedComparison } from '../../../domain/cluster/verification/comparison';
 import { Serial } from '../../../lib/serial';
-import type { ModuleContext } from '../../session/module';
+import type { EngineModule, ModuleContext } from '../../session/module';
 import { withStorageTimeout } from '../../storage/storage-timeout';
 
 const kind = { name: 'verifications', version: 1 };
@@ -32,7 +32,7 @@ const syncPeriod: DurationMs = 60_000;
 const maxEqual = 10_000;
 
 /** The latest comparison of each stream, kept in the cluster's documents. */
-export class ComparisonBook {
+export class ComparisonsModule implements EngineModule {
   all: Comparisons = new Map();
   readonly #unsaved = new Map<StreamKey, DatedComparison | null>();
   readonly #syncs = new Serial();
@@ -40,8 +40,7 @@ export class ComparisonBook {
 
   constructor(private readonly deps: Pick<ModuleContext, 'clock' | 'documents' | 'onError'>) {}
 
-  /** Call with every model. */
-  tick(): void {
+  update(): void {
     if (Math.abs(this.deps.clock.now() - this.#syncedAt) >= syncPeriod) void this.#sync();
   }
 
