@@ -60,7 +60,8 @@ export class SimulatedStream {
   }
 
   ack(sequences = [...this.#outstanding.keys()]): void {
-    for (const seq of sequences) {
+    const upToLast = [...this.#outstanding.keys()].filter((seq) => seq <= Math.max(...sequences));
+    for (const seq of this.consumer.ackPolicy === 'all' ? upToLast : sequences) {
       if (this.#outstanding.delete(seq)) this.truth.acknowledged += 1;
       this.#ackedAt = this.#now;
       if ((this.config.retention ?? 'limits') !== 'limits') this.remove((one) => one.seq === seq);

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { fc, test, tries } from '../../../testing/property';
 import { Watch } from '../../../testing/rule-table';
 import { SimulatedStream } from '../../../testing/simulated-stream';
+import { position, work, worker } from '../../../testing/work-states';
 
 const balanceIn = ({ replay }: Watch) => [...replay.balances.consumerLedgers.values()][0]!.balance;
 const withoutRules = () => new Watch(() => []);
@@ -13,20 +14,26 @@ const streams = fc.record(
     maxMessages: fc.integer({ min: 1, max: 30 }),
     maxMessagesPerSubject: fc.integer({ min: 1, max: 20 }),
     maxAge: fc.constantFrom(2000, 9000),
+    other: fc.constant({ allow_rollup_hdrs: true }),
   },
   { requiredKeys: ['retention'] },
+);
+const consumers = fc.record(
+  { filterSubjects: fc.constant(['q.a']), ackPolicy: fc.constant('all') },
+  { requiredKeys: [] },
 );
 const seconds = fc.array(fc.record({ a: few, b: few, fetched: few, refused: fc.nat(2) }), {
   minLength: 40,
   maxLength: 40,
 });
 
-test.prop([streams, fc.boolean(), seconds], tries(200))(
+test.prop([streams, consumers, seconds], tries(200))(
   'the true counts lie within the bounds',
-  (config, isFiltered, steps) => {
-    const stream = new SimulatedStream(config, isFiltered ? { filterSubjects: ['q.a'] } : {});
+  (config, consumer, steps) => {
+    const stream = new SimulatedStream(config, consumer);
     const state = stream.running((one, second) => {
       const { a, b, fetched, refused } = steps[second - 1]!;
+      if (config.other && a === 1) one.remove(({ subject }) => subject === 'q.a');
       const got = one.publish(a).publish(b, 'q.b').fetch(fetched);
       one.nak(got.slice(0, refused));
       one.ack(got.slice(refused));
@@ -62,4 +69,22 @@ it('proves every job that a limit for each subject has taken', () => {
   const state = stream.running((one, second) => one.ack(one.publish(2).fetch(second % 5 === 0 ? 1 : 0)));
   expect(balanceIn(withoutRules().keep(state, 162_000)).removedUnread.least).toBe(269);
   expect(stream.truth.removedUnread).toBe(269);
+});
+
+it('takes nothing for discarded that the second consumer of an interest stream finishes much later', () => {
+  const at = (name: string, done: number) =>
+    worker({ delivered: position(done), ackFloor: position(done), pending: 100 - done }, {}, name);
+  const shared = (fast: number, slow: number) =>
+    work({
+      S: {
+        config: { retention: 'interest' },
+        state: { messages: 100 - slow, firstSeq: slow + 1, lastSeq: 100 },
+        consumers: [at('fast', fast), at('slow', slow)],
+      },
+    });
+  const watch = withoutRules().keep(shared(0, 0), 10_000);
+  for (const state of [shared(100, 0), shared(100, 100)]) {
+    const { reach } = [...watch.keep(state, 20_000).replay.balances.streamLedgers.values()][0]!;
+    expect(reach).toMatchObject({ discarded: { most: 0 }, unreachable: { least: 0 } });
+  }
 });

@@ -1,7 +1,7 @@
 import { approximate } from '../../base/count';
 import { deepEqual } from '../../base/equality';
-import { localMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
-import type { Stamp } from '../facts/stamp';
+import type { LocalMs } from '../../base/time';
+import { clearlyLater, toLocalTime } from '../facts/stamp';
 import { floorOf } from '../model/consumer-floor';
 import { hasClient, longestWait } from '../model/consumer-plan';
 import type { ConsumerBalance } from './balance';
@@ -57,7 +57,7 @@ export class ConsumerLedger {
     this.#outstandingAtFirst = outstanding;
     this.#proof = startProof(latest);
     this.#givenUpBefore = approximate(row.redelivered);
-    this.#deliveredAt = localTime(row.delivered.lastActive, stamp);
+    this.#deliveredAt = lastDeliveryAt(latest);
     this.#unheld = this.#unheldAt(latest);
   }
 
@@ -99,7 +99,7 @@ export class ConsumerLedger {
     );
     this.#proof = proof;
     const { lastActive } = now.row.delivered;
-    if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = localTime(lastActive, now.stamp);
+    if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = lastDeliveryAt(now);
     this.#unheld = this.#unheldAt(now);
     this.latest = now;
   }
@@ -154,11 +154,9 @@ export class ConsumerLedger {
   }
 }
 
-/** Replies that arrive closer together may have been written in either order. */
-const clearlyLater: DurationMs = 1000;
-
-function localTime(time: ServerMs | null, stamp: Stamp): LocalMs {
-  return localMs(stamp.at - Math.max(0, stamp.time - (time ?? stamp.time)));
+/** A new leader does not know, so the time of its report stands in. */
+function lastDeliveryAt({ row, stamp }: ConsumerReading): LocalMs {
+  return toLocalTime(row.delivered.lastActive ?? stamp.time, stamp);
 }
 
 /** A new consumer that starts at the oldest message of a full stream misses a few that were due anyway. */

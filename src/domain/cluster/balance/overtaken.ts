@@ -4,7 +4,7 @@ import type { ConsumerReading } from './reading';
 import { acceptedBetween, type RemovingSetting } from './removal';
 
 /** A smaller stream is full and unprocessed for a moment with every message. */
-const leastMessages = 5;
+export const leastMessages = 5;
 
 /**
  * Whether a new message has displaced an outstanding one. The server then acknowledges that itself. A client's ack after

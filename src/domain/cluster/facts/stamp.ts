@@ -1,5 +1,5 @@
 import { serverId, type ServerId } from '../../base/ids';
-import { serverMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
+import { localMs, serverMs, type DurationMs, type LocalMs, type ServerMs } from '../../base/time';
 import type { ServerInfo } from '../../replies/server';
 
 /** When a server sent a message, by its own clock and counter, and when it was received. */
@@ -72,3 +72,11 @@ export function newestFew<T extends { readonly stamp: Stamp }>(
 
 /** Stands in for the id of a server that is known only by its name. */
 export const unknownProcess = serverId('');
+
+/** Replies that arrive closer together may have been written in either order (ms). */
+export const clearlyLater: DurationMs = 1000;
+
+/** Converts a time of the server that sent the stamped message. */
+export function toLocalTime(time: ServerMs, stamp: Stamp): LocalMs {
+  return localMs(stamp.at - (stamp.time - time));
+}

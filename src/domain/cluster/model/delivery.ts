@@ -26,12 +26,12 @@ export function deliveryOf(
   if (config === null || detail.paused || isMqttSession(config)) return 'open';
   if (detail.pending === 0 && detail.ackPending === 0) return 'open';
   if (config.deliverSubject !== null && !detail.pushBound) return 'unbound';
-  if (detail.pending === 0 || !isAtLimit(detail.ackPending, config)) return 'open';
+  if (detail.pending === 0 || !isAtMaxAckPending(detail.ackPending, config)) return 'open';
   const acknowledged = detail.ackFloor.lastActive ?? detail.created;
   const stallTime = Math.max(minStallTime, config.ackWait ?? 0);
   return acknowledged !== null && now - acknowledged > stallTime ? 'stalled' : 'open';
 }
 
-function isAtLimit(ackPending: Count, { maxAckPending }: ReportedConsumerConfig): boolean {
+export function isAtMaxAckPending(ackPending: Count, { maxAckPending }: ReportedConsumerConfig): boolean {
   return maxAckPending !== 'unlimited' && compare(maxAckPending, 0) > 0 && compare(ackPending, maxAckPending) >= 0;
 }

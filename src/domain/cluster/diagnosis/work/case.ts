@@ -1,4 +1,4 @@
-import { localMs, type DurationMs, type LocalMs, type ServerMs } from '../../../base/time';
+import type { DurationMs, LocalMs } from '../../../base/time';
 import { thresholdFor, type ThresholdName } from '../../../session/installation/thresholds';
 import type { Stamp } from '../../facts/stamp';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
@@ -57,11 +57,6 @@ export class Case<Of extends Row, Kept = never> {
   /** Whether a value has reached a threshold, or is still near it while the finding is open. */
   reaches(value: number, threshold: number): boolean {
     return value >= threshold * (this.raised === null ? 1 : clearsAt);
-  }
-
-  /** Converts a time of the reporting server. */
-  local(time: ServerMs): LocalMs {
-    return localMs(this.stamp.at - (this.stamp.time - time));
   }
 }
 

@@ -1,7 +1,9 @@
 import { approximate } from '../../../base/count';
 import { serverMs, type DurationMs, type LocalMs } from '../../../base/time';
+import { toLocalTime } from '../../facts/stamp';
 import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
 import { isLeftOver, isLongLived, isMqttSession, longestWait } from '../../model/consumer-plan';
+import { isAtMaxAckPending } from '../../model/delivery';
 import type { FindingCode } from '../codes';
 import type { FindingValue, Severity } from '../finding';
 import type { FindingRule } from '../finding-rule';
@@ -71,7 +73,10 @@ function figuresOf(one: FlowCase): Readonly<Record<string, FindingValue>> {
 function paused(one: FlowCase): Verdict {
   const until = one.row.config?.other['pause_until'];
   const time = typeof until === 'string' ? Date.parse(until) : NaN;
-  const values = { ...figuresOf(one), until: Number.isNaN(time) ? [] : { time: one.local(serverMs(time)) } };
+  const values = {
+    ...figuresOf(one),
+    until: Number.isNaN(time) ? [] : { time: toLocalTime(serverMs(time), one.stamp) },
+  };
   return { code: 'consumerPaused', severity: 'P3', values, holdFor: one.threshold('paused-after') };
 }
 
@@ -103,8 +108,7 @@ const minFailing = 5;
 const longestAckWait: DurationMs = 240_000;
 
 function isBlocked({ config, ackPending, pending }: ConsumerModel): boolean {
-  const limit = config?.maxAckPending ?? 'unlimited';
-  return (pending ?? 0) > 0 && limit !== 'unlimited' && limit > 0 && ackPending >= limit;
+  return (pending ?? 0) > 0 && config !== null && isAtMaxAckPending(ackPending, config);
 }
 
 /** Judged by acks: with a short `ack_wait`, the same messages are delivered for ever, and the consumer looks busy. */

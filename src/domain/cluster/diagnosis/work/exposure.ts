@@ -1,5 +1,6 @@
 import { approximate } from '../../../base/count';
 import type { DurationMs } from '../../../base/time';
+import { leastMessages } from '../../balance/overtaken';
 import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
 import { floorOf } from '../../model/consumer-floor';
 import type { Case, Verdict } from './case';
@@ -35,9 +36,6 @@ function byAge(one: Case<ConsumerModel, unknown>, unread: number, still: Duratio
   const values = { age: { duration: age }, maxAge: { duration: config.maxAge } };
   return { code: 'consumerExpiring', share: age / config.maxAge, values };
 }
-
-/** A stream that has room for only a few messages is always about to displace one. */
-const leastMessages = 5;
 
 function bySize(stream: StreamModel, unread: number): Exposure | null {
   const fill = stream.config?.discard === 'old' && !stream.config.sealed ? fillOf(stream) : null;

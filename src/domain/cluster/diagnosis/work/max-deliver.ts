@@ -1,5 +1,6 @@
 import { approximate } from '../../../base/count';
 import { excess } from '../../balance/bounds';
+import { toLocalTime } from '../../facts/stamp';
 import type { FindingRule } from '../finding-rule';
 import { byConsumer } from './advisories';
 import { standstillIds } from './consumer-flow';
@@ -17,7 +18,7 @@ export function maxDeliver(): FindingRule {
     const spell = sources.balances.consumerLedgers.get(row.key)?.givenUp;
     const counted = spell && spell.lastAt >= from ? spell : null;
     // All failures of a new consumer are recent, also those from before its first poll.
-    const isNew = row.created !== null && one.local(row.created) >= from;
+    const isNew = row.created !== null && toLocalTime(row.created, one.stamp) >= from;
     const early = isNew ? excess(row.redelivered, row.ackPending) : 0;
     const told = advisoriesOf(row, from);
     const lastAt = told.at(-1)?.at ?? counted?.lastAt ?? (early > 0 ? one.stamp.at : null);

@@ -1,7 +1,8 @@
 import { approximate, subtract, type Count } from '../../../base/count';
-import type { DurationMs, LocalMs, ServerMs } from '../../../base/time';
+import type { LocalMs, ServerMs } from '../../../base/time';
 import { isAtLeast } from '../../../base/version';
 import type { SourceFacts } from '../../../replies/jsz';
+import { clearlyLater } from '../../facts/stamp';
 import type { StreamModel } from '../../model/cluster-model';
 import type { FindingRule } from '../finding-rule';
 import { confirmed, type Case, type Verdict } from './case';
@@ -16,9 +17,6 @@ interface Position {
   readonly created: ServerMs | null;
   readonly upstreamCreated: ServerMs | null;
 }
-
-/** Replies that arrive closer together may have been written in either order. */
-const clearlyLater: DurationMs = 1000;
 
 type Reader = Case<StreamModel, ReadonlyMap<string, Position>>;
 

@@ -81,6 +81,20 @@ describe('outstanding messages that a limit takes', () => {
     const told: ClusterState = (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
     expect(raisedBy(told, 30_000, watch).some((one) => /P1|Missed/.test(one))).toBe(isLost);
   });
+
+  it('are not those that a new leader terminates', () => {
+    const [state, watch] = [holding({ maxAge: 30_000 }, 5000), new Watch(workRules)];
+    const ledger = [...watch.keep(state, 40_000).replay.balances.consumerLedgers.values()][0]!;
+    const {
+      row,
+      stamp: { at },
+    } = ledger.latest;
+    ledger.electedAt = at;
+    const why = 'Unacknowledged message was deleted';
+    const advisory = { consumer: row.key, sequence: '1', event: 'messageTerminated', why, at, time: null } as const;
+    const told: ClusterState = (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
+    expect(raisedBy(told, 30_000, watch).join()).not.toMatch(/P1|Missed/);
+  });
 });
 
 describe('a consumer that is ahead of its stream', () => {
