@@ -124,7 +124,7 @@ export const parts = {
     ...onServers('workloads', 'known.workloads'),
   },
   'workloads/busy': {
-    what: 'Busy consumers show no loss in elections and a crash',
+    what: 'Busy consumers show no loss in elections, a freeze and a lost disk',
     ...onServers('workloads', 'busy.workloads'),
   },
   quiet: {

@@ -2,6 +2,7 @@ import './engine/websocket';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { periods } from '../collect/rounds/periods';
+import { BalancesModule } from '../engine/modules/balances/module';
 import { DiagnosisModule } from '../engine/modules/diagnosis/module';
 import { report } from './bench-results';
 import { startTestPage } from './engine/test-page';
@@ -14,20 +15,23 @@ const sizes = [1000, 3000, 10_000] as const;
 /** Time per stream may be this much higher in the largest cluster, whose model no longer fits the processor's caches. */
 const tolerance = 1.5;
 
-/** The time that the engine spends on rules and incidents in each liveness round, healthy and with a server down. */
+/** The time that the engine spends on balances, rules and incidents in each liveness round, healthy and with a server down. */
 async function measure(streams: number) {
   const cluster = generateCluster({ servers: 9, streams, accounts: 20, r3Share: 1, consumersPerStream: 2 });
   const server = await startScriptedServer({ cluster });
   const busy = [...cluster.streams.values()].filter((_, index) => index % 4 === 0);
   const writing = setInterval(() => busy.forEach((stream) => (stream.lastSeq += 5)), 1000);
   let spent = 0;
-  const observe = Reflect.get(DiagnosisModule.prototype, 'update');
-  // Not a spy, which would keep every model alive.
-  DiagnosisModule.prototype.update = function timed(model) {
-    const start = performance.now();
-    observe.call(this, model);
-    spent += performance.now() - start;
-  };
+  const restorers = [BalancesModule, DiagnosisModule].map(({ prototype }) => {
+    const update = Reflect.get(prototype, 'update');
+    // Not a spy, which would keep every model alive.
+    prototype.update = function timed(model) {
+      const start = performance.now();
+      update.call(this, model);
+      spent += performance.now() - start;
+    };
+    return () => (prototype.update = update);
+  });
   const sample = async () => {
     const times: number[] = [];
     for (spent = 0; times.length < rounds; spent = 0) {
@@ -51,7 +55,7 @@ async function measure(streams: number) {
     await vi.waitUntil(() => (row.rows()[0]?.problems?.count ?? 0) > 0, 30_000);
     return { healthy, 'a server down': await sample() };
   } finally {
-    DiagnosisModule.prototype.update = observe;
+    for (const restore of restorers) restore();
     clearInterval(writing);
     page.close();
     await server.close();

@@ -1,7 +1,6 @@
 import '../engine/websocket';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Msg } from 'nats.ws';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
@@ -29,9 +28,29 @@ async function startWork(app: WorkClient, { name, retention, isFiltered }: (type
   });
 }
 
+const patiently = { timeout: 60_000, interval: 1000 };
+
+async function workThrough(app: WorkClient, stream: string, messages: number) {
+  const floor = async () =>
+    ((await app.api(`CONSUMER.INFO.${stream}.worker`))['ack_floor'] as { stream_seq: number }).stream_seq;
+  const from = await vi.waitFor(floor, patiently);
+  await expect.poll(floor, patiently).toBeGreaterThan(from + messages);
+}
+
+/** The same server may win again. */
+async function elect(app: WorkClient, kind: 'STREAM' | 'CONSUMER', name: string) {
+  const leader = async () => ((await app.api(`${kind}.INFO.${name}`))['cluster'] as { leader?: string }).leader;
+  const before = await vi.waitUntil(leader, patiently);
+  await vi.waitFor(async () => {
+    const now = await leader();
+    if (now === before) await app.api(`${kind}.LEADER.STEPDOWN.${name}`);
+    expect([before, undefined]).not.toContain(now);
+  }, patiently);
+}
+
 /** A stream and its consumers are never read at the same instant, and a new leader's figures differ from the old one's. */
 test.each(['2.15', '2.10'] as const)(
-  'busy consumers lose nothing in elections and a crash on %s',
+  'busy consumers lose nothing in elections, a freeze and a lost disk on %s',
   { timeout: 400_000 },
   async (line) => {
     const names = ['n1', 'n2', 'n3'];
@@ -55,15 +74,22 @@ test.each(['2.15', '2.10'] as const)(
     }
 
     const victim = names.find((name) => name !== app.connection.info?.server_name)!;
-    for (let round = 0; round < 10; round += 1) {
-      await sleep(10_000);
-      if (round === 6) await cluster.kill(victim);
-      else if (round === 7) await cluster.start(victim);
-      else
-        for (const { name } of shapes) {
-          const group = round % 2 === 0 ? `STREAM.LEADER.STEPDOWN.${name}` : `CONSUMER.LEADER.STEPDOWN.${name}.worker`;
-          app.connection.publish(`$JS.API.${group}`, '', { reply: 'unread' });
-        }
+    const work = () => Promise.all(shapes.map(({ name }) => workThrough(app, name, 1500)));
+    const elections = [
+      () => Promise.all(shapes.map(({ name }) => elect(app, 'STREAM', name))),
+      () => Promise.all(shapes.map(({ name }) => elect(app, 'CONSUMER', `${name}.worker`))),
+    ];
+    const outages = [
+      () => cluster.freeze(victim),
+      () => cluster.thaw(victim),
+      () => cluster.kill(victim),
+      () => cluster.wipe(victim),
+      () => cluster.start(victim),
+    ];
+    await work();
+    for (const fault of [...elections, ...outages, ...elections]) {
+      await fault();
+      await work();
     }
 
     for (const { user, watch } of watches) {

@@ -94,7 +94,7 @@ test(`${count} generated workloads, CONCLAVE_WORKLOAD_SEED=${seed}`, { timeout: 
   for (const { level, heard } of levels) {
     const judge = new WorkloadJudge(traffic, end);
     for (const one of heard) judge.hear(...one);
-    console.log([`At the ${level} level:`, judge.summary, ...judge.errors].join('\n'));
+    console.log([`At the ${level} level:`, judge.summary, ...judge.unrevealed, ...judge.errors].join('\n'));
     expect.soft(judge.errors.length, `errors at the ${level} level`).toBe(0);
   }
 });

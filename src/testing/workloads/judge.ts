@@ -14,6 +14,7 @@ const miscounted = 5;
 
 /** Compares what Conclave said with what happened, workload by workload. */
 export class WorkloadJudge {
+  readonly unrevealed: string[] = [];
   /** The first of each kind for each workload. */
   readonly #errors = new Map<string, string>();
   readonly #tally = new Map<string, number>();
@@ -37,8 +38,9 @@ export class WorkloadJudge {
     const sustained = troubles.filter(({ isSustained }) => isSustained);
     const lasting = sustained.length > 0 ? 'with a sustained trouble' : 'with a brief or harmless trouble';
     this.#count(`workloads ${troubles.length === 0 ? 'healthy' : lasting}`);
+    const polls = [...new Set(statements.map(({ consumers }) => consumers[0]!.asOf))];
     for (const trouble of sustained)
-      this.#expectTold(diary, trouble, told, whyUnrevealed(diary, trouble, hasAdvisories));
+      this.#expectTold(diary, trouble, told, whyUnrevealed(diary, trouble, hasAdvisories, polls));
     // A healthy consumer must be left alone even if its neighbour is in trouble.
     for (const { code, severity, consumer, at } of told.filter(isAlarm))
       if (!troubles.some(({ worker }) => consumer === null || worker?.reader.name === consumer))
@@ -59,7 +61,10 @@ export class WorkloadJudge {
     }
     this.#count(`sustained, ${kind}: ${reason === null ? 'MISSED' : `not revealed (${reason})`}`);
     const others = new Set(told.map(({ code, severity, consumer }) => `${consumer ?? 'stream'} ${severity} ${code}`));
-    if (reason === null) this.#fail(`missed ${kind} of ${name ?? 'stream'}`, diary, `told ${[...others].join(', ')}`);
+    const what = `${kind} of ${name ?? 'stream'}`;
+    const details = `${trouble.count} of ${diary.published.length}; told ${[...others].join(', ') || 'nothing'}`;
+    if (reason === null) this.#fail(`missed ${what}`, diary, details);
+    else this.unrevealed.push(`not revealed: ${what}, ${describeCombination(diary.combination)}: ${details}`);
   }
 
   #expectWithin(diary: Diary, { stream, consumers }: Statement): void {

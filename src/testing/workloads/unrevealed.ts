@@ -1,3 +1,4 @@
+import { consumerCounts, transit } from './true-counts';
 import type { Diary, WorkerDiary } from './diary';
 import type { TrueTrouble } from './troubles';
 
@@ -9,10 +10,10 @@ export function whyUnrevealed(
   diary: Diary,
   { kind, worker, count }: TrueTrouble,
   hasAdvisories: boolean,
+  polls: readonly number[],
 ): string | null {
   const { limit } = diary.combination;
   const isFiltered = worker?.reader.filter.some((subject) => subject !== '*') === true;
-  const takesOldest = limit === 'messages' || limit === 'bytes' || limit === 'age';
   const redeliveries = (worker ? [worker] : diary.workers).reduce((sum, one) => sum + redeliveriesOf(one), 0);
 
   if (kind === 'removed unacknowledged' && limit === 'rollup')
@@ -23,9 +24,30 @@ export function whyUnrevealed(
     return 'without advisories, a failed message that is replaced before the next poll leaves no trace';
   if ((kind === 'removed unread' || kind === 'uncovered') && redeliveries >= count)
     return 'redeliveries are counted with first deliveries';
-  if (kind === 'removed unread' && isFiltered && (!takesOldest || worker.received.size > count))
+  if (kind === 'removed unread' && isFiltered && shortBacklogs(diary, worker, polls) < 3)
     return 'arrivals within a filter are not counted';
-  if (kind === 'refused' && count < diary.published.length / (limit === 'perSubjectNew' ? 1 : 2))
-    return 'refusals are not counted, and most writes found room';
+  if (kind === 'refused' && limit === 'perSubjectNew' && count < diary.published.length)
+    return 'neither refusals nor the messages of each subject are counted, and most writes found room';
   return null;
+}
+
+/** The polls at which more was waiting than was delivered until the consumer or the stream's start had passed all of it. */
+function shortBacklogs(diary: Diary, worker: WorkerDiary, polls: readonly number[]): number {
+  const deliveries = [...worker.received].flatMap(([seq, record]) => record.deliveries.map((at) => ({ seq, at })));
+  return polls.filter((from, index) => {
+    // Only the next poll tells for certain where that backlog ends.
+    const upToEnd = diary.published.filter(({ accepted }) => accepted.from <= (polls[index + 1] ?? Infinity));
+    const end = upToEnd.at(-1)?.seq ?? 0;
+    const to = polls
+      .slice(index + 1)
+      .find(
+        (time) =>
+          deliveries.some(({ seq, at }) => seq >= end && at < time - transit) ||
+          upToEnd.every(({ removed }) => removed !== undefined && removed.to < time - transit),
+      );
+    const { waiting } = consumerCounts(diary, worker, { from: from - transit, to: from });
+    return (
+      to !== undefined && waiting.least > deliveries.filter(({ at }) => at > from - transit && at < to + transit).length
+    );
+  }).length;
 }
