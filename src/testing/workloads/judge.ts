@@ -49,13 +49,14 @@ export class WorkloadJudge {
   }
 
   #expectTold(diary: Diary, trouble: TrueTrouble, told: readonly ToldFinding[], reason: string | null): void {
-    const { kind, worker, tellers } = trouble;
+    const { kind, worker, tellers, symptoms } = trouble;
     const name = worker?.reader.name ?? null;
-    const isTold = told.some(({ code, severity, consumer }) => {
-      const least = tellers[code];
-      return consumer === name && least !== undefined && compareSeverity(severity, least) <= 0;
-    });
-    if (isTold) {
+    const isTold = (by: typeof tellers) =>
+      told.some(({ code, severity, consumer }) => {
+        const least = by[code];
+        return consumer === name && least !== undefined && compareSeverity(severity, least) <= 0;
+      });
+    if (isTold(tellers)) {
       this.#count(`sustained, ${kind}: found`);
       return;
     }
@@ -63,7 +64,7 @@ export class WorkloadJudge {
     const others = new Set(told.map(({ code, severity, consumer }) => `${consumer ?? 'stream'} ${severity} ${code}`));
     const what = `${kind} of ${name ?? 'stream'}`;
     const details = `${trouble.count} of ${diary.published.length}; told ${[...others].join(', ') || 'nothing'}`;
-    if (reason === null) this.#fail(`missed ${what}`, diary, details);
+    if (reason === null || (symptoms && !isTold(symptoms))) this.#fail(`missed ${what}`, diary, details);
     else this.unrevealed.push(`not revealed: ${what}, ${describeCombination(diary.combination)}: ${details}`);
   }
 

@@ -23,9 +23,19 @@ export interface TrueTrouble {
   readonly count: number;
   readonly isSustained: boolean;
   readonly tellers: Tellers;
+  /** One of these must be raised even if the servers do not reveal the trouble itself. */
+  readonly symptoms?: Tellers;
 }
 
 const stops: Tellers = { consumerStalled: 'P2', consumerUnbound: 'P2', consumerNoPulls: 'P3', consumerPaused: 'P3' };
+const retries: Tellers = {
+  consumerRedelivering: 'P3',
+  consumerStalled: 'P3',
+  ackFloorStuck: 'P3',
+  consumerOverrun: 'P3',
+  consumerExpiring: 'P3',
+  consumerMissed: 'P3',
+};
 const at = (time: number): Span => ({ from: time, to: time });
 /** As long as a poll of consumers (ms). */
 export const step = 15_000;
@@ -68,7 +78,7 @@ export function troublesOf(diary: Diary, traffic: Span, end: number): readonly T
     const losses = [
       ...growing({ kind: 'removed unread', worker, tellers }, (time) => counts(time).removedUnread.least),
       ...growing(
-        { kind: 'removed unacknowledged', worker, tellers: ofDropped },
+        { kind: 'removed unacknowledged', worker, tellers: ofDropped, ...(isRetried && { symptoms: retries }) },
         (time) => dropped.filter((one) => one.at <= time).length,
       ),
       ...growing({ kind: 'given up', worker, tellers: { consumerMaxDeliver: 'P2' } }, givenUp),

@@ -88,3 +88,12 @@ it('takes nothing for discarded that the second consumer of an interest stream f
     expect(reach).toMatchObject({ discarded: { most: 0 }, unreachable: { least: 0 } });
   }
 });
+
+it('proves a loss within a filter behind an older backlog that stays', () => {
+  const stream = new SimulatedStream({}, { filterSubjects: ['q.a'] }).publish(5);
+  const state = stream.running((one, second) => {
+    if (second === 40) one.publish(100);
+    if (second === 70) one.remove(({ seq }) => seq > 15);
+  });
+  expect(balanceIn(withoutRules().keep(state, 120_000)).removedUnread).toEqual({ least: 90, most: 90 });
+});

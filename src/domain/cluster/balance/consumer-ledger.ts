@@ -33,6 +33,8 @@ export class ConsumerLedger {
   removal: { readonly at: LocalMs; readonly setting: RemovingSetting } | null = null;
   /** The latest reading that showed redeliveries. */
   redeliveringAt: LocalMs | null = null;
+  /** The latest at which most outstanding messages had been redelivered, within reach of a removing setting. */
+  failingNearLimit: ConsumerReading | null = null;
   /** The first reading from its present leader, if it had another. */
   electedAt: LocalMs | null = null;
   ahead = 0;
@@ -90,6 +92,7 @@ export class ConsumerLedger {
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
     if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > delivered.most)
       this.redeliveringAt = now.stamp.at;
+    if (setting !== null && isMostlyRedelivered(now)) this.failingNearLimit = now;
     this.#accepted = plus(this.#accepted, acceptedFor(before, now, delivered, removedUnread));
     this.#delivered = plus(this.#delivered, delivered);
     this.#removedUnread = plus(this.#removedUnread, removedUnread);
@@ -114,11 +117,18 @@ export class ConsumerLedger {
 
   /** Messages that it has finished with, by an ack or otherwise. */
   get finished(): Bounds {
-    return less(plus(this.#delivered, exactly(this.#outstandingAtFirst)), exactly(this.latest.outstanding));
+    return less(plus(this.#delivered, exactly(this.#outstandingAtFirst)), this.#outstanding);
+  }
+
+  /** After a rollup, the server may go on counting messages that the ack of a later one has covered. */
+  get #outstanding(): Bounds {
+    const { config, outstanding } = this.latest;
+    const isUnsure = config.ackPolicy === 'all' && this.removal?.setting === 'allow_rollup_hdrs';
+    return between(isUnsure ? 0 : outstanding, outstanding);
   }
 
   get balance(): ConsumerBalance {
-    const { row, stamp, pending, outstanding } = this.latest;
+    const { row, stamp, pending } = this.latest;
     return {
       kind: 'consumer',
       key: row.key,
@@ -130,7 +140,7 @@ export class ConsumerLedger {
       failed: this.#failed,
       removedUnread: this.#removedUnread,
       waiting: exactly(pending),
-      outstanding: exactly(outstanding),
+      outstanding: this.#outstanding,
       unheld: this.#unheld,
       ahead: this.ahead,
     };
@@ -152,6 +162,11 @@ export class ConsumerLedger {
     const leftWithoutAck = now.config.maxDeliver === 1 && hasNoAck(before, now);
     return Math.max(added, leftWithoutAck ? excess(before.outstanding + delivered.least, now.outstanding) : 0);
   }
+}
+
+/** With `max_deliver`, the count of redelivered messages includes those that were given up. */
+function isMostlyRedelivered({ row, config, outstanding }: ConsumerReading): boolean {
+  return outstanding > 0 && !hasMaxDeliver(config) && row.redelivered >= outstanding / 2;
 }
 
 /** A new leader does not know, so the time of its report stands in. */

@@ -81,6 +81,10 @@ function byBacklog(proof: ByBacklog, before: ConsumerReading, now: ConsumerReadi
   const waiting = Math.min(stored, isAtRest(before, now) ? now.pending : Infinity);
   const removed = proof.removed + removedBetween(before.stream, now.stream);
   const count = Math.min(excess(undelivered, Math.min(undelivered, waiting)), removed);
+  // That backlog may stay for ever, while later messages go.
+  const shrunk = isAtRest(before, now) ? excess(before.pending, now.pending) : 0;
+  const later = Math.min(shrunk, removedBetween(before.stream, now.stream));
+  if (later > count) return { count: later, proof: startProof(now) };
   const left = undelivered - count;
   const isSettled = left === 0 || stored === 0 || readsEverySequence(now);
   return { count, proof: isSettled ? startProof(now) : { by: 'backlog', left, end, removed: removed - count } };

@@ -208,11 +208,11 @@ export default {
     avoid: 'Do not purge the stream or lower its limits.',
   },
   consumerRedelivering: {
-    title_one: '{{subject}} is redelivering many messages',
-    title_other: '{{subject}} are redelivering many messages',
+    title_one: '{{subject}} keeps redelivering messages',
+    title_other: '{{subject}} keep redelivering messages',
     evidence:
       '{{name}} keeps delivering messages more than once. Redelivered: {{redelivered}}. Outstanding acks: {{outstanding}}.',
-    risk: 'Work is done twice, or fails again and again.',
+    risk: 'Work is done twice, or fails again and again. A stream limit may remove such a message before it is acknowledged.',
     steps:
       'Look for errors and timeouts in its clients’ logs.\nIf processing takes longer than ack_wait, raise that, or have the clients pull smaller batches.',
     avoid: 'Do not lower ack_wait.',

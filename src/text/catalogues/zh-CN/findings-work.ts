@@ -177,9 +177,9 @@ export default {
     avoid: '不要清除该流或降低其限额。',
   },
   consumerRedelivering: {
-    title_other: '{{subject}} 正在重新投递大量消息',
+    title_other: '{{subject}} 不断重新投递消息',
     evidence: '{{name}} 不断重复投递消息。重新投递：{{redelivered}}。待确认：{{outstanding}}。',
-    risk: '工作被重复执行，或一再失败。',
+    risk: '工作被重复执行，或一再失败。流的限制可能在消息被确认之前将其删除。',
     steps: '在其客户端的日志中查找错误和超时。\n如果处理时间超过 ack_wait，请调高它，或让客户端每次拉取更少的消息。',
     avoid: '不要调低 ack_wait。',
   },

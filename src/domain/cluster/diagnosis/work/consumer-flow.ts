@@ -54,12 +54,13 @@ export function consumerFlow(): FindingRule {
       floorStuck(one, progress) ??
       fallingBehind(one, progress, backlog) ??
       redelivering(one) ??
+      failingNearLimit(one) ??
       atMaxWaiting(one)
     );
   });
 }
 
-function figuresOf(one: FlowCase): Readonly<Record<string, FindingValue>> {
+function figuresOf(one: Pick<FlowCase, 'row'>): Readonly<Record<string, FindingValue>> {
   const { pending, ackPending, redelivered, config } = one.row;
   const limit = config?.maxAckPending ?? 'unlimited';
   return {
@@ -193,6 +194,17 @@ function redelivering(one: FlowCase): Verdict | null {
   if (!one.reaches(approximate(redelivered), least)) return null;
   const holdFor = one.threshold('sustained-for');
   return { code: 'consumerRedelivering', severity: 'P3', values: figuresOf(one), holdFor };
+}
+
+/** A poll may meet only new messages. They count as failing across a gap this long. */
+const failingAcross: DurationMs = 20_000;
+
+/** A limit that removes failing messages keeps their number low, and the server counts each as acknowledged. */
+function failingNearLimit(one: FlowCase): Verdict | null {
+  const reading = one.sources.balances.consumerLedgers.get(one.row.key)?.failingNearLimit;
+  const holdFor = one.threshold('sustained-for');
+  if (reading == null || one.stamp.at - reading.stamp.at > failingAcross) return null;
+  return { code: 'consumerRedelivering', severity: 'P3', values: figuresOf(reading), holdFor };
 }
 
 /** Without a backlog, the pulls that are turned away would have got nothing. */

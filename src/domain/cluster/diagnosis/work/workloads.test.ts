@@ -59,6 +59,12 @@ describe('outstanding messages that a limit takes', () => {
     expect(raisedBy(holding({ maxMessages: 30 }, 5000), minute)).toContain('P1 consumerOverrun');
   });
 
+  it('are pointed to where their removal looks like an ack, however few they are', () => {
+    const stream = new SimulatedStream({ maxMessagesPerSubject: 8 }, { ...onlyA, ackWait: 10_000 });
+    const state = stream.running((one, second) => one.publish(1, second % 4 === 0 ? 'q.a' : 'q.b').fetch());
+    expect(raisedBy(state, 8 * minute)).toEqual(['P3 consumerRedelivering']);
+  });
+
   it('may still be processed before that', () => {
     expect(raisedBy(holding({ maxMessages: 30 }, minute), minute)).toEqual(['P3 consumerOverrun']);
   });
