@@ -1,4 +1,4 @@
-import { approximate, type Count } from '../../base/count';
+import { approximate, subtract, type Count } from '../../base/count';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { floorOf } from '../model/consumer-floor';
 import { between, excess, none, plus, type Bounds } from './bounds';
@@ -34,6 +34,8 @@ export class Reach {
   unclaimed: LossSpell | null = null;
   #round: Round | null = null;
   #storedBefore = 0;
+  /** The highest sequence that any replica or consumer has reported. */
+  #highest: Count = 0;
   /** Removed and not explained. Negative: finished, and perhaps not removed yet. `null`: unknown. */
   #surplus: number | null = null;
 
@@ -53,6 +55,8 @@ export class Reach {
     const at = readings.reduce((last, { stamp }) => (stamp.at > last ? stamp.at : last), stream.stamp.at);
     const finished = consumers.reduce((sum, one) => sum + one.finished.most, 0);
     const now = (this.#round = { consumers, stream, at, finished });
+    for (const sequence of [latest.state.lastSeq, ...readings.map(({ row }) => row.delivered.streamSeq)])
+      if (sequence > this.#highest) this.#highest = sequence;
     if (before === null) return;
     this.#countStored(before, now, latest);
     this.#countRemoved(before, now);
@@ -97,21 +101,37 @@ export class Reach {
     // The stream and its consumers are read apart, so what they finish meanwhile may be in one count and not in the other.
     const isQuiet = !keepsAll && consumers.every(({ latest }) => isSettled(latest, now.stream));
     const unsure = Math.ceil(Math.abs(finished) * (isQuiet ? lateShare : 1));
-    const carried = isSameSet && this.#surplus !== null ? this.#surplus + removed - finished : -Infinity;
-    // What one consumer of an interest stream has finished with may stay for another.
-    const isShared = now.stream.config.retention === 'interest' && consumers.length > 1;
-    const surplus = Math.max(carried, -unsure - (isShared ? approximate(now.stream.state.messages) : 0));
-    const proven = Math.max(0, surplus - unsure);
+    // Negative if this round has met a replica that is behind.
+    const gone = approximate(subtract(goneFrom(now.stream), goneFrom(before.stream)));
+    const carried = isSameSet && this.#surplus !== null ? this.#surplus + gone - finished : -Infinity;
+    const needed = consumers.reduce((sum, { latest }) => sum + latest.pending + latest.outstanding, 0);
+    const surplus = Math.max(carried, -unsure - this.#mostToBeRemoved(now, needed));
+    // A leader counts a delivery as outstanding before its replicated position includes it.
+    const early =
+      now.stream.config.replicas > 1 ? consumers.reduce((sum, { latest }) => sum + latest.outstanding, 0) : 0;
+    const proven = Math.max(0, surplus - unsure - early);
     this.#surplus = isSameSet ? surplus - proven : null;
     // Older servers remove a message that is given up from an interest stream.
     const mayGiveUp = consumers.some(({ latest }) => hasMaxDeliver(latest.config));
     this.discarded = plus(this.discarded, between(proven, setting === null && keepsAll && !mayGiveUp ? 0 : removed));
     const isClaimed = consumers.some(({ lost, givenUp }) => isRecent(lost, now.at) || isRecent(givenUp, now.at));
     // A consumer's own loss does not explain what becomes of the messages outside the filters.
-    const needed = consumers.reduce((sum, { latest }) => sum + latest.pending + latest.outstanding, 0);
     if (!isClaimed || !keepsAll || now.stream.state.messages > needed)
       this.unclaimed = extendSpell(this.unclaimed, { since: before.at, lastAt: now.at, count: proven, setting });
   }
+
+  /** Of the messages that consumers have finished with. */
+  #mostToBeRemoved({ consumers, stream: { config, state } }: Round, needed: number): number {
+    // What one consumer of an interest stream has finished with may stay for another.
+    const isShared = config.retention === 'interest' && consumers.length > 1;
+    if (config.replicas === 1) return isShared ? approximate(state.messages) : 0;
+    // A replica that catches up lacks sequences, and gets the acks after the messages.
+    return excess(this.#highest, state.lastSeq) + excess(state.messages, isShared ? 0 : needed);
+  }
+}
+
+function goneFrom({ state }: StreamReading): Count {
+  return subtract(state.lastSeq, state.messages);
 }
 
 /** Whether all that a consumer had finished with was removed when the stream was read. Replicas take their time. */
