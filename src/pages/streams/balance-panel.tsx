@@ -12,8 +12,15 @@ import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { balanceHeadline, boundsText, type BalanceTrouble } from './balance-text';
 
+interface BalancePanelProps {
+  readonly stream: StreamKey;
+  readonly consumer?: ConsumerName;
+  /** `false`: the figures are the last ones of a leader that no longer reports. */
+  readonly isReported?: boolean;
+}
+
 /** Where the messages of a stream, or of one of its consumers, have gone. */
-export function BalancePanel(filter: { readonly stream: StreamKey; readonly consumer?: ConsumerName }) {
+export function BalancePanel({ isReported = true, ...filter }: BalancePanelProps) {
   const { t } = useTranslation();
   const balance = useRow('balances', filter);
   return (
@@ -27,16 +34,21 @@ export function BalancePanel(filter: { readonly stream: StreamKey; readonly cons
         )
       }
     >
-      {balance === null ? <p className="text-text-2">{t('balance:unknown')}</p> : <Balance balance={balance} />}
+      {balance === null ? (
+        <p className="text-text-2">{t('balance:unknown')}</p>
+      ) : (
+        <Balance balance={balance} isReported={isReported} />
+      )}
     </Panel>
   );
 }
 
-function Balance({ balance }: { readonly balance: MessageBalance }) {
+function Balance({ balance, isReported }: { readonly balance: MessageBalance; readonly isReported: boolean }) {
   const { t } = useTranslation();
   const isStale = useStaleness() !== null;
-  const { tone, text } = balanceHeadline(t, balance);
+  const { tone, text } = balanceHeadline(t, balance, isReported);
   const stream = balance.kind === 'stream' ? balance : null;
+  const sum = (bounds: Bounds) => (stream?.isPartial === true ? { ...bounds, most: Infinity } : bounds);
   return (
     <div data-testid="balance" className="flex flex-col gap-3">
       <p className="flex items-baseline gap-2 font-medium">
@@ -45,19 +57,20 @@ function Balance({ balance }: { readonly balance: MessageBalance }) {
       </p>
       <div className="grid items-start gap-x-8 gap-y-3 @2xl:grid-cols-2">
         <Column title={t('balance:since', { time: formatMoment(balance.since) })}>
-          {(['accepted', 'delivered', 'acknowledged'] as const).map((name) => (
+          <Line name="accepted">{boundsText(t, balance.accepted)}</Line>
+          {(['delivered', 'acknowledged'] as const).map((name) => (
             <Line key={name} name={name}>
-              {boundsText(t, balance[name])}
+              {boundsText(t, sum(balance[name]))}
             </Line>
           ))}
-          <TroubleLine name="failed" bounds={balance.failed} />
-          <TroubleLine name="removedUnread" bounds={balance.removedUnread} />
+          <TroubleLine name="failed" bounds={sum(balance.failed)} />
+          <TroubleLine name="removedUnread" bounds={sum(balance.removedUnread)} />
           {stream?.discarded && <TroubleLine name="discarded" bounds={stream.discarded} />}
         </Column>
         <Column title={t('balance:latest')}>
-          <Line name="waiting">{boundsText(t, balance.waiting)}</Line>
-          <Line name="outstanding">{boundsText(t, balance.outstanding)}</Line>
-          <TroubleLine name="unheld" bounds={balance.unheld} />
+          <Line name="waiting">{boundsText(t, sum(balance.waiting))}</Line>
+          <Line name="outstanding">{boundsText(t, sum(balance.outstanding))}</Line>
+          <TroubleLine name="unheld" bounds={sum(balance.unheld)} />
           {stream?.unreachable && <TroubleLine name="unreachable" bounds={stream.unreachable} />}
           {stream && <Line name="writes">{t(`balance:writes.${stream.writes}`)}</Line>}
         </Column>
@@ -105,7 +118,7 @@ function TroubleLine({ name, bounds }: { readonly name: BalanceTrouble; readonly
   const { least, most } = bounds;
   return (
     <Line name={name} isFound={least > 0}>
-      {least === 0 && most > 0 ? (
+      {least === 0 && most > 0 && most < Infinity ? (
         <span title={t('balance:notRuledOut', { most })}>{t('balance:noneFound')}</span>
       ) : (
         boundsText(t, bounds)

@@ -6,6 +6,7 @@ import type { Translate } from '../../ui/translate';
 
 export function boundsText(t: Translate, { least, most }: Bounds): string {
   if (least === most) return formatNumber(least);
+  if (most === Infinity) return t(least === 0 ? 'balance:unknownCount' : 'balance:atLeast', { least });
   return t(least === 0 ? 'balance:atMost' : 'balance:between', { least, most });
 }
 
@@ -14,7 +15,11 @@ const troubles = ['removedUnread', 'discarded', 'unreachable', 'failed', 'unheld
 export type BalanceTrouble = (typeof troubles)[number];
 
 /** The answer in one sentence. Whether somebody must act is for the findings to say. */
-export function balanceHeadline(t: Translate, balance: MessageBalance): { readonly tone: Tone; readonly text: string } {
+export function balanceHeadline(
+  t: Translate,
+  balance: MessageBalance,
+  isReported: boolean,
+): { readonly tone: Tone; readonly text: string } {
   if (balance.kind === 'consumer' && balance.ahead > 0)
     return { tone: 'crit', text: t('balance:ahead', { count: balance.ahead }) };
   if (balance.kind === 'stream' && ['full', 'subjectFull', 'noStorage', 'noLeader'].includes(balance.writes))
@@ -24,6 +29,8 @@ export function balanceHeadline(t: Translate, balance: MessageBalance): { readon
     const count = counts[trouble]?.least ?? 0;
     if (count > 0) return { tone: 'warn', text: t(`balance:found.${trouble}`, { count }) };
   }
+  if (!isReported || (balance.kind === 'stream' && balance.writes === 'unknown'))
+    return { tone: 'unknown', text: t('balance:unknown') };
   if (balance.kind === 'stream' && balance.isPartial) return { tone: 'unknown', text: t('balance:partial') };
   return balance.asOf === balance.since
     ? { tone: 'unknown', text: t('balance:starting') }

@@ -193,7 +193,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
       <ConsumerStats consumer={consumer} facts={facts} />
       <HoldUp consumer={consumer.key} />
       {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
-      <BalancePanel stream={consumer.stream} consumer={consumer.name} />
+      <BalancePanel stream={consumer.stream} consumer={consumer.name} isReported={consumer.pending !== null} />
       <History consumer={consumer} />
       <ConsumerReplicasPanel consumer={consumer} />
       {facts !== null && facts.priorityGroups.length > 0 && (
