@@ -4,7 +4,7 @@ import type { DurationMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import type { ServerLink } from './link';
 import { onAbort } from './listeners';
-import { headers as newHeaders, MsgHdrsImpl } from './nats-library';
+import { MsgHdrsImpl } from './nats-library';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
@@ -230,14 +230,18 @@ export function statusOf(message: Msg): { readonly code: number; readonly text: 
 function read(message: Msg): PulledMessage {
   const { subject, reply = '', data } = message;
   const headers = headersOf(message);
+  if (headers === undefined) return { subject, reply, headers: [], body: data };
   const lines = headers?.keys().flatMap((name) => headers.values(name).map((value) => [name, value] as const));
   return { subject, reply, headers: lines ?? null, body: data };
 }
 
-/** `null`: the library would not send these headers itself. It throws on them, which would end its socket reader. */
-export function headersOf(message: Msg): MsgHdrs | null {
+/**
+ * `undefined`: it has none. `null`: the library would not send these headers itself.
+ * It throws on them, which would end its socket reader.
+ */
+export function headersOf(message: Msg): MsgHdrs | null | undefined {
   try {
-    return message.headers ?? newHeaders();
+    return message.headers;
   } catch {
     return null;
   }

@@ -3,6 +3,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { withDifference, type Comparison, type Digests } from '../../domain/cluster/verification/comparison';
 import { err, ok } from '../../lib/result';
 import type { DigestedMessage, ReplicaReader, ComparedRange, Tried } from './reader';
+import { ReplicaDigests } from './replica-digests';
 
 /*
  * Replicas are read one after another while the stream changes, so their digests differ wherever a message was stored or
@@ -63,16 +64,12 @@ type RangeComparer = (
 function rangeComparer({ servers, lastSeq, rangeSize, read, pace, look }: ComparedReplicas): RangeComparer {
   const order = [...servers];
   return async ({ from, to }) => {
-    const held = new Map<number, { readonly time: number; readonly digests: (number | undefined)[] }>();
+    const held = servers.map(() => new ReplicaDigests());
     for (const server of order) {
-      const column = servers.toSorted().indexOf(server);
+      const own = held[servers.toSorted().indexOf(server)];
       let count = 0;
       const ended = await read(server, { from, to }, async (batch) => {
-        for (const { seq, time, digest } of batch) {
-          const message = held.get(seq) ?? { time, digests: servers.map((): number | undefined => undefined) };
-          message.digests[column] = digest;
-          held.set(seq, message);
-        }
+        for (const message of batch) own?.add(message);
         await pace(batch);
         count += batch.length;
         if (count >= rangeSize) to = batch.at(-1)?.seq ?? to;
@@ -84,15 +81,17 @@ function rangeComparer({ servers, lastSeq, rangeSize, read, pace, look }: Compar
     order.reverse();
     const now = await look();
     if (!now.ok) return now;
-    const differences: [number, Digests][] = [];
+    const differences: Differences = new Map();
     let messages = 0;
-    for (const [seq, { time, digests }] of held) {
+    for (;;) {
+      const { seq, time } = held.reduce((first, one) => (one.seq < first.seq ? one : first));
+      if (seq > to) return ok({ to, messages, differences });
+      const digests = held.map((one) => one.take(seq));
       const isNew = seq > lastSeq && seq <= now.value.lastSeq;
-      if (seq > to || isNew || (time < now.value.expiring && digests.includes(undefined))) continue;
+      if (isNew || (time < now.value.expiring && digests.includes(undefined))) continue;
       messages += 1;
-      if (digests.some((digest) => digest !== digests[0])) differences.push([seq, digests]);
+      if (digests.some((digest) => digest !== digests[0])) differences.set(seq, digests);
     }
-    return ok({ to, messages, differences: new Map(differences.sort(([a], [b]) => a - b)) });
   };
 }
 

@@ -17,12 +17,13 @@ import {
   type ReplicaReader,
   type Tried,
 } from './reader';
+import { ReadWindow } from './read-window';
 
 const batchMessages = 2000;
-const batchBytes = 2 * 1024 * 1024;
 
 /** Reads a replica through a temporary consumer. After a fault, a new one continues where it stopped. */
 export function consumerReader(context: ReadContext, maxInactivity: DurationMs): ReplicaReader {
+  const window = new ReadWindow(context.deps.clock);
   return async (server, { from, to }, take) => {
     let next = from;
     let failures = 0;
@@ -32,9 +33,10 @@ export function consumerReader(context: ReadContext, maxInactivity: DurationMs):
       return (await take(batch.filter(({ seq }) => seq <= to))) && next <= to;
     };
     for (; failures < maxFailures && !context.signal.aborted; failures += 1) {
-      const read = await withConsumerOn(context, { server, from: next, maxInactivity }, (name, maxBatch) =>
-        drain(context, name, Math.min(batchMessages, maxBatch || Infinity, to - next + 1), advance),
-      );
+      const read = await withConsumerOn(context, { server, from: next, maxInactivity }, (name, maxBatch) => {
+        const size = Math.min(batchMessages, maxBatch || Infinity, to - next + 1);
+        return drain(context, () => window.read((maxBytes) => pullBatch(context, name, size, maxBytes)), advance);
+      });
       if (read.ok || !mayPass(read.error)) return read;
       await pauseAfterFailure(context);
     }
@@ -44,12 +46,11 @@ export function consumerReader(context: ReadContext, maxInactivity: DurationMs):
 
 async function drain(
   context: ReadContext,
-  name: string,
-  size: number,
+  pullNext: () => Tried<Pulled>,
   take: Parameters<ReplicaReader>[2],
 ): Tried<null> {
   let delivered = 0;
-  let next = pullBatch(context, name, size);
+  let next = pullNext();
   for (;;) {
     const pulled = await next;
     if (!pulled.ok) return pulled;
@@ -58,7 +59,7 @@ async function drain(
     if (end.kind === 'silent' && messages.length === 1 && context.deps.senders.own(context.place.account) === null)
       return err({ kind: 'noAccess' });
     const hasMore = end.kind === 'complete' || (end.kind === 'status' && end.code === 409 && messages.length > 0);
-    if (hasMore) next = pullBatch(context, name, size);
+    if (hasMore) next = pullNext();
     // Lets the request leave, so that the server reads on meanwhile.
     await sleep(context.deps.clock, 0);
     const batch = digestInOrder(messages, delivered);
@@ -71,17 +72,17 @@ async function drain(
   return err({ kind: 'noResponse' });
 }
 
-async function pullBatch(context: ReadContext, name: string, batch: number): Tried<Pulled> {
+async function pullBatch(context: ReadContext, name: string, batch: number, maxBytes: number): Tried<Pulled> {
   const { deps, place, signal } = context;
   const prefix = deps.apiPrefix(place.account, place.domain);
   if (prefix === null) return err({ kind: 'noAccess' });
   const request = { subject: subject(...prefix, 'CONSUMER', 'MSG', 'NEXT', place.name, name), batch, expiresMs: 0 };
-  const limited = batch === 1 ? request : { ...request, maxBytes: batchBytes };
+  const limited = batch === 1 ? request : { ...request, maxBytes };
   const pulled = await pull(deps.senders.own(place.account) ?? deps.transport, deps.clock, limited, signal);
   if (!pulled.ok) return err(hindranceOf(failureOf(pulled.error)));
   const { messages, end } = pulled.value;
   const isTooLarge = batch > 1 && messages.length === 0 && end.kind === 'status' && end.text.includes('MaxBytes');
-  return isTooLarge ? pullBatch(context, name, 1) : pulled;
+  return isTooLarge ? pullBatch(context, name, 1, maxBytes) : pulled;
 }
 
 /** Stops at a delivery that was lost on its way, which would look like a message that the replica lacks. */

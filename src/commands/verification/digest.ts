@@ -3,15 +3,17 @@
  * would take several times as long as the read.
  */
 export function digestOf(subject: string, headers: string, body: Uint8Array): number {
-  const head = `${subject} ${headers}`;
+  const head = headers === '' ? subject : `${subject} ${headers}`;
+  const words = new DataView(body.buffer, body.byteOffset, body.length);
+  const size = body.length | 0;
   let low = head.length;
-  let high = body.length;
+  let high = size;
   for (let at = 0; at < head.length; at += 1) {
     low = mixLow(low, head.charCodeAt(at));
     high = mixHigh(high, low);
   }
-  for (let at = 0; at < body.length; at += 4) {
-    low = mixLow(low, wordAt(body, at));
+  for (let at = 0; at < size; at += at + 4 <= size ? 4 : 1) {
+    low = mixLow(low, at + 4 <= size ? words.getInt32(at, true) : words.getUint8(at));
     high = mixHigh(high, low);
   }
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
@@ -26,8 +28,4 @@ function mixLow(state: number, word: number): number {
 function mixHigh(state: number, word: number): number {
   const product = Math.imul(state ^ word, 0x85ebca6b);
   return product ^ (product >>> 13);
-}
-
-function wordAt(bytes: Uint8Array, at: number): number {
-  return (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24);
 }

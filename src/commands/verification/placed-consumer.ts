@@ -31,7 +31,7 @@ export async function withConsumerOn<Value>(
 ): Tried<Value> {
   for (let placements = 0; placements < maxPlacements && !context.signal.aborted; placements += 1) {
     // Short, because every delivery carries it.
-    const name = readerPrefix + randomId().slice(0, 8);
+    const name = readerPrefix + randomId().slice(0, 6);
     const placed = await create(context, name, wanted);
     const isWanted = placed.ok && placed.value.server === wanted.server;
     const used = isWanted ? await use(name, placed.value.maxBatch) : null;
@@ -47,6 +47,7 @@ export async function withConsumerOn<Value>(
 async function create(context: ReadContext, name: string, { from, maxInactivity }: Wanted): Tried<PlacedConsumer> {
   const config = {
     name,
+    description: 'Conclave is verifying the replicas of this stream',
     deliver_policy: 'by_start_sequence',
     opt_start_seq: from,
     ack_policy: 'none',

@@ -27,8 +27,8 @@ export class ProtocolWatch {
       }
       const line = this.#completeLine(bytes, at, end).trimEnd();
       at = end + 1;
-      const [, size] = /^H?MSG .* (\d+)$/s.exec(line) ?? [];
-      if (size !== undefined) this.#toSkip = Number(size) + '\r\n'.length;
+      const size = /^H?MSG /.test(line) ? Number(line.slice(line.lastIndexOf(' ') + 1)) : -1;
+      if (Number.isInteger(size) && size >= 0) this.#toSkip = size + '\r\n'.length;
       this.onLine(line);
     }
   }

@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Accounts } from '../../../scripts/cluster/accounts.mjs';
+import { Relay } from '../../../scripts/cluster/relay.mjs';
 import { testedLines } from '../../../scripts/nats-server/tested-lines.mjs';
 import { second } from '../findings/work-client';
 import { verificationLab } from './lab';
@@ -40,6 +41,18 @@ describe.each(testedLines('2.10'))('on %s', { timeout: 200_000 }, (line) => {
     expect(await command(['S'], {}, { ...envOf('app'), NATS_PASSWORD: 'wrong' })).toEqual(exits(3, 'rejected'));
     await cluster.stop('n3');
     expect(await command(['S'])).toEqual(exits(3, 'n3'));
+  });
+
+  it('verifies over a slow link', async () => {
+    const { cluster, create, flood, command } = await verificationLab(line);
+    await create('S');
+    await flood(() => 'S.x', 400, 'x'.repeat(4000));
+    const relay = new Relay(cluster.server('n1').clientPort, () => ({ roundTripMs: 100, bitsPerSecond: 2e6 }));
+    onTestFinished(() => relay.close());
+    const from = Date.now();
+    expect(await command(['S'], { server: `127.0.0.1:${await relay.port}` })).toEqual(exits(0, '400 messages'));
+    // The messages alone take 20 s.
+    expect(Date.now() - from).toBeLessThan(60_000);
   });
 
   it('leaves nothing when it is cut off, and removes nothing when the retention changes', async () => {

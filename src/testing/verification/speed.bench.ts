@@ -34,11 +34,11 @@ it.each([
       expect(await verify('S')).toMatchObject({ attempt: null, comparison: { messages: count, faults: [] } });
     const cli: number[] = [];
     const own: number[] = [];
-    for (let run = 0; run < 3; run += 1) {
+    for (let run = 0; run < 7; run += 1) {
       cli.push(await timed(read));
       own.push((await timed(compare)) / 3);
     }
-    const [, median = 0] = cli.toSorted((a, b) => a - b);
+    const median = cli.toSorted((a, b) => a - b)[3] ?? 0;
     report(`nats CLI reads ${count} x ${size} B`, 'ms', cli);
     report(`verifying ${count} x ${size} B, for each replica`, 'ms', own, { median: Math.round(2 * median) });
   },

@@ -1,7 +1,7 @@
 import type { ClusterModel } from '../model/cluster-model';
 
 /** Begins the names of the temporary consumers that read a replica. */
-export const readerPrefix = 'conclave-verify-';
+export const readerPrefix = '_verify_';
 
 export function isReader(consumer: string | null): boolean {
   return consumer?.startsWith(readerPrefix) === true;
