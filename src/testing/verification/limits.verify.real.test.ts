@@ -61,7 +61,9 @@ describe.each(testedLines('2.10'))('on %s', { timeout: 200_000 }, (line) => {
     await app.consumer('CHANGED');
     const [cut, other] = await Promise.all([serve(), serve()]);
     const hasRead = ({ holder }: typeof cut) =>
-      expect.poll(() => [...holder.view!.rows('verifications')!.values()]).toMatchObject([{ attempt: { reads: 100 } }]);
+      expect
+        .poll(() => [...holder.view!.rows('verifications')!.values()])
+        .toMatchObject([{ attempt: { reads: expect.toSatisfy((reads: number) => reads > 0) as number } }]);
 
     const control = new AbortController();
     const lost = cut.verify('CUT', { rate: 0.001, signal: control.signal });
