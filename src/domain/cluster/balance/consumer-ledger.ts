@@ -31,7 +31,7 @@ export class ConsumerLedger {
   overtaken: LossSpell | null = null;
   /** The latest reading before which a setting can have removed one of its messages. */
   removal: { readonly at: LocalMs; readonly setting: RemovingSetting } | null = null;
-  /** The latest reading that showed redeliveries. */
+  /** The latest reading that showed more redeliveries than a NAK now and then causes. */
   redeliveringAt: LocalMs | null = null;
   /** The latest at which most outstanding messages had been redelivered, within reach of a removing setting. */
   failingNearLimit: ConsumerReading | null = null;
@@ -90,7 +90,7 @@ export class ConsumerLedger {
     this.overtaken = extendSpell(this.overtaken, { ...times, count: overtaken, setting });
     if (!hasSameLeader(before, now)) this.electedAt = now.stamp.at;
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
-    if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > delivered.most)
+    if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > 2 * delivered.most)
       this.redeliveringAt = now.stamp.at;
     if (setting !== null && isMostlyRedelivered(now)) this.failingNearLimit = now;
     this.#accepted = plus(this.#accepted, acceptedFor(before, now, delivered, removedUnread));

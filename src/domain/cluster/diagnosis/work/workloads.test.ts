@@ -55,6 +55,25 @@ describe('outstanding messages that a limit takes', () => {
       one.publish().fetch(),
     );
 
+  const ledgerIn = ({ replay }: Watch) => [...replay.balances.consumerLedgers.values()][0]!;
+
+  function withAdvisory(
+    state: ReturnType<typeof work>,
+    watch: Watch,
+    why = 'Unacknowledged message was deleted',
+  ): ClusterState {
+    const { row, stamp } = ledgerIn(watch).latest;
+    const advisory = {
+      consumer: row.key,
+      sequence: '1',
+      event: 'messageTerminated',
+      why,
+      at: stamp.at,
+      time: null,
+    } as const;
+    return (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
+  }
+
   it('are a loss once they have timed out, although the server counts an ack for each', () => {
     expect(raisedBy(holding({ maxMessages: 30 }, 5000), minute)).toContain('P1 consumerOverrun');
   });
@@ -75,30 +94,26 @@ describe('outstanding messages that a limit takes', () => {
     ['a word of the client', 30_000, false],
   ])('are known from an advisory with "%s" at a max_age of %s: %s', (why, maxAge, isLost) => {
     const [state, watch] = [holding({ maxAge }, 5000), new Watch(workRules)];
-    const { row, stamp } = [...watch.keep(state, 40_000).replay.balances.consumerLedgers.values()][0]!.latest;
-    const advisory = {
-      consumer: row.key,
-      sequence: '1',
-      event: 'messageTerminated',
-      why,
-      at: stamp.at,
-      time: null,
-    } as const;
-    const told: ClusterState = (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
+    const told = withAdvisory(state, watch.keep(state, 40_000), why);
     expect(raisedBy(told, 30_000, watch).some((one) => /P1|Missed/.test(one))).toBe(isLost);
+  });
+
+  it('are no P1 because of a NAK now and then', () => {
+    const state = new SimulatedStream({ ...queue, maxMessagesPerSubject: 1 }).running((one, second) => {
+      const got = one.publish().fetch();
+      if (second % 4 === 0) one.nak(got);
+      one.fetch();
+      one.ack();
+    });
+    const watch = new Watch(workRules).keep(state, 40_000);
+    expect(raisedBy(withAdvisory(state, watch), 30_000, watch)).toEqual(['P3 consumerOverrun']);
   });
 
   it('are not those that a new leader terminates', () => {
     const [state, watch] = [holding({ maxAge: 30_000 }, 5000), new Watch(workRules)];
-    const ledger = [...watch.keep(state, 40_000).replay.balances.consumerLedgers.values()][0]!;
-    const {
-      row,
-      stamp: { at },
-    } = ledger.latest;
-    ledger.electedAt = at;
-    const why = 'Unacknowledged message was deleted';
-    const advisory = { consumer: row.key, sequence: '1', event: 'messageTerminated', why, at, time: null } as const;
-    const told: ClusterState = (ms, elapsed) => ({ ...state(ms, elapsed), sources: { failedMessages: [advisory] } });
+    const ledger = ledgerIn(watch.keep(state, 40_000));
+    ledger.electedAt = ledger.latest.stamp.at;
+    const told = withAdvisory(state, watch);
     expect(raisedBy(told, 30_000, watch).join()).not.toMatch(/P1|Missed/);
   });
 });
