@@ -82,8 +82,7 @@ test.each(['2.15', '2.10'] as const)(
     const outages = [
       () => cluster.freeze(victim),
       () => cluster.thaw(victim),
-      () => cluster.kill(victim),
-      () => cluster.wipe(victim),
+      () => cluster.kill(victim).then(() => cluster.wipe(victim)),
       () => cluster.start(victim),
     ];
     await work();
