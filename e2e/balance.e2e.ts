@@ -30,7 +30,8 @@ test('both pages account for a work queue that loses jobs in three ways', { tag:
   await expect(line('unreachable')).toHaveText('7', polled);
 
   await app.publish('chores.a', 20);
-  await expect(line('discarded')).toHaveText('20', polled);
+  // On a replica, the seven might have been acknowledged ones that it removed late.
+  await expect(line('discarded')).toHaveText('13 to 20', polled);
   app.pull('CHORES', 20, () => undefined);
   await expect(line('unheld')).toHaveText('20', polled);
   await expectCleanInBothThemes(page, 'balance-stream');
