@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import {
   assertBetweenSamples,
   isExact,
+  isWhole,
   lastOf,
   messagesPerSecond,
   newest,
@@ -60,7 +61,7 @@ test(
     test.setTimeout(180_000);
     const leader = await holderOf(world.cluster, 'APP', 'LAG');
     const sampling = keepSampling(world.cluster);
-    await expect.poll(() => sampling.samples.length, { timeout: 10_000 }).toBeGreaterThan(0);
+    await expect.poll(() => sampling.samples.some(isWhole), { timeout: 10_000 }).toBe(true);
     const from = Date.now() + round;
     const marks = await recordMarks(page, '[data-testid="copy-row"]', 'data-server', [
       'data-role',
@@ -68,21 +69,25 @@ test(
       'data-messages-behind',
       'data-as-of',
     ]);
-    const readings = async () =>
-      (await marks.entries())
-        .map(({ key, values }) => ({
+    const readings = async () => {
+      const entries = await marks.entries();
+      const ofLeader = entries.filter(({ key }) => key === leader);
+      return entries
+        .map(({ at, key, values }) => ({
           server: key,
           asOf: Number(values['data-as-of']),
+          leaderAsOf: Number(ofLeader.findLast((one) => one.at <= at)?.values['data-as-of']),
           store: values['data-store'] ?? '',
           behind: values['data-messages-behind'] === '' ? null : Number(values['data-messages-behind']),
         }))
-        .filter(({ server, asOf }) => server !== leader && asOf > from);
+        .filter(({ server, asOf, leaderAsOf }) => server !== leader && Math.min(asOf, leaderAsOf) > from);
+    };
     await expect
       .poll(async () => (await readings()).filter(isExact).length, { timeout: 150_000 })
       .toBeGreaterThanOrEqual(24);
     const seen = await readings();
     const read = Date.now();
-    await expect.poll(() => sampling.samples.at(-1)!.from, { timeout: 10_000 }).toBeGreaterThan(read);
+    await expect.poll(() => sampling.samples.findLast(isWhole)!.from, { timeout: 10_000 }).toBeGreaterThan(read);
     await sampling.stop();
 
     for (const reading of seen) assertBetweenSamples(reading, sampling.samples);

@@ -30,6 +30,7 @@ export async function recordMarks(
       window.conclaveMarks = log;
       const last = new Map<string, string>();
       const look = () => {
+        const at = Date.now();
         for (const element of document.querySelectorAll(wanted)) {
           const name = keyNames.map((attribute) => element.getAttribute(attribute) ?? '').join('/');
           const values = Object.fromEntries(
@@ -38,7 +39,7 @@ export async function recordMarks(
           const text = JSON.stringify(values);
           if (last.get(name) === text) continue;
           last.set(name, text);
-          log.push({ at: Date.now(), key: name, values });
+          log.push({ at, key: name, values });
         }
       };
       look();

@@ -12,7 +12,7 @@ import { refusing, streamsOf } from '../testing/demo-writes';
 import { operate } from '../testing/engine/operate';
 import { only } from '../testing/engine/test-page';
 import { smallestStoppingSets } from '../testing/failure-impact';
-import { assertBetweenSamples, isExact, round, writeTo, type LagReading } from '../testing/lag-readings';
+import { assertBetweenSamples, isExact, isWhole, round, writeTo, type LagReading } from '../testing/lag-readings';
 import { keepSampling } from '../testing/monitoring';
 
 /** An election after a crash takes up to 8 s; an isolated leader keeps its role for up to 20 s. */
@@ -64,24 +64,27 @@ describe('the model against what five servers do', { timeout: 180_000 }, () => {
     const { samples, stop } = keepSampling(cluster);
     const readings = new Map<string, LagReading>();
     try {
-      await expect.poll(() => samples.length).toBeGreaterThan(0);
+      await expect.poll(() => samples.some(isWhole)).toBe(true);
       const from = Date.now() + round;
       const hasEnough = ([stream]: readonly StreamModel[]) => {
+        const leaderAsOf = stream?.replicas.find(({ role }) => role === 'leader')?.asOf ?? 0;
         for (const { server, role, asOf, store } of stream?.replicas ?? []) {
-          if (role === 'leader' || server === null || asOf === null || asOf <= from) continue;
+          if (role === 'leader' || server === null || asOf === null || Math.min(asOf, leaderAsOf) <= from) continue;
           const reading = {
             server,
             asOf,
+            leaderAsOf,
             store: store.kind,
             behind: 'messages' in store ? Number(store.messages) : null,
           };
-          readings.set(JSON.stringify(reading), reading);
+          const key = JSON.stringify([server, asOf, store.kind, reading.behind]);
+          if (!readings.has(key)) readings.set(key, reading);
         }
         return [...readings.values()].filter(isExact).length >= wanted;
       };
       await streams.until(hasEnough, `${wanted} readings`, 150_000);
       const readAt = Date.now();
-      await expect.poll(() => samples.at(-1)?.from).toBeGreaterThan(readAt);
+      await expect.poll(() => samples.findLast(isWhole)?.from).toBeGreaterThan(readAt);
     } finally {
       await stop();
       await stopWriting();
