@@ -34,7 +34,7 @@ export class ConsumerLedger {
   /** The latest reading that showed more redeliveries than a NAK now and then causes. */
   redeliveringAt: LocalMs | null = null;
   /** The latest at which most outstanding messages had been redelivered, within reach of a removing setting. */
-  failingNearLimit: ConsumerReading | null = null;
+  failingNearLimit: Pick<ConsumerReading, 'row' | 'stamp'> | null = null;
   /** The first reading from its present leader, if it had another. */
   electedAt: LocalMs | null = null;
   ahead = 0;
@@ -92,7 +92,7 @@ export class ConsumerLedger {
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
     if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > 2 * delivered.most)
       this.redeliveringAt = now.stamp.at;
-    if (setting !== null && isMostlyRedelivered(now)) this.failingNearLimit = now;
+    if (setting !== null && isMostlyRedelivered(now)) this.failingNearLimit = { row: now.row, stamp: now.stamp };
     this.#accepted = plus(this.#accepted, acceptedFor(before, now, delivered, removedUnread));
     this.#delivered = plus(this.#delivered, delivered);
     this.#removedUnread = plus(this.#removedUnread, removedUnread);

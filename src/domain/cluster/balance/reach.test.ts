@@ -1,7 +1,16 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Watch } from '../../../testing/rule-table';
 import { position, work, worker } from '../../../testing/work-states';
 import { Reach } from './reach';
+
+function enter(reach: Reach, watch: Watch, replicas: number) {
+  const ledgers = [...watch.replay.balances.consumerLedgers.values()];
+  for (const ledger of ledgers) {
+    const { stream } = ledger.latest;
+    ledger.latest = { ...ledger.latest, stream: { ...stream, config: { ...stream.config, replicas } } };
+  }
+  reach.enter(ledgers[0]!.latest.stream, ledgers);
+}
 
 /** An R3 interest stream whose consumer keeps up. Five of its reports are changed. */
 function discardedAfter(state: object, consumer: object = {}) {
@@ -13,10 +22,7 @@ function discardedAfter(state: object, consumer: object = {}) {
       state: { messages: 0, firstSeq: lastSeq + 1, lastSeq, ...(isChanged && state) },
       consumers: [worker({ delivered: position(lastSeq), ackFloor: position(lastSeq), ...(isChanged && consumer) })],
     };
-    const ledger = [...watch.keep(work({ S }), 2000).replay.balances.consumerLedgers.values()][0]!;
-    const { stream } = ledger.latest;
-    ledger.latest = { ...ledger.latest, stream: { ...stream, config: { ...stream.config, replicas: 3 } } };
-    reach.enter(ledger.latest.stream, [ledger]);
+    enter(reach, watch.keep(work({ S }), 2000), 3);
   }
   return reach.discarded.least;
 }
@@ -34,4 +40,47 @@ it('allows for outstanding messages that the replicated position does not includ
 
 it('finds messages that came and went without a delivery', () => {
   expect(discardedAfter({ lastSeq: 10_000, firstSeq: 10_001 })).toBeGreaterThan(800);
+});
+
+/** An interest stream with the subjects a, b and c, and a consumer for each of the first two. */
+function discardedBeside(replicas: number, at: (poll: number) => { state: object; a: object; b: object }) {
+  const [watch, reach] = [new Watch(() => []), new Reach()];
+  for (let poll = 0; poll < 15; poll += 1) {
+    const { state, a, b } = at(poll);
+    const S = {
+      config: { retention: 'interest', subjects: ['a', 'b', 'c'] } as const,
+      state,
+      consumers: [worker(a, { filterSubjects: ['a'], maxDeliver: 2 }, 'a'), worker(b, { filterSubjects: ['b'] }, 'b')],
+    };
+    enter(reach, watch.keep(work({ S }), 2000), replicas);
+  }
+  return reach.discarded.least;
+}
+
+describe('where each message on a fails twice', () => {
+  /** With each poll, one arrives on a, one on b, and `uncovered` on c. */
+  const failing = (uncovered: number) => (poll: number) => {
+    const lastSeq = (2 + uncovered) * poll;
+    return {
+      state: { messages: poll, firstSeq: 1, lastSeq },
+      a: { delivered: { ...position(lastSeq), consumerSeq: 2 * poll }, redelivered: poll },
+      b: { delivered: { ...position(lastSeq), consumerSeq: poll } },
+    };
+  };
+
+  it('those that stay after they were given up hide no discarded ones', () => {
+    // Of 28, the redeliveries hide 14.
+    expect(discardedBeside(1, failing(2))).toBeGreaterThanOrEqual(10);
+  });
+
+  it('they are not taken for discarded themselves', () => expect(discardedBeside(1, failing(0))).toBe(0));
+});
+
+it('finds discarded messages beside a consumer that waits for a far start sequence', () => {
+  const waiting = (poll: number) => ({
+    state: { messages: 0, firstSeq: 5 * poll + 1, lastSeq: 5 * poll },
+    a: { delivered: { ...position(1e6), consumerSeq: 0 } },
+    b: { delivered: position(0) },
+  });
+  expect(discardedBeside(3, waiting)).toBeGreaterThan(50);
 });

@@ -15,6 +15,10 @@ interface Round {
   /** Of the latest reading. */
   readonly at: LocalMs;
   readonly finished: number;
+  /** Of those, at least this many lately reached `max_deliver`. */
+  readonly givenUp: number;
+  /** Unprocessed or outstanding. */
+  readonly needed: number;
 }
 
 /** An acknowledged message is removed within this time. */
@@ -54,9 +58,14 @@ export class Reach {
     if (before !== null && stream.stamp.at <= before.at) return;
     const at = readings.reduce((last, { stamp }) => (stamp.at > last ? stamp.at : last), stream.stamp.at);
     const finished = consumers.reduce((sum, one) => sum + one.finished.most, 0);
-    const now = (this.#round = { consumers, stream, at, finished });
-    for (const sequence of [latest.state.lastSeq, ...readings.map(({ row }) => row.delivered.streamSeq)])
-      if (sequence > this.#highest) this.#highest = sequence;
+    const givenUp = consumers.reduce((sum, one) => sum + (one.givenUp?.count ?? 0), 0);
+    const needed = readings.reduce((sum, one) => sum + one.pending + one.outstanding, 0);
+    const now = (this.#round = { consumers, stream, at, finished, givenUp, needed });
+    // One that has delivered nothing may be waiting for its `opt_start_seq`.
+    const positions = readings.flatMap(({ row: { delivered } }) =>
+      delivered.consumerSeq > 0 ? delivered.streamSeq : [],
+    );
+    for (const sequence of [latest.state.lastSeq, ...positions]) if (sequence > this.#highest) this.#highest = sequence;
     if (before === null) return;
     this.#countStored(before, now, latest);
     this.#countRemoved(before, now);
@@ -65,9 +74,9 @@ export class Reach {
   #countStored(before: Round, now: Round, leader: StreamReading): void {
     const { state, config, stamp } = now.stream;
     const needs = now.consumers.map(({ latest }) => latest.pending + latest.outstanding);
-    const sum = needs.reduce((all, one) => all + one, 0);
     // The consumers of an interest stream may need the same messages.
-    const least = config.retention === 'workqueue' ? sum : needs.reduce((largest, one) => Math.max(largest, one), 0);
+    const least =
+      config.retention === 'workqueue' ? now.needed : needs.reduce((largest, one) => Math.max(largest, one), 0);
     const moved = Math.max(acceptedBetween(before.stream, now.stream), removedBetween(before.stream, now.stream));
     const rate = needs.length === 0 ? 0 : moved / (stamp.at - before.stream.stamp.at);
     const underWay = Math.ceil(rate * (now.at - stamp.at + removalDelay));
@@ -76,7 +85,7 @@ export class Reach {
     // After a rollup, an ack floor can lie beyond a message that is still outstanding.
     const isFirstPassed =
       isFirstStuck && state.messages > least && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
-    const stored = Math.max(excess(state.messages, sum + underWay), isFirstPassed ? 1 : 0);
+    const stored = Math.max(excess(state.messages, now.needed + underWay), isFirstPassed ? 1 : 0);
     const arrived = now.consumers.reduce(
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
       0,
@@ -92,7 +101,7 @@ export class Reach {
   #countRemoved(before: Round, now: Round): void {
     const removed = removedBetween(before.stream, now.stream);
     const setting = removingSetting(before.stream, now.stream, 0);
-    const { consumers } = now;
+    const { consumers, needed } = now;
     const isSameSet = consumers.length === before.consumers.length && consumers.every((one) => one.since <= before.at);
     const keepsAll =
       now.stream.config.retention === 'workqueue' ||
@@ -103,9 +112,9 @@ export class Reach {
     const unsure = Math.ceil(Math.abs(finished) * (isQuiet ? lateShare : 1));
     // Negative if this round has met a replica that is behind.
     const gone = approximate(subtract(goneFrom(now.stream), goneFrom(before.stream)));
-    const carried = isSameSet && this.#surplus !== null ? this.#surplus + gone - finished : -Infinity;
-    const needed = consumers.reduce((sum, { latest }) => sum + latest.pending + latest.outstanding, 0);
-    const surplus = Math.max(carried, -unsure - this.#mostToBeRemoved(now, needed));
+    const explained = finished - (keepsAll ? 0 : keptAfterFailing(before, now));
+    const carried = isSameSet && this.#surplus !== null ? this.#surplus + gone - explained : -Infinity;
+    const surplus = Math.max(carried, -unsure - this.#mostToBeRemoved(now));
     // A leader counts a delivery as outstanding before its replicated position includes it.
     const early =
       now.stream.config.replicas > 1 ? consumers.reduce((sum, { latest }) => sum + latest.outstanding, 0) : 0;
@@ -121,13 +130,19 @@ export class Reach {
   }
 
   /** Of the messages that consumers have finished with. */
-  #mostToBeRemoved({ consumers, stream: { config, state } }: Round, needed: number): number {
+  #mostToBeRemoved({ consumers, needed, stream: { config, state } }: Round): number {
     // What one consumer of an interest stream has finished with may stay for another.
     const isShared = config.retention === 'interest' && consumers.length > 1;
     if (config.replicas === 1) return isShared ? approximate(state.messages) : 0;
     // A replica that catches up lacks sequences, and gets the acks after the messages.
     return excess(this.#highest, state.lastSeq) + excess(state.messages, isShared ? 0 : needed);
   }
+}
+
+/** Newer servers keep a message that was given up, so it explains no removal. */
+function keptAfterFailing(before: Round, now: Round): number {
+  const unneeded = ({ stream, needed }: Round) => excess(stream.state.messages, needed);
+  return Math.min(excess(now.givenUp, before.givenUp), excess(unneeded(now), unneeded(before)));
 }
 
 function goneFrom({ state }: StreamReading): Count {
