@@ -23,7 +23,7 @@ const batchMessages = 2000;
 
 /** Reads a replica through a temporary consumer. After a fault, a new one continues where it stopped. */
 export function consumerReader(context: ReadContext, maxInactivity: DurationMs): ReplicaReader {
-  const window = new ReadWindow(context.deps.clock);
+  const window = new ReadWindow();
   return async (server, { from, to }, take) => {
     let next = from;
     let failures = 0;
@@ -35,7 +35,7 @@ export function consumerReader(context: ReadContext, maxInactivity: DurationMs):
     for (; failures < maxFailures && !context.signal.aborted; failures += 1) {
       const read = await withConsumerOn(context, { server, from: next, maxInactivity }, (name, maxBatch) => {
         const size = Math.min(batchMessages, maxBatch || Infinity, to - next + 1);
-        return drain(context, () => window.read((maxBytes) => pullBatch(context, name, size, maxBytes)), advance);
+        return drain(context, () => pullBatch(context, name, size, window), advance);
       });
       if (read.ok || !mayPass(read.error)) return read;
       await pauseAfterFailure(context);
@@ -72,17 +72,26 @@ async function drain(
   return err({ kind: 'noResponse' });
 }
 
-async function pullBatch(context: ReadContext, name: string, batch: number, maxBytes: number): Tried<Pulled> {
+async function pullBatch(context: ReadContext, name: string, batch: number, window: ReadWindow): Tried<Pulled> {
   const { deps, place, signal } = context;
   const prefix = deps.apiPrefix(place.account, place.domain);
   if (prefix === null) return err({ kind: 'noAccess' });
   const request = { subject: subject(...prefix, 'CONSUMER', 'MSG', 'NEXT', place.name, name), batch, expiresMs: 0 };
-  const limited = batch === 1 ? request : { ...request, maxBytes };
+  const limited = batch === 1 ? request : { ...request, maxBytes: window.bytes };
+  const sentAt = deps.clock.now();
   const pulled = await pull(deps.senders.own(place.account) ?? deps.transport, deps.clock, limited, signal);
   if (!pulled.ok) return err(hindranceOf(failureOf(pulled.error)));
   const { messages, end } = pulled.value;
   const isTooLarge = batch > 1 && messages.length === 0 && end.kind === 'status' && end.text.includes('MaxBytes');
-  return isTooLarge ? pullBatch(context, name, 1, maxBytes) : pulled;
+  if (isTooLarge) return pullBatch(context, name, 1, window);
+  const received = messages.reduce((sum, one) => sum + sizeOf(one), 0);
+  window.fitTo(received, deps.clock.now() - sentAt);
+  return pulled;
+}
+
+/** About what a server counts against `max_bytes`. */
+function sizeOf({ subject: sentTo, reply, headers, body }: PulledMessage): number {
+  return sentTo.length + reply.length + (headers?.join().length ?? 0) + body.length;
 }
 
 /** Stops at a delivery that was lost on its way, which would look like a message that the replica lacks. */

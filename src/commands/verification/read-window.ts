@@ -1,4 +1,3 @@
-import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 
 const [minBytes, maxBytes] = [32 * 1024, 2 * 1024 * 1024];
@@ -7,15 +6,11 @@ const target: DurationMs = 500;
 
 /** Fits the size of batches to the speed of the link. */
 export class ReadWindow {
-  #bytes = minBytes;
+  bytes = minBytes;
 
-  constructor(private readonly clock: Pick<Clock, 'now'>) {}
-
-  async read<Value>(batch: (maxBytes: number) => Promise<Value>): Promise<Value> {
-    const from = this.clock.now();
-    const value = await batch(this.#bytes);
-    const factor = Math.min(2, target / Math.max(1, this.clock.now() - from));
-    this.#bytes = Math.round(Math.min(maxBytes, Math.max(minBytes, this.#bytes * factor)));
-    return value;
+  /** A batch that did not fill the window proves no more speed than it had. */
+  fitTo(received: number, took: DurationMs): void {
+    const fitting = Math.min(2 * this.bytes, (received * target) / Math.max(1, took));
+    this.bytes = Math.round(Math.min(maxBytes, Math.max(minBytes, fitting)));
   }
 }

@@ -3,6 +3,7 @@ import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { DatedComparison } from '../../cluster/verification/comparison';
+import type { ConfigComparison } from '../../config/schema/compare-config';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
 import { planCommand } from './actions';
@@ -12,6 +13,23 @@ const cluster = aCluster()
   .withServers('n1', 'n2', 'n3', 'n4', 'n5')
   .withStream('S', ['n1', 'n2', 'n3'], { config: true });
 const model = modelOf(cluster.poll(0), 200);
+const edited = '{"name":"S","num_replicas":1}';
+const toOneReplica: ConfigComparison = {
+  present: '{"name":"S"}',
+  created: 'then',
+  body: edited,
+  cli: 'nats stream edit S',
+  name: 'S',
+  replicas: 1,
+  replicasNow: 3,
+  changes: [{ field: 'num_replicas', before: '3', after: '1', isFinal: false }],
+  differing: ['num_replicas'],
+  problems: [],
+  seals: false,
+  moves: true,
+  messages: 9,
+  candidates: [],
+};
 
 /** n1 leads. */
 function permitOf(command: Command, ...damaged: string[]) {
@@ -28,7 +46,10 @@ function permitOf(command: Command, ...damaged: string[]) {
     now: at(200),
     maxAge: defaultMaxAge,
     apiPrefix: () => ['$JS', 'API'],
-    preflight: { kind: 'streamConfig', replicas: 3, rest: '{"name":"S"}' },
+    preflight:
+      command.kind === 'streamUpdate'
+        ? { kind: 'streamAgainst', comparison: toOneReplica }
+        : { kind: 'streamConfig', replicas: 3, rest: '{"name":"S"}' },
     comparisons: new Map([[stream, comparison]]),
   }).permit;
 }
@@ -36,6 +57,7 @@ function permitOf(command: Command, ...damaged: string[]) {
 describe.each<[string, Command]>([
   ['scaling down', { kind: 'streamScale', stream, replicas: 1 }],
   ['scaling up', { kind: 'streamScale', stream, replicas: 5 }],
+  ['editing the number of replicas', { kind: 'streamUpdate', stream, config: edited }],
   ['moving a replica', { kind: 'streamMove', stream, from: serverName('n2') }],
   ['evacuating a peer', { kind: 'serverEvacuate', domain: domainName(''), server: serverName('n2') }],
 ])('%s', (_, command) => {
