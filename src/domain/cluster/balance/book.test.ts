@@ -97,3 +97,62 @@ it('proves a loss within a filter behind an older backlog that stays', () => {
   });
   expect(balanceIn(withoutRules().keep(state, 120_000)).removedUnread).toEqual({ least: 90, most: 90 });
 });
+
+/** The balance of a consumer with a filter, after one report of each state. */
+function filteredAfter(config: object, reports: readonly (readonly [state: object, consumer: object])[], own = {}) {
+  const watch = withoutRules();
+  for (const [state, figures] of reports) {
+    const consumers = [worker(figures, { filterSubjects: ['q.a'], ...own })];
+    watch.keep(work({ S: { config: { subjects: ['q.>'], ...config }, state, consumers } }), 2000);
+  }
+  return balanceIn(watch);
+}
+
+const after = (consumerSeq: number, streamSeq: number) => ({ ...position(streamSeq), consumerSeq });
+
+it('proves the loss of a backlog that arose while an earlier one was being delivered', () => {
+  const reports = [
+    [
+      { lastSeq: 10, messages: 10 },
+      { delivered: after(0, 0), pending: 3 },
+    ],
+    [
+      { lastSeq: 40, messages: 40 },
+      { delivered: after(1, 1), pending: 20 },
+    ],
+    [
+      { lastSeq: 40, messages: 25 },
+      { delivered: after(2, 2), pending: 4 },
+    ],
+    [
+      { lastSeq: 40, messages: 25 },
+      { delivered: after(6, 40), pending: 0 },
+    ],
+  ] as const;
+  expect(filteredAfter({}, reports).removedUnread.least).toBe(15);
+});
+
+it('does not bound the arrivals by a count of unprocessed messages that a rollup has upset', () => {
+  const reports = [
+    [
+      { firstSeq: 1, lastSeq: 33, messages: 33 },
+      { delivered: after(0, 0), pending: 35 },
+    ],
+    [
+      { firstSeq: 45, lastSeq: 47, messages: 3 },
+      { delivered: after(0, 0), pending: 3 },
+    ],
+  ] as const;
+  expect(filteredAfter({ other: { allow_rollup_hdrs: true } }, reports).accepted.most).toBe(14);
+});
+
+it('takes the redeliveries of messages that were given up for no first deliveries', () => {
+  const reports = [
+    [{ lastSeq: 0, messages: 0 }, { delivered: after(0, 0) }],
+    [
+      { lastSeq: 30, messages: 30 },
+      { delivered: after(14, 30), redelivered: 4 },
+    ],
+  ] as const;
+  expect(filteredAfter({}, reports, { maxDeliver: 2 }).delivered.most).toBe(10);
+});

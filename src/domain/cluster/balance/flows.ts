@@ -12,11 +12,19 @@ import { mostGaps } from './unread';
 /** Servers count deliveries and redeliveries together. */
 export function firstDeliveries(before: ConsumerReading, now: ConsumerReading, removedUnread: Bounds): Bounds {
   const passed = passedBetween(before, now);
-  const atMost = Math.min(deliveriesBetween(before, now), passed);
+  const atMost = Math.min(excess(deliveriesBetween(before, now), leastRedeliveries(before, now)), passed);
   if (now.config.ackPolicy === 'none' || now.config.maxDeliver === 1) return exactly(atMost);
   const left = readsEverySequence(before) ? passed - mostGaps(before) : before.pending - now.pending;
   const least = Math.max(left - removedUnread.most, now.outstanding - before.outstanding);
   return between(Math.min(least, atMost), atMost);
+}
+
+/** A message that came and was given up between the readings still counts as redelivered. */
+function leastRedeliveries(before: ConsumerReading, now: ConsumerReading): number {
+  if (!hasMaxDeliver(now.config) || now.config.maxDeliver === 1 || !hasSameLeader(before, now)) return 0;
+  // A replicated position trails that count.
+  if (now.stream.config.replicas > 1) return 0;
+  return excess(excess(now.row.redelivered, before.row.redelivered), before.outstanding + now.outstanding);
 }
 
 /** What was delivered, removed or added to the backlog must have arrived. A removal may be proven late, so it is no least. */
@@ -27,7 +35,13 @@ export function acceptedFor(before: ConsumerReading, now: ConsumerReading, deliv
   const cap = now.isOneReply ? ofStream : Infinity;
   // A message that the stream had at the last reading may have reached the consumer's figures only since.
   const seen = growth + delivered.most;
-  return between(Math.min(growth + delivered.least, cap), Math.max(seen, Math.min(seen + removed.most, cap)));
+  // A rollup upsets the server's count of unprocessed messages.
+  const atMost = mayHaveRolledUp(before, now) ? acceptedBetween(before.stream, now.streamAfter) : seen + removed.most;
+  return between(Math.min(growth + delivered.least, cap), Math.max(seen, Math.min(atMost, cap)));
+}
+
+function mayHaveRolledUp(before: ConsumerReading, now: ConsumerReading): boolean {
+  return now.stream.config.other['allow_rollup_hdrs'] === true && removedBetween(before.stream, now.streamAfter) > 0;
 }
 
 /** The most of its messages after `position` that can have been taken from it. */
@@ -35,10 +49,7 @@ export function mostTakenAfter(before: ConsumerReading, now: ConsumerReading, po
   const removed = mostRemovedAfter(before.stream, now.streamAfter, position);
   // A rollup of one subject can move a consumer with several subjects past messages that stay.
   const isWider = now.config.filterSubjects.length !== 1 || /[*>]/.test(now.config.filterSubjects.join());
-  const maySkip =
-    isWider &&
-    now.stream.config.other['allow_rollup_hdrs'] === true &&
-    removedBetween(before.stream, now.streamAfter) > 0;
+  const maySkip = isWider && mayHaveRolledUp(before, now);
   return (
     removed +
     (maySkip ? Math.min(excess(floorOf(now.row) ?? 0, position), approximate(now.streamAfter.state.messages)) : 0)

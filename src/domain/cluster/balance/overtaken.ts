@@ -1,7 +1,7 @@
 import { approximate } from '../../base/count';
 import { hasNoAck } from './flows';
 import type { ConsumerReading } from './reading';
-import { acceptedBetween, type RemovingSetting } from './removal';
+import { acceptedBetween, removedBetween, type RemovingSetting } from './removal';
 
 /** A smaller stream is full and unprocessed for a moment with every message. */
 export const leastMessages = 5;
@@ -15,6 +15,8 @@ export function wasOvertaken(before: ConsumerReading, now: ConsumerReading, sett
   const messages = approximate(state.messages);
   if (setting !== 'max_msgs' && setting !== 'max_bytes' && setting !== 'max_msgs_per_subject') return false;
   if (now.outstanding === 0 || messages < leastMessages || hasNoAck(before, now)) return false;
+  // What left while the stream and the consumer were read apart may be what was outstanding.
+  if (removedBetween(now.stream, now.streamAfter) > 0) return false;
   const isAckLast = (now.row.ackFloor.lastActive ?? 0) >= (state.lastTime ?? Infinity);
   if (!isAckLast || acceptedBetween(before.streamAfter, now.streamAfter) === 0) return false;
   const { retention, maxMessages, maxMessagesPerSubject: each } = config;

@@ -69,8 +69,8 @@ describe('where each message on a fails twice', () => {
   };
 
   it('those that stay after they were given up hide no discarded ones', () => {
-    // Of 28, the redeliveries hide 14.
-    expect(discardedBeside(1, failing(2))).toBeGreaterThanOrEqual(10);
+    // Of 28. The first and the latest poll prove none.
+    expect(discardedBeside(1, failing(2))).toBeGreaterThan(20);
   });
 
   it('they are not taken for discarded themselves', () => expect(discardedBeside(1, failing(0))).toBe(0));

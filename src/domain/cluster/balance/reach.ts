@@ -85,7 +85,12 @@ export class Reach {
     // After a rollup, an ack floor can lie beyond a message that is still outstanding.
     const isFirstPassed =
       isFirstStuck && state.messages > least && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
-    const stored = Math.max(excess(state.messages, now.needed + underWay), isFirstPassed ? 1 : 0);
+    // Only these were stored whenever a consumer was read.
+    const stayed = now.consumers.reduce(
+      (count, { latest }) => Math.min(count, excess(state.messages, removedBetween(now.stream, latest.streamAfter))),
+      approximate(state.messages),
+    );
+    const stored = Math.max(excess(stayed, now.needed + Math.ceil(rate * removalDelay)), isFirstPassed ? 1 : 0);
     const arrived = now.consumers.reduce(
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
       0,

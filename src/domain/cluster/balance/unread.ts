@@ -21,6 +21,11 @@ interface BySequence {
 /** With a filter: of an earlier backlog, what was not delivered and cannot be waiting any more was not read. */
 interface ByBacklog {
   readonly by: 'backlog';
+  /** As they were at different readings, oldest first. */
+  readonly backlogs: readonly EarlierBacklog[];
+}
+
+interface EarlierBacklog {
   /** Not accounted for yet. */
   readonly left: number;
   /** No message of that backlog has a higher sequence. Known one reading later. */
@@ -34,10 +39,13 @@ interface Proven {
   readonly proof: UnreadProof;
 }
 
-export function startProof(now: ConsumerReading): UnreadProof {
-  return readsEverySequence(now)
-    ? { by: 'sequence', gaps: mostGaps(now) }
-    : { by: 'backlog', left: now.pending, end: null, removed: 0 };
+/** The latest backlog is always followed, and this many before it. */
+const maxEarlier = 7;
+
+export function startProof(now: ConsumerReading, earlier: readonly EarlierBacklog[] = []): UnreadProof {
+  if (readsEverySequence(now)) return { by: 'sequence', gaps: mostGaps(now) };
+  const backlogs = [...earlier.slice(0, maxEarlier), { left: now.pending, end: null, removed: 0 }];
+  return { by: 'backlog', backlogs: backlogs.filter(({ left }) => left > 0) };
 }
 
 export function proveUnread(proof: UnreadProof, before: ConsumerReading, now: ConsumerReading): Proven {
@@ -72,22 +80,29 @@ function bySequence({ gaps }: BySequence, before: ConsumerReading, now: Consumer
   };
 }
 
-function byBacklog(proof: ByBacklog, before: ConsumerReading, now: ConsumerReading): Proven {
+function byBacklog({ backlogs }: ByBacklog, before: ConsumerReading, now: ConsumerReading): Proven {
+  const followed = backlogs.map((backlog) => follow(backlog, before, now));
+  // The backlogs overlap, so what one proves is taken from all.
+  const count = Math.max(0, ...followed.map(({ unread }) => unread));
+  const open = followed
+    .filter(({ isPassed, left }) => !isPassed && left > count)
+    .map(({ left, end, removed }) => ({ left: left - count, end, removed: excess(removed, count) }));
+  return { count, proof: startProof(now, open) };
+}
+
+function follow(
+  backlog: EarlierBacklog,
+  before: ConsumerReading,
+  now: ConsumerReading,
+): EarlierBacklog & { readonly unread: number; readonly isPassed: boolean } {
   const { state, stamp } = now.stream;
   const position = now.row.delivered.streamSeq;
-  const end = proof.end ?? (stamp.at > before.stamp.at ? state.lastSeq : null);
-  const undelivered = excess(proof.left, Math.min(deliveriesBetween(before, now), passedBetween(before, now)));
+  const end = backlog.end ?? (stamp.at > before.stamp.at ? state.lastSeq : null);
+  const left = excess(backlog.left, Math.min(deliveriesBetween(before, now), passedBetween(before, now)));
   const stored = end === null ? Infinity : excess(end, add(position, goneAfter(position, state)));
-  const waiting = Math.min(stored, isAtRest(before, now) ? now.pending : Infinity);
-  const removed = proof.removed + removedBetween(before.stream, now.stream);
-  const count = Math.min(excess(undelivered, Math.min(undelivered, waiting)), removed);
-  // That backlog may stay for ever, while later messages go.
-  const shrunk = isAtRest(before, now) ? excess(before.pending, now.pending) : 0;
-  const later = Math.min(shrunk, removedBetween(before.stream, now.stream));
-  if (later > count) return { count: later, proof: startProof(now) };
-  const left = undelivered - count;
-  const isSettled = left === 0 || stored === 0 || readsEverySequence(now);
-  return { count, proof: isSettled ? startProof(now) : { by: 'backlog', left, end, removed: removed - count } };
+  const waiting = Math.min(left, stored, isAtRest(before, now) ? now.pending : Infinity);
+  const removed = backlog.removed + removedBetween(before.stream, now.stream);
+  return { left, end, removed, unread: Math.min(left - waiting, removed), isPassed: stored === 0 };
 }
 
 /** While it delivers, its position trails its count of unprocessed messages by what is still being replicated. */
