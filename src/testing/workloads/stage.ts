@@ -41,14 +41,21 @@ export async function startStage(
   const { path: binary } = await ensureNatsServer({ line });
   const cluster = await startCluster({ binary, names: ['n1', 'n2', 'n3'], accounts, ...options });
   await cluster.waitUntilHealthy();
-  return {
-    cluster,
-    credentialsOf: (user: string) => ({ kind: 'password', user, password }) as const,
-    clientOf: async (account: string) => {
-      const app = await workClient(cluster, 1, account as LoginName);
-      // After a start, a reply can get lost until the account's own route is up.
-      await vi.waitFor(() => app.connection.request('$JS.API.STREAM.NAMES'), 30_000);
-      return app;
-    },
-  };
+
+  async function clientOf(account: string) {
+    const app = await workClient(cluster, 1, account as LoginName);
+    // After a start, a reply can get lost until the account's own route is up.
+    await vi.waitFor(() => app.connection.request('$JS.API.STREAM.NAMES'), 30_000);
+    return app;
+  }
+
+  // On 2.10, a healthy server takes no replica until the meta leader has its first statistics.
+  const app = await clientOf(names[0]!);
+  await vi.waitFor(() => app.stream('READY', { num_replicas: cluster.servers.length }), {
+    timeout: 45_000,
+    interval: 500,
+  });
+  await app.api('STREAM.DELETE.READY');
+  await app.close();
+  return { cluster, clientOf, credentialsOf: (user: string) => ({ kind: 'password', user, password }) as const };
 }
