@@ -156,3 +156,14 @@ it('takes the redeliveries of messages that were given up for no first deliverie
   ] as const;
   expect(filteredAfter({}, reports, { maxDeliver: 2 }).delivered.most).toBe(10);
 });
+
+it('allows for messages that a rollup made a consumer skip without removing any', () => {
+  const reports = [
+    [{ lastSeq: 0, messages: 0 }, { delivered: after(0, 0) }],
+    [
+      { firstSeq: 1, lastSeq: 4, messages: 4 },
+      { delivered: after(2, 4), ackFloor: after(0, 0), ackPending: 1 },
+    ],
+  ] as const;
+  expect(filteredAfter({ other: { allow_rollup_hdrs: true } }, reports).accepted.most).toBe(4);
+});

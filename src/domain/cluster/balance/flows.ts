@@ -4,7 +4,7 @@ import type { ReportedConsumerConfig } from '../../replies/jsz';
 import { floorOf } from '../model/consumer-floor';
 import { between, exactly, excess, type Bounds } from './bounds';
 import { deliveriesBetween, passedBetween, readsEverySequence, type ConsumerReading } from './reading';
-import { acceptedBetween, mostRemovedAfter, removedBetween } from './removal';
+import { acceptedBetween, mostRemovedAfter } from './removal';
 import { mostGaps } from './unread';
 
 /* How many of a consumer's messages moved between two readings. */
@@ -41,7 +41,7 @@ export function acceptedFor(before: ConsumerReading, now: ConsumerReading, deliv
 }
 
 function mayHaveRolledUp(before: ConsumerReading, now: ConsumerReading): boolean {
-  return now.stream.config.other['allow_rollup_hdrs'] === true && removedBetween(before.stream, now.streamAfter) > 0;
+  return now.stream.config.other['allow_rollup_hdrs'] === true && acceptedBetween(before.stream, now.streamAfter) > 0;
 }
 
 /** The most of its messages after `position` that can have been taken from it. */

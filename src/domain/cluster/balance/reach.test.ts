@@ -3,13 +3,14 @@ import { Watch } from '../../../testing/rule-table';
 import { position, work, worker } from '../../../testing/work-states';
 import { Reach } from './reach';
 
-function enter(reach: Reach, watch: Watch, replicas: number) {
+function enter(reach: Reach, watch: Watch, replicas: number, ofLeader: object = {}) {
   const ledgers = [...watch.replay.balances.consumerLedgers.values()];
   for (const ledger of ledgers) {
     const { stream } = ledger.latest;
     ledger.latest = { ...ledger.latest, stream: { ...stream, config: { ...stream.config, replicas } } };
   }
-  reach.enter(ledgers[0]!.latest.stream, ledgers);
+  const { stream } = ledgers[0]!.latest;
+  reach.enter({ ...stream, state: { ...stream.state, ...ofLeader } }, ledgers);
 }
 
 /** An R3 interest stream whose consumer keeps up. Five of its reports are changed. */
@@ -83,4 +84,18 @@ it('finds discarded messages beside a consumer that waits for a far start sequen
     b: { delivered: position(0) },
   });
   expect(discardedBeside(3, waiting)).toBeGreaterThan(50);
+});
+
+it.each([
+  ['the leader has too', {}, 3],
+  ['only a follower has failed to remove', { messages: 0, firstSeq: 101 }, 0],
+])('counts acknowledged messages that %s', (_, ofLeader, unreachable) => {
+  const [watch, reach] = [new Watch(() => []), new Reach()];
+  const S = {
+    config: { retention: 'workqueue' } as const,
+    state: { messages: 3, firstSeq: 40, lastSeq: 100 },
+    consumers: [worker({ delivered: position(100), ackFloor: position(100) })],
+  };
+  for (let poll = 0; poll < 4; poll += 1) enter(reach, watch.keep(work({ S }), 2000), 3, ofLeader);
+  expect(reach.unreachable?.least).toBe(unreachable);
 });

@@ -80,23 +80,27 @@ export class Reach {
     const moved = Math.max(acceptedBetween(before.stream, now.stream), removedBetween(before.stream, now.stream));
     const rate = needs.length === 0 ? 0 : moved / (stamp.at - before.stream.stamp.at);
     const underWay = Math.ceil(rate * (now.at - stamp.at + removalDelay));
+    // A consumer reports beside its own server's replica, which may have removed more or less than the leader's.
+    const ofLeader = excess(leader.state.messages, acceptedBetween(now.stream, leader));
+    const isLeaderAhead = leader.state.firstSeq > state.firstSeq;
     const isFirstStuck =
-      state.messages > 0 && before.stream.state.messages > 0 && state.firstSeq === before.stream.state.firstSeq;
+      !isLeaderAhead &&
+      state.messages > 0 &&
+      before.stream.state.messages > 0 &&
+      state.firstSeq === before.stream.state.firstSeq;
     // After a rollup, an ack floor can lie beyond a message that is still outstanding.
     const isFirstPassed =
       isFirstStuck && state.messages > least && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
     // Only these were stored whenever a consumer was read.
     const stayed = now.consumers.reduce(
       (count, { latest }) => Math.min(count, excess(state.messages, removedBetween(now.stream, latest.streamAfter))),
-      approximate(state.messages),
+      isLeaderAhead ? ofLeader : approximate(state.messages),
     );
     const stored = Math.max(excess(stayed, now.needed + Math.ceil(rate * removalDelay)), isFirstPassed ? 1 : 0);
     const arrived = now.consumers.reduce(
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
       0,
     );
-    // A consumer reports beside its own server's replica, which may have removed more than the leader's.
-    const ofLeader = excess(leader.state.messages, acceptedBetween(now.stream, leader));
     const atMost = excess(Math.max(approximate(state.messages), ofLeader), excess(least, underWay + arrived));
     // One round alone may have met a batch of acks.
     this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), atMost);
