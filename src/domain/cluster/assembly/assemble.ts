@@ -23,7 +23,7 @@ import { assembleBlocks, streamsOf, type StreamBlock } from './streams';
 import { summarise } from './summarise';
 import { withUnreadPorts } from './unread-ports';
 
-/** The blocks of each assembled model. Only a cache: results are the same without it. */
+/** The blocks of each assembled model. A plain copy of a model has none. */
 const blocksOf = new WeakMap<ClusterModel, ReadonlyMap<BlockKey, StreamBlock>>();
 
 /**
@@ -114,6 +114,13 @@ function fromApi(seen: AssemblyContext, api: ApiFacts, inventory: Inventory, pre
 /** A model's streams, grouped by domain and account. */
 export function blocksIn(model: ClusterModel): ReadonlyMap<BlockKey, StreamBlock> {
   return blocksOf.get(model) ?? new Map<BlockKey, StreamBlock>();
+}
+
+/** A copy of the model with these consumers, and the same blocks. */
+export function withConsumers(model: ClusterModel, consumers: ClusterModel['consumers']): ClusterModel {
+  const copy = { ...model, consumers };
+  blocksOf.set(copy, blocksIn(model));
+  return copy;
 }
 
 type Views = ReadonlyMap<DomainName, MembershipView>;

@@ -1,3 +1,4 @@
+import { withConsumers } from '../assembly/assemble';
 import type { ClusterModel } from '../model/cluster-model';
 
 /** Begins the names of the temporary consumers that read a replica. */
@@ -13,5 +14,5 @@ export function withoutReaders(model: ClusterModel): ClusterModel {
   if (readers.length === 0) return model;
   const consumers = new Map(model.consumers);
   for (const { key } of readers) consumers.delete(key);
-  return { ...model, consumers };
+  return withConsumers(model, consumers);
 }
