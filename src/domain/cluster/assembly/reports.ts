@@ -15,7 +15,22 @@ import type { StreamBlock } from './streams';
  */
 
 /** Each stream with the latest reply about it. `null`: no responding server reports it. */
-export function* reportedStreams(model: ClusterModel): Generator<readonly [StreamModel, Stamp | null]> {
+export const reportedStreams = oncePerModel(streamReports);
+
+/** Each consumer with its stream and the latest reply about it. `null`: no responding server reports it. */
+export const reportedConsumers = oncePerModel(consumerReports);
+
+/** The balances, the charts and many rules walk the same model. */
+function oncePerModel<Item>(walk: (model: ClusterModel) => Iterable<Item>): (model: ClusterModel) => readonly Item[] {
+  const walked = new WeakMap<ClusterModel, readonly Item[]>();
+  return (model) => {
+    const items = walked.get(model) ?? [...walk(model)];
+    walked.set(model, items);
+    return items;
+  };
+}
+
+function* streamReports(model: ClusterModel): Generator<readonly [StreamModel, Stamp | null]> {
   for (const { rows, records, listed } of blocksIn(model).values())
     for (const [name, stream] of rows) {
       const stamp = listed
@@ -25,10 +40,7 @@ export function* reportedStreams(model: ClusterModel): Generator<readonly [Strea
     }
 }
 
-/** Each consumer with its stream and the latest reply about it. `null`: no responding server reports it. */
-export function* reportedConsumers(
-  model: ClusterModel,
-): Generator<readonly [ConsumerModel, StreamModel, Stamp | null]> {
+function* consumerReports(model: ClusterModel): Generator<readonly [ConsumerModel, StreamModel, Stamp | null]> {
   const blocks = blocksIn(model);
   let stream: StreamModel | undefined;
   let block: StreamBlock | undefined;

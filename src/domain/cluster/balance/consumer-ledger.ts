@@ -82,12 +82,12 @@ export class ConsumerLedger {
     const expired = isAbandoned ? excess(before.outstanding, now.outstanding) : 0;
     const givenUp = this.#givenUpBetween(before, now, delivered);
     const overtaken = wasOvertaken(before, now, setting) ? 1 : 0;
-    const times = { since: before.stamp.at, lastAt: now.stamp.at };
+    const [since, lastAt] = [before.stamp.at, now.stamp.at];
     const lost = (isBeforeItsTime(now, this.#setting) ? 0 : unread) + expired;
 
-    this.lost = extendSpell(this.lost, { ...times, count: lost, setting: this.#setting });
-    this.givenUp = extendSpell(this.givenUp, { ...times, count: givenUp, setting: null });
-    this.overtaken = extendSpell(this.overtaken, { ...times, count: overtaken, setting });
+    this.lost = extendSpell(this.lost, { since, lastAt, count: lost, setting: this.#setting });
+    this.givenUp = extendSpell(this.givenUp, { since, lastAt, count: givenUp, setting: null });
+    this.overtaken = extendSpell(this.overtaken, { since, lastAt, count: overtaken, setting });
     if (!hasSameLeader(before, now)) this.electedAt = now.stamp.at;
     if (setting !== null) this.removal = { at: now.stamp.at, setting };
     if ((now.row.redelivered > 0 && now.outstanding > 0) || deliveriesBetween(before, now) > 2 * delivered.most)

@@ -1,4 +1,4 @@
-import type { ClusterModel, ServerModel } from '../../model/cluster-model';
+import type { ClusterModel, ConsumerModel, ServerModel } from '../../model/cluster-model';
 import type { FindingRule } from '../finding-rule';
 import { ackAllVersions, acksAllOn, isInRange, type VersionRange } from './ack-all-fault';
 import { serversRule, type Complaint } from './servers-rule';
@@ -35,9 +35,12 @@ const faults: readonly KnownFault[] = [
   })),
 ];
 
+const ackingAll = new WeakMap<ClusterModel['consumers'], readonly ConsumerModel[]>();
+
 function hasAckAll(server: ServerModel, { consumers }: ClusterModel): boolean {
-  for (const consumer of consumers.values()) if (acksAllOn(consumer, server)) return true;
-  return false;
+  const found = ackingAll.get(consumers) ?? [...consumers.values()].filter(({ config }) => config?.ackPolicy === 'all');
+  ackingAll.set(consumers, found);
+  return found.some((consumer) => acksAllOn(consumer, server));
 }
 
 export function knownFault(): FindingRule {

@@ -101,10 +101,10 @@ function threatened(one: LossCase, ledger: ConsumerLedger): Verdict | null {
   if (row.pending === 0 && row.redelivered === 0 && !isAbandoned) return null;
   const deliveries = row.delivered.consumerSeq;
   const lastSeq = stream.state?.lastSeq ?? 0;
-  const rest = earlier?.deliveries === deliveries ? earlier : { stillSince: stamp.at, deliveries, lastSeq };
+  const rest = earlier?.deliveries === deliveries ? earlier : { stillSince: stamp.at, deliveries, lastSeq, mark: null };
   const still = stamp.at - rest.stillSince;
   const exposure = exposureOf(one, unread, still);
-  one.kept = { ...rest, mark: null };
+  one.kept = rest.mark === null ? rest : { ...rest, mark: null };
   if (exposure === null || !one.reaches(exposure.share, one.threshold('unread-warn'))) return null;
   const { code, share, values } = exposure;
   const mark = earlier?.mark ?? null;
