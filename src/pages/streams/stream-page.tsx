@@ -3,6 +3,7 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf } from '../../domain/cluster/model/health';
 import { useStream } from '../../state/cluster/use-streams';
+import { useVerifications } from '../../state/cluster/use-verifications';
 import { useFlowLack, useFlows } from '../../state/flows';
 import { useClusterKey } from '../../state/use-page-search';
 import { unknownText } from '../../text/format';
@@ -110,6 +111,9 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
   const hasOneAccount = useHasOneAccount();
   const leader = literal(leaderOf(stream));
   const replicas = stream.configuredReplicas ?? unknownText;
+  const summary = streamSummaryKey(stream);
+  const [verification] = useVerifications([stream.key]);
+  const differs = summary === 'healthy' && Boolean(verification?.comparison?.faults.length);
   return (
     <>
       {!hasOneAccount && (
@@ -119,7 +123,7 @@ function Lead({ stream }: { readonly stream: StreamModel }) {
         </>
       )}
       <span>
-        {t(`streams:lead.${streamSummaryKey(stream)}`, {
+        {t(`streams:lead.${differs ? 'differing' : summary}`, {
           leader,
           replicas,
           reason: literal(stream.offline ?? ''),

@@ -102,6 +102,7 @@ export default {
   all: 'All streams',
   lead: {
     healthy: 'R{{replicas}}, leader {{leader}}. All replicas are in sync.',
+    differing: 'R{{replicas}}, leader {{leader}}. The replicas differed when they were last verified.',
     single: 'Single replica on {{leader}}. The stream is unavailable if that server goes down.',
     catchingUp: 'R{{replicas}}, leader {{leader}}. A replica is catching up.',
     reduced: 'R{{replicas}}, leader {{leader}}. {{cause}} The stream still accepts writes.',

@@ -21,7 +21,7 @@ export default {
     stored: 'stored',
     delivered: 'delivered',
     led: 'stored as leader',
-    others: 'others',
+    others: 'remainder',
     allConsumers: 'all consumers',
     allServers: 'all servers',
     allReplicas: 'all replicas',

@@ -98,6 +98,7 @@ export default {
   all: '所有流',
   lead: {
     healthy: 'R{{replicas}}，领导者 {{leader}}。所有副本均已同步。',
+    differing: 'R{{replicas}}，领导者 {{leader}}。上次校验时副本不一致。',
     single: '单副本，位于 {{leader}}。该服务器停机时，此流将不可用。',
     catchingUp: 'R{{replicas}}，领导者 {{leader}}。有副本正在追赶。',
     reduced: 'R{{replicas}}，领导者 {{leader}}。{{cause}}此流仍可写入。',

@@ -20,7 +20,7 @@ export default {
     stored: '已存储',
     delivered: '已投递',
     led: '作为领导者存储',
-    others: '其他',
+    others: '其余',
     allConsumers: '所有消费者',
     allServers: '所有服务器',
     allReplicas: '所有副本',
