@@ -22,6 +22,7 @@ import {
 import { serverInfo, statsz } from '../testing/scripted-server/replies';
 import { Collector } from './collector';
 import { IntakeRecording } from './intake/recording';
+import { nothingShown } from './polls/stream-source';
 
 async function running(
   shape: Partial<ClusterShape> = {},
@@ -131,7 +132,7 @@ describe('polling a small cluster', () => {
 
   it('never requests leaders only or a subset of the accounts', async () => {
     const { clock, transport, collector } = await running();
-    collector.setDetails({ accounts: new Set([accountId('APP')]), streams: [] });
+    collector.setDetails({ ...nothingShown, accounts: new Set([accountId('APP')]) });
     await clock.advance(120_000);
     const bodies = transport.requests.map(({ body }) => body).join();
     expect(bodies).not.toMatch(/leader_only|"offset"/);
@@ -140,7 +141,7 @@ describe('polling a small cluster', () => {
   it('keeps at most one heavy request in flight', async () => {
     const { clock, transport, collector } = await running();
     transport.heavyMs = 900;
-    collector.setDetails({ accounts: new Set([accountId('APP'), accountId('ORDERS')]), streams: [] });
+    collector.setDetails({ ...nothingShown, accounts: new Set([accountId('APP'), accountId('ORDERS')]) });
     await clock.advance(120_000);
     expect(transport.peakHeavy()).toBe(1);
   });
@@ -179,12 +180,12 @@ describe('polling a small cluster', () => {
 
   it('polls the details of a watched account every 2 s until the watch ends', async () => {
     const { clock, transport, collector, since } = await running();
-    collector.setDetails({ accounts: new Set([accountId('APP')]), streams: [] });
+    collector.setDetails({ ...nothingShown, accounts: new Set([accountId('APP')]) });
     await clock.advance(10_000);
     const details = accounts(transport.requests);
     expect(details.length).toBeGreaterThanOrEqual(5);
     expect(details.every(({ subject, body }) => subject.includes('.APP.') && body.includes('consumer'))).toBe(true);
-    collector.setDetails({ accounts: new Set(), streams: [] });
+    collector.setDetails({ ...nothingShown, accounts: new Set() });
     await clock.advance(3000);
     const from = transport.requests.length;
     await clock.advance(10_000);
@@ -239,7 +240,7 @@ describe('polling a small cluster', () => {
 });
 
 describe('polling a large cluster', () => {
-  it('polls account by account, each once every 15 s', async () => {
+  it('polls account by account, as often as the budget allows', async () => {
     const names = Array.from({ length: 20 }, (_, i) => `A${i}`);
     const { clock, transport, since } = await running({ streams: 5000, accounts: names, r3Share: 0.02 });
     await clock.advance(40_000);
@@ -247,7 +248,7 @@ describe('polling a large cluster', () => {
     await clock.advance(30_000);
     expect(whole(transport.requests)).toEqual([]);
     const rounds = accounts(since(from)).filter(({ body }) => !body.includes('config'));
-    expect(rounds).toHaveLength(40);
+    expect(rounds).toHaveLength(6 * 20);
     expect(new Set(rounds.map(({ subject }) => subject)).size).toBe(20);
   });
 

@@ -1,9 +1,11 @@
 import type { Clock } from '../domain/base/clock';
-import type { AccountId, DomainName, ServerName, StreamName } from '../domain/base/ids';
+import { keepIdentity } from '../domain/base/equality';
+import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ClusterFacts } from '../domain/cluster/facts/facts';
-import type { ConnectionState, Observation } from '../domain/replies/observation';
+import { shortestPeriods, type ConnectionState, type Observation } from '../domain/replies/observation';
 import type { NamedAccount } from '../domain/session/access/account-prefix';
 import type { Identity } from '../domain/session/access/identity';
+import type { PollLimits } from '../domain/session/installation/poll-limits';
 import type { Result } from '../lib/result';
 import type { Transport } from '../transport/transport';
 import { AccountAccessProbe, type ApiRoute } from './access/account-access-probe';
@@ -12,7 +14,9 @@ import { greetCluster } from './access/greeting';
 import type { DiscoveryProblem } from './access/identity';
 import type { Tenancy } from './access/tenancy';
 import { protocolPings } from './api/account-pings';
+import { apiCost } from './api/api-cost';
 import { ApiPolls } from './api/api-polls';
+import { ConsumerLookups, holderOf } from './api/consumer-lookups';
 import { ConnectionMonitor } from './connection-monitor';
 import { createIngest, UndecodableTally, type Ingest, type ObservationSink } from './intake/ingest';
 import type { IntakeRecording } from './intake/recording';
@@ -20,16 +24,23 @@ import { HealthPoll } from './polls/health-poll';
 import { LivenessPoll } from './polls/liveness-poll';
 import { RaftPoll, type WatchedGroup } from './polls/raft-poll';
 import { StreamRounds } from './polls/stream-rounds';
-import type { ShownStreams, StreamSource } from './polls/stream-source';
+import {
+  hasOtherConsumers,
+  nothingShown,
+  type FreshScope,
+  type ShownStreams,
+  type StreamSource,
+} from './polls/stream-source';
 import { TargetedRefresh } from './polls/targeted-refresh';
-import { createTiers, type Tiers } from './polls/tiers';
+import { createTiers, periodsOf, type Tiers } from './polls/tiers';
 import { TopologyPoll } from './polls/topology-poll';
 import { UnreadConfigurations, type UnreadStream } from './polls/unread-configurations';
+import { costOfAll, PollBudget } from './rounds/budget';
 import type { AfterPoll, Cadence } from './rounds/cadence';
 import { HeavyRequestQueue } from './rounds/heavy-request-queue';
 import { statsz, summary } from './rounds/requests';
 import { Roster } from './rounds/roster';
-import type { RoundResult, RoundSpec } from './rounds/round';
+import type { RoundResult } from './rounds/round';
 import { Rounds } from './rounds/rounds';
 
 export interface CollectorDeps {
@@ -39,6 +50,7 @@ export interface CollectorDeps {
   readonly sink: ObservationSink;
   /** Prefix pattern of `$JS.API` imports, for example `{account}.$JS.API`. */
   readonly accountPrefix: string;
+  readonly limits?: () => PollLimits | undefined;
   /** Set if the user sees only its own account. */
   readonly tenancy?: Tenancy | undefined;
   /** What has been made of the observations so far. */
@@ -54,12 +66,12 @@ export class Collector {
   /** The accounts' own connections, in a new map after each change. */
   ownConnections: ReadonlyMap<AccountId, Transport>;
   readonly unread = new UndecodableTally();
+  readonly budget: PollBudget;
   readonly #deps: CollectorDeps;
   readonly #take: Ingest;
   readonly #abort = new AbortController();
   readonly #roster = new Roster();
   readonly #index = new AccountIndex();
-  readonly #lane = new HeavyRequestQueue();
   readonly #link: ConnectionMonitor;
   readonly #access: AccountAccessProbe;
   readonly #targeted: TargetedRefresh;
@@ -76,7 +88,8 @@ export class Collector {
   readonly #tiers: Tiers;
   #started = false;
   #visible = true;
-  #details: ShownStreams = { accounts: new Set(), streams: [] };
+  #details = nothingShown;
+  #periods = shortestPeriods;
   #hasConsumerList = false;
   #placed = false;
   #streamTotal = 0;
@@ -85,6 +98,7 @@ export class Collector {
     this.ownConnections = new Map(deps.tenancy && [[deps.tenancy.account.id, deps.transport]]);
     const { transport, clock } = deps;
     this.#deps = deps;
+    this.budget = new PollBudget(clock, deps.limits);
     this.#take = createIngest(deps.recording, (all, urgent) => this.#observed(all, urgent), this.unread.add);
     const roundDeps = { transport, clock, take: this.#take, signal: this.#abort.signal };
     this.#access = new AccountAccessProbe({
@@ -96,6 +110,7 @@ export class Collector {
       meta: () => this.freshSummary(),
       accounts: (accounts) => this.#refreshStreams(accounts),
       everything: () => this.#refreshStreams(null),
+      consumers: () => this.#visible && this.#placed && this.#tiers.configuration.hasten(),
       isWatched: (account) => this.#details.accounts.has(account),
       onError: deps.onError,
     });
@@ -116,24 +131,39 @@ export class Collector {
         if (!this.#visible && this.#liveness.hasJustReturned) this.#tiers.placement.kick();
       },
       onJoining: () => this.#targeted.peerExpected(),
-      onRound: (result) => this.#link.round(result),
+      onRound: (result) => {
+        this.#tellPeriods();
+        return this.#link.round(result);
+      },
     });
-    const ask = (spec: Omit<RoundSpec, 'expected'>) => this.#rounds.ask(spec);
-    const common = { clock, isVisible: () => this.#visible, round: ask, onError: deps.onError };
+    const common = {
+      ...roundDeps,
+      budget: this.budget,
+      lane: new HeavyRequestQueue(),
+      roster: this.#roster,
+      round: this.#rounds.ask.bind(this.#rounds),
+      pause: () => this.#liveness.pause(),
+      isVisible: () => this.#visible,
+      onError: deps.onError,
+    };
+    const lookups = new ConsumerLookups({
+      ...common,
+      apiRoute: (account, domain) => this.apiRoute(account, domain),
+      hostOf: (stream) => holderOf(deps.facts(), stream),
+    });
     this.#streams = api
-      ? new ApiPolls({ ...roundDeps, ...common, api, facts: () => deps.facts().api })
-      : new StreamRounds({ lane: this.#lane, index: this.#index, round: ask, ended: () => this.#abort.signal.aborted });
+      ? new ApiPolls({ ...common, lookups, api, facts: () => deps.facts().api })
+      : new StreamRounds({ ...common, lookups, index: this.#index });
     this.#unreadConfigurations = new UnreadConfigurations(
       clock,
-      (account) => this.#streams.fresh(1, account),
+      (account) => this.#streams.fresh(1, { account }),
       deps.onError,
     );
-    this.#topology = new TopologyPoll({ ...common, lane: this.#lane, servers: () => this.#roster.known().size });
+    this.#topology = new TopologyPoll({ ...common, servers: () => this.#roster.known().size });
     this.#tiers = createTiers(
       {
         ...common,
         needsPlacement: () => isBlind || this.#link.isNew || this.#liveness.hasJustReturned,
-        replicaCount: () => this.#streams.weight,
         hasDetails: () => this.#details.accounts.size > 0,
         hasConsumerList: () => this.#hasConsumerList,
         hasUnresponsivePeer: () => this.#roster.hasUnresponsivePeer(),
@@ -145,13 +175,14 @@ export class Collector {
         placement: () => this.#placement(),
         configuration: () => this.#configuration(),
         details: () => this.#streams.details(this.#details),
+        consumers: () => this.#streams.consumers(this.#details),
         names: () => this.#names(),
       },
     );
     // A tenant is not meant to have these.
     const denied = (what: string) => () => deps.tenancy ?? this.#miss(what);
     this.#raft = new RaftPoll({ ...common, onDenied: denied('RAFTZ') });
-    this.#health = new HealthPoll({ ...common, lane: this.#lane, roster: this.#roster, onDenied: denied('HEALTHZ') });
+    this.#health = new HealthPoll({ ...common, onDenied: denied('HEALTHZ') });
     this.#whenVisible = [this.#topology.cadence, this.#raft.cadence, this.#health.cadence];
     this.#link = new ConnectionMonitor(transport, clock, this.#take, () => {
       // The address may now lead to different servers, which their ids and start times reveal.
@@ -209,18 +240,20 @@ export class Collector {
     if (visible) this.#kickAll();
   }
 
-  /** Sets the accounts whose streams are on screen with their consumers. */
+  /** Sets the streams and consumers that are on screen. */
   setDetails(shown: ShownStreams): void {
     const added = [...shown.accounts].some((account) => !this.#details.accounts.has(account));
+    const hasOthers = hasOtherConsumers(shown, this.#details);
     this.#details = shown;
+    if ((added || hasOthers) && this.#started) this.#tiers.consumers.kick();
     if (added && this.#started) this.#tiers.details.kick();
   }
 
-  /** Sets whether the list of all consumers is on screen. Only a small cluster is polled at once for it. */
+  /** Sets whether the list of all consumers is on screen. */
   setConsumerList(watched: boolean): void {
     const isOpened = watched && !this.#hasConsumerList;
     this.#hasConsumerList = watched;
-    if (isOpened && this.#placed && this.#streams.fitsOneRequest) this.#tiers.configuration.kick();
+    if (isOpened && this.#placed) this.#tiers.configuration.hasten();
   }
 
   /** Sets the new streams whose configuration has not been reported yet. */
@@ -263,9 +296,9 @@ export class Collector {
     return this.#rounds.ask({ ...summary(), urgent: true });
   }
 
-  /** Polls an account's streams now, with consumers and configuration. Resolves with the servers that responded. */
-  freshAccount(account: AccountId, stream?: StreamName): Promise<ReadonlySet<ServerName>> {
-    return this.#streams.fresh(0, account, stream);
+  /** Polls an account's streams now. Resolves with the servers that responded. */
+  freshAccount(scope: FreshScope): Promise<ReadonlySet<ServerName>> {
+    return this.#streams.fresh(0, scope);
   }
 
   /** The connection and prefix of an account's API in a domain, or `null` if the API is unreachable. */
@@ -289,36 +322,35 @@ export class Collector {
 
   async #summary(): Promise<AfterPoll> {
     const before = this.#streamTotal;
-    let { tookMs } = await this.#rounds.ask(summary());
+    const rounds = [await this.#rounds.ask(summary())];
     this.#streamTotal = this.#index.replicaCount();
     // New streams may belong to an account that is not known yet.
     if (!this.#streams.fitsOneRequest && before !== 0 && before !== this.#streamTotal) {
-      tookMs += (await this.#rounds.ask(summary(true))).tookMs + (await this.#streams.unread());
+      rounds.push(await this.#rounds.ask(summary(true)));
+      this.budget.charge(await this.#streams.unread());
     }
-    return tookMs;
+    return costOfAll(this.budget, rounds);
   }
 
   async #placement(): Promise<AfterPoll> {
-    const tookMs = await this.#streams.placement();
+    const cost = await this.#streams.placement();
     // Placement comes first because the configuration is ten times as large.
     const isFirst = !this.#placed;
     this.#placed = true;
     if (isFirst) [this.#tiers.configuration, this.#tiers.names].forEach((tier) => tier.kick());
-    return tookMs;
+    return cost;
   }
 
   async #configuration(): Promise<AfterPoll> {
-    const tookMs = await this.#streams.configuration();
+    const cost = await this.#streams.configuration();
     this.#unreadConfigurations.asked();
-    return tookMs;
+    return cost;
   }
 
   async #names(): Promise<AfterPoll> {
     if (this.#deps.tenancy?.api) return 'wait';
-    const begun = this.#deps.clock.now();
     await this.#access.probe(this.#index.accounts(), true);
-    await this.#access.names();
-    return this.#deps.clock.now() - begun;
+    return apiCost(this.budget, await this.#access.names());
   }
 
   async #refreshStreams(accounts: ReadonlySet<AccountId> | null): Promise<void> {
@@ -347,7 +379,15 @@ export class Collector {
       ? [...Object.values(others), ...this.#whenVisible]
       : [alive, totals, ...(this.#link.isNew ? [placement] : [])];
     tiers.forEach((tier) => tier.kick());
-    if (this.#visible && this.#placed) configs.kick();
+    if (!this.#visible || !this.#placed) return;
+    if (this.#link.isNew) configs.kick();
+    else configs.hasten();
+  }
+
+  #tellPeriods(): void {
+    const periods = keepIdentity(this.#periods, periodsOf(this.#tiers));
+    if (periods !== this.#periods) this.#take({ kind: 'periods', at: this.#deps.clock.now(), periods }, false);
+    this.#periods = periods;
   }
 
   #miss(what: string): void {

@@ -17,6 +17,7 @@ import {
 } from '../domain/base/ids';
 import { lowestVersion } from '../domain/base/version';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
+import { consumersOf } from '../domain/cluster/model/stream-consumers';
 import { placementContext } from '../domain/cluster/placement/constraints';
 import { compareConsumerConfig } from '../domain/config/consumer/compare-consumer';
 import { consumerConfig } from '../domain/config/consumer/fields';
@@ -138,10 +139,10 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
 }
 
 /** The stream's other consumers in the model, reduced to the fields that decide which one gets a work queue message. */
-function otherConsumers({ consumers }: ClusterModel, key: ConsumerKey) {
+function otherConsumers(model: ClusterModel, key: ConsumerKey) {
   const { stream } = consumerPlace(key);
-  return [...consumers.values()].flatMap(({ key: other, stream: of, name, config }) => {
-    if (of !== stream || other === key || config === null) return [];
+  return consumersOf(model, stream).flatMap(({ key: other, name, config }) => {
+    if (other === key || config === null) return [];
     return [{ name, config: consumerConfig({ name, filterSubjects: config.filterSubjects }) }];
   });
 }

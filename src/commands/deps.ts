@@ -1,7 +1,7 @@
 import type { StreamingSource } from '../collect/streaming/streaming-source';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
-import type { AccountId, DomainName, ServerName, StreamName } from '../domain/base/ids';
+import type { AccountId, ConsumerKey, DomainName, ServerName, StreamName } from '../domain/base/ids';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Comparisons } from '../domain/cluster/verification/comparison';
@@ -18,7 +18,12 @@ export type { Commands } from './create-commands';
 /** Which data to re-read for a command. */
 export type RereadScope =
   | { readonly kind: 'meta' }
-  | { readonly kind: 'account'; readonly account: AccountId; readonly stream?: StreamName };
+  | {
+      readonly kind: 'account';
+      readonly account: AccountId;
+      readonly stream?: StreamName;
+      readonly consumer?: ConsumerKey;
+    };
 
 /** What commands need from the running session. */
 export interface CommandDeps {

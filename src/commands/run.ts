@@ -224,7 +224,9 @@ function stillOpen(verdict: Extract<Verification, { kind: 'open' }> | null): Out
 /** The stream that a command changes, or the meta group if it changes none. */
 function rereadScopeOf(command: Command): RereadScope {
   const { account, names } = subjectOf(command);
-  return account === null ? { kind: 'meta' } : { kind: 'account', account, stream: streamName(names[0] ?? '') };
+  if (account === null) return { kind: 'meta' };
+  const consumer = 'consumer' in command && { consumer: command.consumer };
+  return { kind: 'account', account, stream: streamName(names[0] ?? ''), ...consumer };
 }
 
 function unknown(command: Command, madeAt: Plan['madeAt']): Plan {

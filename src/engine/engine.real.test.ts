@@ -5,7 +5,7 @@ import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { placementPeriod } from '../collect/rounds/periods';
+import { periods } from '../collect/rounds/periods';
 import { createCommands } from '../commands/create-commands';
 import type { ClusterRow } from '../contract/features/cluster';
 import type { ConnectRequest } from '../contract/features/sign-in';
@@ -145,7 +145,7 @@ describeLines('2.9')('five %s servers', (line) => {
     const took = Math.round(shown - elected);
     console.log(`${line}: new stream leader shown ${took} ms after the servers`);
     // The collector's tests check that one refresh follows immediately.
-    expect(took).toBeLessThan(placementPeriod(0));
+    expect(took).toBeLessThan(periods.placement);
   });
 
   it('report stream contents and replica lag, even if they do not report their Raft logs', async () => {

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { defaultPollLimits } from '../domain/session/installation/poll-limits';
 import type { Result } from '../lib/result';
 import { temporaryFolder } from '../testing/state-folder';
 import type { StartFailure } from './failure';
@@ -32,6 +33,7 @@ describe('--config', () => {
         settings: {
           accountPrefix: 'JS.{account}',
           audit: { policy: 'required', subject: 'audit.console.{user}' },
+          pollBudget: defaultPollLimits,
           thresholds: {},
         },
         frameOrigins: [],

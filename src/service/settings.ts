@@ -32,9 +32,9 @@ export function readSettings(
   if (file === undefined) return ok({ settings: { accountPrefix: defaults.accountPrefix }, frameOrigins: [] });
   const config = readConfigFile(file, warn);
   if (!config.ok) return config;
-  const { accountPrefix, audit, thresholds, embed, streaming } = config.value;
+  const { accountPrefix, audit, thresholds, pollBudget, embed, streaming } = config.value;
   if (streaming.length > 0) warn(`${file}: "streaming" is only for page-only mode. Use --streaming-context.`);
-  return ok({ settings: { accountPrefix, audit, thresholds }, frameOrigins: embed.origins });
+  return ok({ settings: { accountPrefix, audit, thresholds, pollBudget }, frameOrigins: embed.origins });
 }
 
 export function readConfigFile(file: string, warn: (text: string) => void): Result<InstallationConfig, StartFailure> {

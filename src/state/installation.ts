@@ -33,11 +33,12 @@ export function listedServers(): InstallationConfig['servers'] {
 /** The settings that a session takes from `config.json`. */
 export function installationSettings(): InstallationSettings {
   const reading = store.getState();
-  const { accountPrefix, audit, allowWriting, thresholds } = reading.config;
+  const { accountPrefix, audit, allowWriting, thresholds, pollBudget } = reading.config;
   return {
     accountPrefix,
     audit,
     thresholds,
+    pollBudget,
     readOnly: mayHideAudit(reading) || !(window.isSecureContext || allowWriting),
   };
 }

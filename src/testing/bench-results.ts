@@ -7,7 +7,7 @@ type Limit = Readonly<Partial<Record<'median' | 'p95' | 'p99' | 'max', number>>>
 /** One line of the table that `npm run bench` prints. */
 export interface BenchResult {
   readonly name: string;
-  readonly unit: 'ms' | 'KiB/min' | 'KiB';
+  readonly unit: 'ms' | 'KiB/min' | 'KiB' | 'MiB' | 's' | 's/min' | '%';
   readonly n: number;
   readonly median: number;
   readonly p95: number;

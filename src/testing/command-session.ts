@@ -84,7 +84,7 @@ export async function commandSession(
     attach: (account, own) => collector.attachAccount(account, own),
     apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
     read: async (reading) =>
-      reading.kind === 'meta' ? (await collector.freshSummary()).answered : collector.freshAccount(reading.account),
+      reading.kind === 'meta' ? (await collector.freshSummary()).answered : collector.freshAccount(reading),
     exclusively: exclusiveRunner(null, () => 'test'),
   });
 

@@ -38,6 +38,9 @@ const kinds: readonly string[] = [
   'roundEnd',
   'event',
   'access',
+  'periods',
+  'oversize',
+  'lookup',
   'names',
 ] satisfies readonly IntakeEntry['kind'][];
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { maxTrendBytes, TrendHistory } from '../domain/cluster/trends/history';
 import { trendOf } from '../domain/cluster/trends/read';
 import { report } from './bench-results';
-import { aCluster, TestCluster } from './builders';
+import { aCluster, at, TestCluster } from './builders';
 import { held } from './held-memory';
 import { Replay } from './replay';
 import { readerOn } from './trends';
@@ -32,13 +32,13 @@ function clusterOf(servers: number, accounts: number, streams: number, written: 
 function recordDay(replay: Replay, clusterAt: (written: number) => TestCluster, took: number[]): TrendHistory {
   const history = new TrendHistory();
   const periods = { streams: day, consumers: day };
-  history.observe(replay.then(100, clusterAt(0).poll(0)), periods);
+  history.observe(replay.then(100, clusterAt(0).poll(0), [{ kind: 'periods', at: at(0), periods }]));
   const cluster = clusterAt(7);
   replay.then(5100, cluster.poll(5000));
   for (let ms = 10_000; ms <= day + hour; ms += ms < day ? 300_000 : ms < day + hour - 660_000 ? 15_000 : 5000) {
     const model = replay.then(ms + 100, cluster.rounds(ms - 2000, 2), cluster.statsz(ms));
     const start = performance.now();
-    history.observe(model, periods);
+    history.observe(model);
     took.push(performance.now() - start);
   }
   const rates = trendOf(history, replay.model, { kind: 'cluster', id: '', range: 'day' })?.lines.rate?.values;

@@ -7,11 +7,13 @@ import {
   streamKey,
   streamName,
 } from '../domain/base/ids';
+import { localMs } from '../domain/base/time';
 import type { Inventory } from '../domain/cluster/inventory/inventory';
 import { TrendHistory } from '../domain/cluster/trends/history';
 import { trendOf } from '../domain/cluster/trends/read';
 import type { Trend, TrendKind, TrendRange } from '../domain/cluster/trends/trend';
 import type { ReportedConsumer } from '../domain/replies/jsz';
+import type { Observation } from '../domain/replies/observation';
 import { aConsumer, type TestCluster } from './builders';
 import { Replay } from './replay';
 
@@ -37,6 +39,8 @@ export function readerOn(server: string, name: string, delivered: number, pendin
   });
 }
 
+const everyFiveSeconds: Observation = { kind: 'periods', at: localMs(0), periods: { streams: 5000, consumers: 5000 } };
+
 /** Polls a cluster every five seconds and records its trends, as the engine does. */
 export class TrendRecorder {
   readonly history = new TrendHistory();
@@ -53,7 +57,7 @@ export class TrendRecorder {
       const ms = this.seconds * 1000;
       const cluster = clusterAt(this.seconds);
       const polled = cluster === null ? [] : [...cluster.liveness(ms - 2000), ...cluster.poll(ms)];
-      this.history.observe(this.replay.then(ms + 1100, polled), { streams: 5000, consumers: 5000 });
+      this.history.observe(this.replay.then(ms + 1100, polled, [everyFiveSeconds]));
     }
     return this;
   }

@@ -211,8 +211,12 @@ function metaNextLoss(t: Translate, { summary, metas }: OverviewHeadlineInput): 
   return [t(key, { servers: listed(summary.metaNextLoss, 'or') })];
 }
 
-function notKnown(t: Translate, { unknownServers: unseen, unknown, listing }: Summary): readonly string[] {
+function notKnown(
+  t: Translate,
+  { unknownServers: unseen, unknown, listing, omittedConsumers }: Summary,
+): readonly string[] {
   return [
+    ...(omittedConsumers ? [t('model:omitted.title', { consumers: omittedConsumers })] : []),
     ...(listing?.silentConsumers ? [t('overview:sentence.silentConsumers', { count: listing.silentConsumers })] : []),
     ...(unseen.length === 0 ? [] : [t('overview:sentence.unheard', { servers: listed(unseen) })]),
     ...(unknown === 0 ? [] : [t('overview:sentence.unknown', { count: unknown })]),

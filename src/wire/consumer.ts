@@ -15,6 +15,7 @@ import {
   text,
   textOrNull,
   timeOrNull,
+  type ReplyFields,
 } from './decode';
 import { groupFacts } from './raft';
 
@@ -22,7 +23,7 @@ import { groupFacts } from './raft';
 export function consumerDetail(value: unknown): ReportedConsumer {
   const consumer = fields(value);
   const pins = rows(consumer, 'priority_groups', isPinned);
-  return {
+  const detail = {
     name: field(consumer, 'name', named(consumerName)),
     created: optional(consumer, 'created', timeOrNull, null),
     group: optional(consumer, 'cluster', groupFacts, null),
@@ -35,8 +36,8 @@ export function consumerDetail(value: unknown): ReportedConsumer {
     pending: optional(consumer, 'num_pending', counter, 0),
     pushBound: optional(consumer, 'push_bound', flag, false),
     paused: optional(consumer, 'paused', flag, false),
-    ...(pins.length === 0 ? {} : { pinnedGroups: pins.filter(Boolean).length }),
   };
+  return pins.length === 0 ? detail : { ...detail, pinnedGroups: pins.filter(Boolean).length };
 }
 
 function isPinned(group: unknown): boolean {
@@ -57,10 +58,13 @@ const knownNames = new Set([
   ...['filter_subjects', 'num_replicas', 'mem_storage', 'max_ack_pending', 'ack_wait', 'max_deliver'],
 ]);
 
+let lastOther: ReplyFields = {};
+
 /** Servers omit this unless the request sets `config`. `filter_subjects` is 2.10+. */
 export function consumerConfig(value: unknown): ReportedConsumerConfig {
   const config = fields(value);
   const single = optional(config, 'filter_subject', textOrNull, null);
+  lastOther = otherThan((name) => knownNames.has(name), config, lastOther);
   return {
     durable: optional(config, 'durable_name', textOrNull, null) !== null,
     description: optional(config, 'description', text, ''),
@@ -73,6 +77,6 @@ export function consumerConfig(value: unknown): ReportedConsumerConfig {
     maxAckPending: optional(config, 'max_ack_pending', limit, 'unlimited'),
     ackWait: optional(config, 'ack_wait', nanoseconds, null),
     maxDeliver: optional(config, 'max_deliver', limit, 'unlimited'),
-    other: otherThan((name) => knownNames.has(name), config),
+    other: lastOther,
   };
 }

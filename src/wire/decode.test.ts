@@ -191,7 +191,7 @@ describe('durations', () => {
 describe('display-only data', () => {
   it('is kept verbatim, minus the fields that are decoded separately', () => {
     const config = { name: 'x', metadata: { a: '1' }, list: [1, null, true, 5n] };
-    expect(otherThan((name) => name === 'name', config)).toEqual({
+    expect(otherThan((name) => name === 'name', config, {})).toEqual({
       metadata: { a: '1' },
       list: [1, null, true, 5n],
     });

@@ -1,4 +1,5 @@
 import { count, type Count, type Limit } from '../domain/base/count';
+import { deepEqual } from '../domain/base/equality';
 import { serverMs, type DurationMs, type ServerMs } from '../domain/base/time';
 import { maxDepth } from '../lib/max-depth';
 import { exactInteger, isMarked } from './json';
@@ -250,7 +251,10 @@ function copy(value: unknown, depth: number): unknown {
   return Object.fromEntries(entries((key, item) => [key, copy(item, depth + 1)] as const)(value));
 }
 
-/** The fields that have no dedicated property. */
-export function otherThan(isKnown: (name: string) => boolean, from: ReplyFields): ReplyFields {
-  return fields(raw(Object.fromEntries(Object.entries(from).filter(([key]) => !isKnown(key)))));
+/** The fields that have no dedicated property. Returns `last` if they are the same, as they are for most neighbours. */
+export function otherThan(isKnown: (name: string) => boolean, from: ReplyFields, last: ReplyFields): ReplyFields {
+  const names = Object.keys(from).filter((key) => !isKnown(key));
+  const isSame = (key: string) => Object.hasOwn(last, key) && deepEqual(last[key], from[key]);
+  if (names.length === Object.keys(last).length && names.every(isSame)) return last;
+  return fields(raw(Object.fromEntries(names.map((key) => [key, from[key]]))));
 }

@@ -1,5 +1,5 @@
 import { consumerName, streamName } from '../domain/base/ids';
-import type { ReportedStream } from '../domain/replies/jsz';
+import type { ReportedConsumer, ReportedStream } from '../domain/replies/jsz';
 import type { ListedItem, ListedItems } from '../domain/replies/listed';
 import type { GroupFacts } from '../domain/replies/raft';
 import { consumerDetail } from './consumer';
@@ -16,6 +16,7 @@ import {
   type Decoder,
   type ReplyFields,
 } from './decode';
+import type { Decoded } from './decoded';
 import { apiFamily, family } from './family';
 import { groupFacts } from './raft';
 import { serverInfo } from './server';
@@ -51,9 +52,20 @@ const streamNotFound = 10059;
 
 /** `$JS.API.STREAM.INFO`. `null`: it says nothing of the stream. */
 export function listedStreamInfo(payload: Uint8Array): ListedItem<ReportedStream> | null {
-  const info = streamInfo.read(payload);
+  return itemOf(streamInfo.read(payload), streamNotFound);
+}
+
+const consumerInfo = apiFamily('CONSUMER.INFO', (reply) => reported(reply, consumerDetail));
+const consumerNotFound = 10014;
+
+/** `$JS.API.CONSUMER.INFO`. `null`: it says nothing of the consumer. */
+export function listedConsumerInfo(payload: Uint8Array): ListedItem<ReportedConsumer> | null {
+  return itemOf(consumerInfo.read(payload), consumerNotFound);
+}
+
+function itemOf<Detail>(info: Decoded<ListedItem<Detail>>, notFound: number): ListedItem<Detail> | null {
   if (info.ok) return info.value;
-  return info.error.kind === 'refused' && info.error.refusal.errorCode === streamNotFound ? { kind: 'gone' } : null;
+  return info.error.kind === 'refused' && info.error.refusal.errorCode === notFound ? { kind: 'gone' } : null;
 }
 
 /** Unlike JSZ, the API has the name only in the configuration. */

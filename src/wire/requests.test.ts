@@ -10,13 +10,12 @@ describe('a request body', () => {
   });
 
   it("uses the servers' field names, not the console's", () => {
-    const all = { accounts: true, streams: true, consumers: true, config: true, raft: true };
+    const all = { accounts: true, streams: true, consumers: true, config: true };
     expect(JSON.parse(jszBody({ ...all, account: accountId('APP') }))).toEqual({
       accounts: true,
       streams: true,
       consumer: true,
       config: true,
-      raft: true,
       account: 'APP',
     });
     expect(JSON.parse(jszBody({ streams: true }))).toEqual({ streams: true, limit: 100_000 });

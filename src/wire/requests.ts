@@ -1,5 +1,6 @@
 import type { AccountId, ServerName } from '../domain/base/ids';
 import { invariant } from '../lib/invariant';
+import { fields } from './decode';
 
 /**
  * Bodies of read requests. Since 2.12, servers reject unknown fields, while older ones ignore them, so each option
@@ -25,17 +26,15 @@ export interface JszRequestOptions extends ServerFilter {
   readonly consumers?: boolean;
   /** Configuration of streams and consumers. */
   readonly config?: boolean;
-  /** Names of the Raft groups; 2.10+. */
-  readonly raft?: boolean;
   /** 2.9 returns every account if it has none with this name, so check the id. */
   readonly account?: AccountId;
 }
 
 export function jszBody(options: JszRequestOptions = {}): string {
-  const { accounts, streams, consumers, config, raft, account } = options;
+  const { accounts, streams, consumers, config, account } = options;
   const isList = account === undefined && [accounts, streams, consumers].includes(true);
   const limit = isList ? maxAccounts : undefined;
-  return body({ accounts, streams, consumer: consumers, config, raft, account, limit, ...filter(options) });
+  return body({ accounts, streams, consumer: consumers, config, account, limit, ...filter(options) });
 }
 
 /**
@@ -45,11 +44,14 @@ export function jszBody(options: JszRequestOptions = {}): string {
 const maxAccounts = 100_000;
 
 /** Options of `$SYS.REQ.ACCOUNT.<acc>.JSZ`: the account is in the subject. */
-export function accountJszBody(
-  options: Pick<JszRequestOptions, 'streams' | 'consumers' | 'config' | 'raft'> = {},
-): string {
-  const { streams, consumers, config, raft } = options;
-  return body({ streams, consumer: consumers, config, raft });
+export function accountJszBody(options: Pick<JszRequestOptions, 'streams' | 'consumers' | 'config'> = {}): string {
+  const { streams, consumers, config } = options;
+  return body({ streams, consumer: consumers, config });
+}
+
+/** The same request for one server. Before 2.12, those whose names contain this one respond too. */
+export function forServer(request: string, server: ServerName): string {
+  return body({ ...fields(JSON.parse(request)), server_name: server, exact_match: true });
 }
 
 /** Requests all HEALTHZ errors instead of only the first (2.10+). */

@@ -91,6 +91,8 @@ const knownNames = new Set([
   ...['max_msgs_per_subject', 'max_msg_size', 'max_consumers', 'retention', 'storage', 'discard'],
 ]);
 
+let lastOther: ReplyFields = {};
+
 /** The stored configuration. Unlike the create request, it has every default filled in. */
 export function streamConfig(value: unknown): ReportedStreamConfig {
   const config = fields(value);
@@ -101,6 +103,7 @@ export function streamConfig(value: unknown): ReportedStreamConfig {
   const discard = optional(config, 'discard', oneOf('old', 'new'), null);
   // A choice that only a newer server knows stays in `other`.
   const choices: ReplyFields = { retention, storage, discard };
+  lastOther = otherThan((name) => knownNames.has(name) && choices[name] !== null, config, lastOther);
   return {
     retention,
     storage,
@@ -121,7 +124,7 @@ export function streamConfig(value: unknown): ReportedStreamConfig {
     mirrorOf: optional(config, 'mirror', sourceName, null),
     sourcesOf: rows(config, 'sources', sourceName),
     sealed: optional(config, 'sealed', flag, false),
-    other: otherThan((name) => knownNames.has(name) && choices[name] !== null, config),
+    other: lastOther,
   };
 }
 

@@ -8,6 +8,7 @@ import { isToken, subject } from '../../transport/subject';
 import type { Transport, TransportError } from '../../transport/transport';
 import { streamNamesBody } from '../../wire/requests';
 import { apiInfoReply, streamNamesPage } from '../../wire/stream-names';
+import { trafficOf, type ApiTraffic } from '../api/api-cost';
 import type { Ingest } from '../intake/ingest';
 import { accountPrefix } from '../rounds/requests';
 
@@ -108,18 +109,21 @@ export class AccountAccessProbe {
   }
 
   /** Lists all stream names of every accessible account. */
-  async names(): Promise<void> {
+  async names(): Promise<ApiTraffic> {
+    const pages: Uint8Array[] = [];
     for (const [account, reach] of this.#reaches) {
-      if (this.#deps.signal.aborted) return;
+      if (this.#deps.signal.aborted) break;
       // The domain is unknown if the account was found while there was no meta leader.
       if (!this.#domains.has(account)) await this.#readDomain(account, reach);
       const domain = this.#domains.get(account);
       const list = await this.#pages(reach);
       if (!list) continue;
+      pages.push(...list.pages);
       const domainField = domain === undefined ? {} : { domain };
       this.#deps.take({ kind: 'names', at: this.#deps.clock.now(), account, ...domainField, pages: list.pages }, false);
       await this.#askUntold(account, reach, this.#deps.unreported(account, list.names));
     }
+    return trafficOf(pages);
   }
 
   /** A server that is too old to run a stream only reports the reason when that stream is queried individually. */

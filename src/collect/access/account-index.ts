@@ -9,6 +9,8 @@ export class AccountIndex {
   readonly #replicaCounts = new Map<AccountId, Map<ServerName, number>>();
   readonly #detailedStreams = new Map<AccountId, Map<ServerName, ReadonlySet<StreamName>>>();
   readonly #totals = new Map<ServerName, number>();
+  readonly #assets = new Map<AccountId, Map<ServerName, number>>();
+  readonly #allAssets = new Map<ServerName, number>();
   #enabled = false;
 
   note(observation: Observation): void {
@@ -18,6 +20,7 @@ export class AccountIndex {
     const { server, totals, accounts } = observation.reply;
     this.#enabled ||= !totals.disabled;
     this.#totals.set(server.name, totals.streams);
+    this.#allAssets.set(server.name, totals.streams + totals.consumers);
     for (const account of accounts) this.#names.set(account.id, account.name);
     if (observation.kind === 'placement') for (const account of accounts) this.#count(server.name, account);
   }
@@ -43,6 +46,11 @@ export class AccountIndex {
 
   replicaCountOf(account: AccountId): number {
     return sum(this.#replicaCounts.get(account)?.values() ?? []);
+  }
+
+  /** The account's streams and consumers on each server. Until it is read, it may have all that there are. */
+  assetsOf(account: AccountId): ReadonlyMap<ServerName, number> {
+    return this.#assets.get(account) ?? this.#allAssets;
   }
 
   isRead(account: AccountId): boolean {
@@ -75,6 +83,8 @@ export class AccountIndex {
     this.#names.set(account.id, account.name);
     const counts = this.#replicaCounts.get(account.id) ?? new Map<ServerName, number>();
     this.#replicaCounts.set(account.id, counts.set(server, account.streams.length));
+    const assets = this.#assets.get(account.id) ?? new Map<ServerName, number>();
+    this.#assets.set(account.id, assets.set(server, sum(account.streams.map(({ state }) => 1 + state.consumers))));
     const detailedStreams = this.#detailedStreams.get(account.id) ?? new Map<ServerName, ReadonlySet<StreamName>>();
     const names = account.streams.filter((stream) => !isNameOnly(stream)).map(({ name }) => name);
     this.#detailedStreams.set(account.id, detailedStreams.set(server, new Set(names)));

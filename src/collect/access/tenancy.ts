@@ -48,7 +48,7 @@ export function importTenancy(transport: Transport, own: OwnUser): Tenancy {
   const { user } = own;
   const { account: id } = user;
   const account = { id, name: user.accountName ?? id };
-  const imported = accountStreams(id, false).subject;
+  const imported = accountStreams(id).subject;
   return {
     account,
     greet: (deps) => greetTenant(deps, account, own),
@@ -66,11 +66,13 @@ export function importTenancy(transport: Transport, own: OwnUser): Tenancy {
         }
         case 'placement':
         case 'configuration': {
-          const { body } = accountStreams(id, spec.request === 'configuration');
+          const { body } = accountStreams(id, spec.request === 'configuration' ? 'consumers' : 'streams');
           return { ...spec, subject: imported, family: 'tenantPlacement', body };
         }
         case 'account':
           return spec.subject === imported ? { ...spec, family: 'tenantPlacement' } : null;
+        case 'consumers':
+          return spec.subject === imported ? spec : null;
         case 'statsz':
         case 'health':
         case 'raft':
@@ -150,7 +152,7 @@ async function greetTenant(deps: GreetingDeps, account: NamedAccount, own: OwnUs
   listen(deps, account, '$JS.EVENT');
   const found = await discover({ ...deps, onStatsz: () => undefined });
   if (!found.ok) {
-    missing.add(accountStreams(account.id, false).subject);
+    missing.add(accountStreams(account.id).subject);
     return found;
   }
   // Only the names show whether a server that is not known holds streams, so the first view waits for them.

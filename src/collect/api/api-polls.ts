@@ -1,18 +1,21 @@
-import type { AccountId, ServerName, StreamName } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
+import { consumerPlace, streamPlace, type AccountId, type ServerName, type StreamName } from '../../domain/base/ids';
 import type { ApiFacts, ListedStream } from '../../domain/cluster/facts/api-facts';
-import type { PollPeriods } from '../../domain/cluster/trends/sampler';
 import type { Observation, RequestKind } from '../../domain/replies/observation';
 import { sleep } from '../../lib/waiting';
-import type { ShownStreams, StreamSource } from '../polls/stream-source';
+import type { FreshScope, ShownConsumers, ShownStreams, StreamSource } from '../polls/stream-source';
+import type { PollBudget, PollCost } from '../rounds/budget';
 import type { Priority } from '../rounds/heavy-request-queue';
-import { configurationPeriod, maxReplicasPerRequest, periods, placementPeriod } from '../rounds/periods';
+import { electionTime, periods } from '../rounds/periods';
 import { liveness } from '../rounds/requests';
 import type { Rounds } from '../rounds/rounds';
+import { apiCost } from './api-cost';
 import { ApiReader, type ApiReaderDeps } from './api-reader';
+import type { ConsumerLookups } from './consumer-lookups';
 
 export interface ApiPollsDeps extends ApiReaderDeps {
   readonly facts: () => ApiFacts | null;
+  readonly budget: PollBudget;
+  readonly lookups: Pick<ConsumerLookups, 'read'>;
   readonly round: Rounds['ask'];
   readonly onError: (error: unknown) => void;
 }
@@ -22,16 +25,10 @@ const consumerListsPerSecond = 20;
 /** Streams that are asked for one by one at a time: those on screen, those that changed, or any while lists fail. */
 const maxSingleReads = 20;
 
-const electionTime: DurationMs = 10_000;
-/** In replicas: a listed stream comes uncompressed and with its configuration. */
-const streamWeight = 3;
-
-/** How often each of this many streams is read at least, and its consumers. */
-export function listedPeriods(streams: number): PollPeriods {
-  const weight = streamWeight * streams;
-  const sweep = (streams * 1000) / consumerListsPerSecond;
-  return { streams: placementPeriod(weight), consumers: Math.max(configurationPeriod(weight), sweep) };
-}
+/** Four pages. */
+const maxStreamsAtOnce = 1000;
+/** Up to one page of them, a stream's consumers are read whenever the stream is. */
+const maxConsumersAtOnce = 256;
 
 /** Reads an account's streams and consumers from its JetStream API, as `nats stream report` does. */
 export class ApiPolls implements StreamSource {
@@ -43,6 +40,8 @@ export class ApiPolls implements StreamSource {
   readonly #due = new Set<StreamName>();
   #sweep: Promise<void> | null = null;
   #turn = 0;
+  /** As last measured. */
+  #consumerBytes = 0;
   /** When the elections are over that follow a server's coming or going. */
   #electedBy = 0;
 
@@ -52,11 +51,7 @@ export class ApiPolls implements StreamSource {
   }
 
   get fitsOneRequest(): boolean {
-    return this.weight <= maxReplicasPerRequest;
-  }
-
-  get weight(): number {
-    return streamWeight * (this.#deps.facts()?.streams.size ?? 0);
+    return (this.#deps.facts()?.streams.size ?? 0) <= maxStreamsAtOnce;
   }
 
   observe(observation: Observation): void {
@@ -66,35 +61,40 @@ export class ApiPolls implements StreamSource {
       this.#changed.set(stream, consumer === null ? 'stream' : 'consumers');
   }
 
-  async placement(): Promise<DurationMs> {
-    const { clock, take, onError } = this.#deps;
+  async placement(): Promise<PollCost> {
+    const { clock, take, budget, onError } = this.#deps;
     const askedAt = clock.now();
     this.#changed.clear();
-    const { pages, failure, workMs } = await this.#reader.streams();
+    const list = await this.#reader.streams();
+    const { requests: pages, failure, workMs } = list;
     if (failure !== null) await this.#reader.infos(this.#nextInTurn());
     take({ kind: 'api', what: 'end', askedAt, at: clock.now(), pages, failure }, true);
     if (failure !== null) return 0;
     this.#readConsumers((stream) => areConsumersInDoubt(stream, this.#electedBy)).catch(onError);
     await this.#confirm('placement');
-    return workMs;
+    return apiCost(budget, list, workMs);
   }
 
   /** Those that were read a moment ago, because they are new or on screen, are left out. */
-  async configuration(): Promise<DurationMs> {
+  async configuration(): Promise<PollCost> {
     const recently = this.#deps.clock.now() - periods.details;
     await this.#readConsumers(({ consumers }) => consumers === null || consumers.askedAt < recently);
     if (this.#deps.facts()?.failure === null) await this.#confirm('configuration');
-    return 0;
+    return [...(this.#deps.facts()?.streams.values() ?? [])].reduce((sum, stream) => sum + this.#listCostOf(stream), 0);
   }
 
-  async details({ streams }: ShownStreams): Promise<DurationMs> {
+  async details({ streams }: ShownStreams): Promise<PollCost> {
     if (streams.length === 0) return 0;
-    const { requests } = await this.#read(streams.slice(0, maxSingleReads));
-    // Many pages of consumers are then read less often.
-    return (requests * 200) / consumerListsPerSecond;
+    return (await this.#read(streams.slice(0, maxSingleReads))).cost;
   }
 
-  unread(): Promise<DurationMs> {
+  async consumers({ consumers }: ShownStreams): Promise<PollCost> {
+    let cost = 0;
+    for (const shown of consumers.slice(0, maxSingleReads)) cost += await this.#readCrowded(shown);
+    return cost;
+  }
+
+  unread(): Promise<PollCost> {
     return Promise.resolve(0);
   }
 
@@ -109,12 +109,15 @@ export class ApiPolls implements StreamSource {
     this.#changed.clear();
     await Promise.all([
       this.#reader.infos(changed.flatMap(([name, what]) => (what === 'stream' ? [name] : []))),
-      this.#reader.consumers(changed.flatMap(([name]) => (shown.streams.includes(name) ? [name] : []))),
+      this.#reader.consumers(
+        changed.flatMap(([name]) => (shown.streams.includes(name) && !this.#isCrowded(name) ? [name] : [])),
+      ),
     ]);
     return true;
   }
 
-  async fresh(_: Priority, __: AccountId, stream?: StreamName): Promise<ReadonlySet<ServerName>> {
+  async fresh(_: Priority, { stream, consumer }: FreshScope): Promise<ReadonlySet<ServerName>> {
+    if (consumer !== undefined) await this.#readCrowded(consumerPlace(consumer));
     if (stream !== undefined) return (await this.#read([stream])).answered;
     await this.placement();
     if (this.fitsOneRequest) await this.configuration();
@@ -124,12 +127,35 @@ export class ApiPolls implements StreamSource {
   async #read(streams: readonly StreamName[]) {
     const leaders = await this.#reader.infos(streams);
     const known = this.#deps.facts()?.streams;
-    const consumers = await this.#reader.consumers(streams.filter((name) => hasConsumers(known?.get(name))));
+    const consumers = await this.#reader.consumers(
+      streams.filter((name) => hasConsumers(known?.get(name)) && !this.#isCrowded(name)),
+    );
     const alive = await this.#confirm('account');
     // A leader that runs but has not answered for its stream must not count.
     const mute = streams.flatMap((name) => known?.get(name)?.report?.detail.group?.leader ?? []);
     const answered = [...alive, ...consumers.leaders].filter((name) => !mute.includes(name));
-    return { answered: new Set([...answered, ...leaders]), requests: consumers.requests };
+    return { answered: new Set([...answered, ...leaders]), cost: apiCost(this.#deps.budget, consumers) };
+  }
+
+  #isCrowded(stream: StreamName): boolean {
+    return (this.#deps.facts()?.streams.get(stream)?.report?.detail.state.consumers ?? 0) > maxConsumersAtOnce;
+  }
+
+  /** What `#read` leaves out. */
+  async #readCrowded(shown: Omit<ShownConsumers, 'count'>): Promise<PollCost> {
+    const { budget, lookups, facts } = this.#deps;
+    const { name } = streamPlace(shown.stream);
+    if (!this.#isCrowded(name) || !hasConsumers(facts()?.streams.get(name))) return 0;
+    const cost = shown.name === undefined ? null : await lookups.read(shown);
+    return cost ?? apiCost(budget, await this.#reader.consumers([name]));
+  }
+
+  #listCostOf({ consumers }: ListedStream): PollCost {
+    const count = consumers?.items.size ?? 0;
+    return apiCost(this.#deps.budget, {
+      requests: Math.ceil(count / maxConsumersAtOnce),
+      bytes: count * this.#consumerBytes,
+    });
   }
 
   /** The API does not say which servers a read covers, so a round of the liveness poll stands for it. */
@@ -145,13 +171,19 @@ export class ApiPolls implements StreamSource {
   }
 
   async #sweepConsumers(): Promise<void> {
-    const { clock, signal, facts } = this.#deps;
+    const { clock, signal, budget, facts } = this.#deps;
     while (this.#due.size > 0 && !signal.aborted && facts()?.failure === null) {
       const batch = [...this.#due].slice(0, consumerListsPerSecond);
       const begun = clock.now();
-      const { requests } = await this.#reader.consumers(batch);
+      const counts = () =>
+        batch.reduce((sum, name) => sum + (facts()?.streams.get(name)?.consumers?.items.size ?? 0), 0);
+      const isFirst = counts() === 0;
+      const traffic = await this.#reader.consumers(batch);
+      if (traffic.bytes > 0) this.#consumerBytes = traffic.bytes / Math.max(1, counts());
       for (const name of batch) this.#due.delete(name);
-      await sleep(clock, Math.max(0, begun + (requests * 1000) / consumerListsPerSecond - clock.now()), signal);
+      const paidIn = isFirst ? 0 : apiCost(budget, traffic) / budget.share;
+      const pause = Math.max(paidIn, (traffic.requests * 1000) / consumerListsPerSecond);
+      await sleep(clock, Math.max(0, begun + pause - clock.now()), signal);
     }
   }
 

@@ -1,10 +1,11 @@
-import type { ConsumerName, ServerName, StreamName } from '../../domain/base/ids';
+import type { ConsumerName, ServerName, StreamKey, StreamName } from '../../domain/base/ids';
 import type { ReportedConsumer } from '../../domain/replies/jsz';
-import type { ApiReport, ListedItem, ListedItems, ListingTimes } from '../../domain/replies/listed';
+import type { ApiReport, ListedItem, ListingTimes } from '../../domain/replies/listed';
+import type { Observation } from '../../domain/replies/observation';
 import type { GroupFacts } from '../../domain/replies/raft';
 import { ok } from '../../lib/result';
 import type { Decoded } from '../../wire/decoded';
-import { listedConsumers, listedStreamInfo, listedStreams } from '../../wire/listed';
+import { listedConsumerInfo, listedConsumers, listedStreamInfo, listedStreams, listHead } from '../../wire/listed';
 
 /** Raw replies of an account's API. `host`: the server of assets that name none, as on a standalone server. */
 export type ApiEntry =
@@ -20,6 +21,8 @@ export interface StreamReply {
   readonly payload: Uint8Array;
 }
 
+type ConsumerItems = Map<ConsumerName, ListedItem<ReportedConsumer>>;
+
 export function decodeApi(entry: ApiEntry): Decoded<ApiReport> {
   if (!('host' in entry)) return ok(entry);
   const { askedAt, at, host } = entry;
@@ -34,13 +37,54 @@ export function decodeApi(entry: ApiEntry): Decoded<ApiReport> {
     });
     return ok({ what: 'streams', askedAt, at, items: new Map(onHost(items, host)) });
   }
-  const streams = new Map<StreamName, ListedItems<ConsumerName, ReportedConsumer>>();
+  const streams = new Map<StreamName, ConsumerItems>();
   for (const { stream, payload } of entry.replies) {
     const page = listedConsumers.read(payload);
     if (!page.ok) return page;
-    streams.set(stream, new Map([...(streams.get(stream) ?? []), ...onHost(page.value, host)]));
+    const items = streams.get(stream) ?? new Map<ConsumerName, ListedItem<ReportedConsumer>>();
+    for (const [name, item] of onHost(page.value, host)) items.set(name, item);
+    streams.set(stream, items);
   }
   return ok({ what: 'consumers', askedAt, at, streams });
+}
+
+/** One consumer's `CONSUMER.INFO` or, without a consumer, all pages of its stream's `CONSUMER.LIST`. */
+export interface LookupEntry extends ListingTimes {
+  readonly stream: StreamKey;
+  readonly host: ServerName;
+  readonly consumer: ConsumerName | null;
+  readonly pages: readonly Uint8Array[];
+}
+
+export function decodeLookup({
+  askedAt,
+  at,
+  stream,
+  host,
+  consumer,
+  pages,
+}: LookupEntry): Decoded<readonly Observation[]> {
+  const items: ConsumerItems = new Map();
+  for (const payload of pages) {
+    if (consumer === null) {
+      const page = listedConsumers.read(payload);
+      if (!page.ok) return page;
+      for (const [name, item] of page.value) items.set(name, item);
+    } else {
+      const item = listedConsumerInfo(payload);
+      if (item === null) return ok([]);
+      items.set(consumer, item);
+    }
+  }
+  // A deletion between two pages shifts another consumer out of both.
+  const totals = new Set(pages.length > 1 ? pages.map(totalOf) : [items.size]);
+  const isAll = consumer === null && totals.size === 1 && totals.has(items.size);
+  return ok([{ kind: 'lookup', askedAt, at, stream, items: new Map(onHost(items, host)), isAll }]);
+}
+
+function totalOf(page: Uint8Array): number {
+  const head = listHead.read(page);
+  return head.ok ? head.value.total : NaN;
 }
 
 function onHost<Name, Detail extends { readonly group: GroupFacts | null }>(

@@ -4,7 +4,7 @@ import type { Observation, RequestKind, Undecodable } from '../../domain/replies
 import { assertNever } from '../../lib/invariant';
 import type { Decoded, ReplyProblem } from '../../wire/decoded';
 import { offlineReason } from '../../wire/stream-names';
-import { decodeApi } from './decode-api';
+import { decodeApi, decodeLookup } from './decode-api';
 import { decodeEvent } from './decode-event';
 import { decodeNames } from './decode-names';
 import { decodeReply, type ServerReply } from './decode-reply';
@@ -23,6 +23,8 @@ interface OpenRound {
   readonly startedAt: LocalMs;
   readonly responseTimes: Map<ServerName, DurationMs>;
   readonly undecodable: Undecodable[];
+  /** Of servers that are asked in turn. One by one, they would show consumers without their leaders. */
+  readonly heldBack: Observation[];
 }
 
 interface EndedRound {
@@ -46,6 +48,8 @@ export class IntakeDecoder {
       case 'link':
       case 'ports':
       case 'access':
+      case 'periods':
+      case 'oversize':
         return observed(entry);
       case 'roundBegin':
         this.#open.set(entry.round, {
@@ -53,6 +57,7 @@ export class IntakeDecoder {
           startedAt: entry.at,
           responseTimes: new Map(),
           undecodable: [],
+          heldBack: [],
         });
         return nothing;
       case 'reply':
@@ -65,6 +70,8 @@ export class IntakeDecoder {
         const report = decodeApi(entry);
         return report.ok ? observed({ kind: 'api', ...report.value }) : fromDecoded(report);
       }
+      case 'lookup':
+        return fromDecoded(decodeLookup(entry));
       case 'names':
         return fromDecoded(decodeNames(entry));
       case 'untold':
@@ -84,6 +91,10 @@ export class IntakeDecoder {
     if (problem?.kind === 'undecodable') keep(round, problem.undecodable);
     if (server === null) return decoded;
     noteResponse(round, server, entry.at);
+    if (open?.request === 'consumers') {
+      open.heldBack.push(...decoded.observations.map(asDetails));
+      return { ...decoded, observations: [] };
+    }
     if (open) return decoded;
     const late: Observation = { kind: 'lateReply', at: entry.at, server };
     const amended = ended ? [roundOf(ended)] : [];
@@ -100,8 +111,13 @@ export class IntakeDecoder {
     }
     const ended = { round, end: entry };
     this.#latest.set(round.request, ended);
-    return observed(roundOf(ended));
+    const held = round.heldBack.splice(0);
+    return { ...nothing, observations: [...(entry.interrupted ? [] : held), roundOf(ended)] };
   }
+}
+
+function asDetails(observation: Observation): Observation {
+  return observation.kind === 'accountPlacement' ? { ...observation, kind: 'accountDetails' } : observation;
 }
 
 function roundOf({ round, end }: EndedRound): Observation {

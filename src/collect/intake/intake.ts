@@ -1,7 +1,7 @@
 import type { AccountId, DomainName, StreamName } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
-import type { AccountAccess, ConnectionState, RequestKind } from '../../domain/replies/observation';
-import type { ApiEntry } from './decode-api';
+import type { AccountAccess, ConnectionState, Observation, RequestKind } from '../../domain/replies/observation';
+import type { ApiEntry, LookupEntry } from './decode-api';
 
 /**
  * One raw input. Everything the model learns passes through as an intake entry, so replaying a recorded log gives the
@@ -43,6 +43,8 @@ export type IntakeEntry =
       readonly account?: AccountId;
     }
   | ({ readonly kind: 'api' } & ApiEntry)
+  | ({ readonly kind: 'lookup' } & LookupEntry)
+  | Extract<Observation, { readonly kind: 'periods' | 'oversize' }>
   | { readonly kind: 'access'; readonly at: LocalMs; readonly account: AccountId; readonly access: AccountAccess }
   /** All pages of `STREAM.NAMES` of one account. */
   | {

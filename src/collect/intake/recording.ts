@@ -15,6 +15,8 @@ export class IntakeRecording {
   constructor(private readonly maxBytes = 16 * 1024 * 1024) {}
 
   add(entry: IntakeEntry): void {
+    // It would displace all others, and then itself.
+    if (sizeOf(entry) > this.maxBytes) return;
     this.#entries.push(entry);
     this.#bytes += sizeOf(entry);
     while (this.#bytes > this.maxBytes || this.#entries.length - this.#start > maxEntries) this.#drop();
@@ -46,6 +48,7 @@ function sizeOf(entry: IntakeEntry): number {
     case 'event':
       return entry.payload.length + overhead;
     case 'names':
+    case 'lookup':
       return entry.pages.reduce((sum, page) => sum + page.length, overhead);
     case 'untold':
       return entry.infos.reduce((sum, { payload }) => sum + payload.length, overhead);
@@ -57,6 +60,8 @@ function sizeOf(entry: IntakeEntry): number {
     case 'roundBegin':
     case 'roundEnd':
     case 'access':
+    case 'periods':
+    case 'oversize':
       return overhead;
   }
 }

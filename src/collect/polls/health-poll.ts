@@ -1,18 +1,25 @@
+import type { DurationMs } from '../../domain/base/time';
 import type { Version } from '../../domain/base/version';
 import type { Observation } from '../../domain/replies/observation';
+import type { PollCost } from '../rounds/budget';
 import { Cadence, type AfterPoll } from '../rounds/cadence';
 import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
-import { periods } from '../rounds/periods';
+import { backgroundPeriod, periods } from '../rounds/periods';
 import { health } from '../rounds/requests';
 import type { Roster } from '../rounds/roster';
 import type { RoundPollDeps } from '../rounds/rounds';
+import type { LivenessPoll } from './liveness-poll';
 
 /** HEALTHZ is only polled if every server has the fix from this version. */
 const minHealthzVersion: Version = { major: 2, minor: 11, patch: 6, pre: '' };
 
+/** A server checks each of its consumers. If that takes longer, it could make the server late. */
+const slowCheck: DurationMs = 300;
+
 export interface HealthPollDeps extends RoundPollDeps {
   readonly lane: HeavyRequestQueue;
   readonly roster: Pick<Roster, 'allAtLeast'>;
+  readonly pause: LivenessPoll['pause'];
   /** Called when the user is denied HEALTHZ. The request is not repeated. */
   readonly onDenied: () => void;
 }
@@ -24,13 +31,16 @@ export class HealthPoll {
   /** All servers were polled and none reported being unhealthy. */
   #isWell = false;
   #isDenied = false;
+  #isSlow = false;
 
   constructor(deps: HealthPollDeps) {
     this.#deps = deps;
-    const { clock, onError, isVisible } = deps;
-    const period = () => (this.#isWell ? periods.health : periods.healthWhileUnwell);
+    const { clock, budget, onError, isVisible } = deps;
+    const period = (cost: PollCost) =>
+      backgroundPeriod(cost, this.#isWell ? periods.health : periods.healthWhileUnwell);
     this.cadence = new Cadence(clock, {
-      period: () => (isVisible() && !this.#isDenied ? period() : null),
+      budget,
+      period: (cost) => (isVisible() && !this.#isDenied ? period(cost) : null),
       run: () => this.#poll(),
       onError,
     });
@@ -41,14 +51,16 @@ export class HealthPoll {
   }
 
   async #poll(): Promise<AfterPoll> {
-    const { lane, roster, round, isVisible, onDenied } = this.#deps;
+    const { lane, roster, round, budget, pause, isVisible, onDenied } = this.#deps;
     this.#isWell = roster.allAtLeast(minHealthzVersion);
     if (!this.#isWell || this.#isDenied || !isVisible()) return 'wait';
-    const { failure, tookMs } = await lane.run(3, () => round(health()));
+    if (this.#isSlow) await pause();
+    const { failure, bytes, tookMs } = await lane.run(3, () => round(health()));
     if (failure?.code === 'denied') {
       this.#isDenied = true;
       onDenied();
     }
-    return tookMs;
+    this.#isSlow = tookMs > slowCheck;
+    return budget.costOf(bytes, tookMs);
   }
 }

@@ -33,6 +33,7 @@ export class LivenessPoll {
   #running: Promise<AfterPoll> | null = null;
   /** The last round that was not interrupted. */
   #last: LivenessRound | null = null;
+  readonly #awaitingPause: (() => void)[] = [];
   #returnedAt = Number.NEGATIVE_INFINITY;
 
   constructor(deps: LivenessPollDeps) {
@@ -46,8 +47,16 @@ export class LivenessPoll {
 
   /** Joins the round that is under way, if there is one. */
   run(): Promise<AfterPoll> {
-    this.#running ??= this.#poll().finally(() => (this.#running = null));
+    this.#running ??= this.#poll().finally(() => {
+      this.#running = null;
+      for (const resume of this.#awaitingPause.splice(0)) resume();
+    });
     return this.#running;
+  }
+
+  /** Resolves when a round has just ended. A request that occupies a server then has the most time before the next. */
+  pause(): Promise<void> {
+    return new Promise((resolve) => this.#awaitingPause.push(resolve));
   }
 
   async #poll(): Promise<AfterPoll> {

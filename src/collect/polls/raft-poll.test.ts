@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId } from '../../domain/base/ids';
 import { fakeClock } from '../../testing/fakes/fake-clock';
+import { PollBudget } from '../rounds/budget';
 import type { RoundResult } from '../rounds/round';
 import { RaftPoll, type WatchedGroup } from './raft-poll';
 
@@ -12,12 +13,21 @@ function polling() {
   const state = { visible: true, denied: false, denials: 0 };
   const poll = new RaftPoll({
     clock,
+    budget: new PollBudget(clock),
     isVisible: () => state.visible,
     round: ({ body, subject }) => {
       expect(subject).toBe('$SYS.REQ.SERVER.PING.RAFTZ');
       asked.push(body);
       const failure: RoundResult['failure'] = state.denied ? { code: 'denied', operation: 'publish' } : null;
-      return Promise.resolve({ answered: new Set(), replies: 0, tookMs: 0, failure, interrupted: false });
+      return Promise.resolve({
+        answered: new Set(),
+        replies: 0,
+        tookMs: 0,
+        bytes: 0,
+        isCutOff: false,
+        failure,
+        interrupted: false,
+      });
     },
     onDenied: () => {
       state.denials += 1;

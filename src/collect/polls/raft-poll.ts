@@ -26,9 +26,14 @@ export class RaftPoll {
 
   constructor(deps: RaftPollDeps) {
     this.#deps = deps;
-    const { clock, onError } = deps;
+    const { clock, budget, onError } = deps;
     const wanted = () => this.#groups.length > 0 && !this.#denied && deps.isVisible();
-    this.cadence = new Cadence(clock, { period: () => (wanted() ? period : null), run: () => this.#poll(), onError });
+    this.cadence = new Cadence(clock, {
+      budget,
+      period: () => (wanted() ? period : null),
+      run: () => this.#poll(),
+      onError,
+    });
   }
 
   /** Sets the watched groups. Returns true if one was added. */
@@ -44,15 +49,15 @@ export class RaftPoll {
 
   async #poll(): Promise<AfterPoll> {
     if (this.#denied) return 'wait';
-    let took = 0;
+    let cost = 0;
     for (const { account, group } of this.#groups) {
-      const { failure, tookMs } = await this.#deps.round(raftGroup(account, group));
-      took += tookMs;
+      const { failure, bytes, tookMs } = await this.#deps.round(raftGroup(account, group));
+      cost += this.#deps.budget.costOf(bytes, tookMs);
       if (failure?.code !== 'denied') continue;
       this.#denied = true;
       this.#deps.onDenied();
       break;
     }
-    return took;
+    return cost;
   }
 }

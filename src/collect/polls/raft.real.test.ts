@@ -71,7 +71,7 @@ describeLines('2.9')('Raft logs reported by nats-server %s', (line) => {
   /** The name of the stream's Raft group, as reported by its leader. */
   async function groupOf(): Promise<string | null> {
     // A server that misses one poll is included in the next.
-    await waitFor(async () => (await ask(accountStreams(app, true))).answered.size === everybody.size, {
+    await waitFor(async () => (await ask(accountStreams(app, 'consumers'))).answered.size === everybody.size, {
       what: 'all five servers',
     });
     const details = taken.flatMap((one) => (one.kind === 'accountPlacement' ? one.account.streams : []));

@@ -1,20 +1,30 @@
-import type { AccountId, ServerName } from '../../domain/base/ids';
+import { consumerPlace, streamPlace, type AccountId, type ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { AccountIndex } from '../access/account-index';
-import type { HeavyRequestQueue, Priority } from '../rounds/heavy-request-queue';
+import type { ConsumerLookups } from '../api/consumer-lookups';
+import { batches } from '../rounds/batches';
+import { costOfAll, type PollCost } from '../rounds/budget';
+import type { Priority } from '../rounds/heavy-request-queue';
 import { maxReplicasPerRequest } from '../rounds/periods';
-import { accountStreams, configuration, placement, summary } from '../rounds/requests';
+import { accountStreams, configuration, placement, summary, type ReadDepth } from '../rounds/requests';
 import type { RoundResult, RoundSpec } from '../rounds/round';
-import type { ShownStreams, StreamSource } from './stream-source';
+import { ReplySizes } from './reply-sizes';
+import type { FreshScope, ShownStreams, StreamSource } from './stream-source';
+import { WholeAccounts, type WholeAccountsDeps } from './whole-accounts';
 
-export interface StreamRoundsDeps {
-  readonly lane: HeavyRequestQueue;
-  readonly index: Pick<AccountIndex, 'accounts' | 'replicaCount' | 'replicaCountOf' | 'expected' | 'isRead'>;
-  /** Polls all responding servers. */
-  readonly round: (spec: Omit<RoundSpec, 'expected'>) => Promise<RoundResult>;
-  /** Whether the session has ended, in which case no more accounts are polled. */
-  readonly ended: () => boolean;
+export interface StreamRoundsDeps extends WholeAccountsDeps {
+  readonly index: AccountIndex;
+  readonly lookups: Pick<ConsumerLookups, 'read'>;
+  readonly onError: (error: unknown) => void;
 }
+
+/** How often the configurations of a large account are read while one of its streams is on screen. */
+const shownConfigurationPeriod: DurationMs = 10_000;
+/** Listing a consumer takes the servers about this many times as long as reporting it with its account. */
+const listingFactor = 6;
+const listPageSize = 256;
+/** A longer list takes the meta leader too long, because it sorts all names again for each page. */
+const maxListed = 40 * listPageSize;
 
 /** A stream replica takes about 0.5 KB. Below this many, an account's reply does not count as heavy. */
 const lightReplicaLimit = 150;
@@ -26,10 +36,16 @@ const maxInterrupted = 2;
 /** Polls streams: all at once while there are few, otherwise account by account, one heavy request at a time. */
 export class StreamRounds implements StreamSource {
   readonly #deps: StreamRoundsDeps;
+  readonly #sizes: ReplySizes;
+  readonly #whole: WholeAccounts;
+  #configuredAt = 0;
+  #isPlaced = false;
   #broken = 0;
 
   constructor(deps: StreamRoundsDeps) {
     this.#deps = deps;
+    this.#sizes = new ReplySizes(deps.index, deps.clock);
+    this.#whole = new WholeAccounts(deps, this.#sizes);
   }
 
   /** Whether a single request for all streams is small enough. */
@@ -37,98 +53,135 @@ export class StreamRounds implements StreamSource {
     return this.#broken < maxInterrupted && this.#deps.index.replicaCount() <= maxReplicasPerRequest;
   }
 
-  get weight(): number {
-    return this.#deps.index.replicaCount();
+  async placement(): Promise<PollCost> {
+    const urgent = !this.#isPlaced;
+    this.#isPlaced = true;
+    if (!this.fitsOneRequest) return this.#each(2, this.#accounts(), urgent);
+    return this.#costOf(await this.#all(1, { ...placement(), urgent }));
   }
 
-  placement(): Promise<DurationMs> {
-    return this.fitsOneRequest ? this.#all(1, placement()) : this.#each(2, this.#deps.index.accounts(), false);
-  }
-
-  async fresh(priority: Priority, account: AccountId): Promise<ReadonlySet<ServerName>> {
-    return (await this.#account(priority, account, true, true)).answered;
+  async fresh(priority: Priority, scope: FreshScope): Promise<ReadonlySet<ServerName>> {
+    const { budget, lookups } = this.#deps;
+    const { account, consumer, withAllConsumers } = scope;
+    const isSmall = this.#sizes.isSmall(account);
+    if (!isSmall && (consumer !== undefined || withAllConsumers)) {
+      const cost = consumer === undefined ? null : await lookups.read(consumerPlace(consumer));
+      budget.charge(cost ?? (await this.#whole.read(priority, account)));
+    }
+    const result = await this.#account(priority, account, this.#depthOf(account, true), true);
+    budget.charge(this.#costOf(result));
+    return result.answered;
   }
 
   async changed(accounts: ReadonlySet<AccountId> | null, shown: ShownStreams): Promise<boolean> {
+    const { budget } = this.#deps;
     if (accounts !== null && (accounts.size <= 3 || !this.fitsOneRequest)) {
-      for (const account of accounts) await this.#account(0, account, shown.accounts.has(account), true);
+      for (const account of accounts) {
+        const depth = shown.accounts.has(account) ? this.#depthOf(account, true) : 'streams';
+        budget.charge(this.#costOf(await this.#account(0, account, depth, true)));
+      }
       return true;
     }
     if (!this.fitsOneRequest) return false;
-    await this.#all(0, { ...placement(), urgent: true });
+    budget.charge(this.#costOf(await this.#all(0, { ...placement(), urgent: true })));
     return true;
   }
 
-  async configuration(): Promise<DurationMs> {
-    if (this.fitsOneRequest) return this.#all(3, configuration());
-    const { tookMs } = await this.#deps.round(summary(true));
-    return tookMs + (await this.#each(3, this.#deps.index.accounts(), true));
+  async configuration(): Promise<PollCost> {
+    const accounts = this.#accounts();
+    if (this.fitsOneRequest && this.#whole.fitOneRequest(accounts)) {
+      const result = await this.#all(3, configuration());
+      this.#whole.note(accounts, result);
+      return this.#costOf(result);
+    }
+    const listing = this.#costOf(await this.#deps.round(summary(true))) + (await this.unread());
+    return listing + (await this.#whole.sweep(this.#accounts().filter((account) => this.#deps.index.isRead(account))));
   }
 
-  /** Polls the accounts that are on screen, with consumers and configuration. */
-  async details({ accounts }: ShownStreams): Promise<DurationMs> {
-    let took = 0;
-    for (const account of accounts) took += (await this.#account(1, account, true)).tookMs;
-    return took;
+  async details({ accounts }: ShownStreams): Promise<PollCost> {
+    const now = this.#deps.clock.now();
+    const isConfigurationDue = Math.abs(now - this.#configuredAt) >= shownConfigurationPeriod;
+    if (isConfigurationDue) this.#configuredAt = now;
+    let cost = 0;
+    for (const account of accounts)
+      cost += this.#costOf(await this.#account(1, account, this.#depthOf(account, isConfigurationDue)));
+    return cost;
+  }
+
+  async consumers({ accounts, consumers, whole }: ShownStreams): Promise<PollCost> {
+    const { index, lookups, onError } = this.#deps;
+    const wanted: AccountId[] = [];
+    let cost = 0;
+    for (const account of accounts) {
+      if (this.#sizes.isSmall(account) || !index.isRead(account)) continue;
+      let needsWhole = whole.has(account) || !this.#whole.isRead(account);
+      for (const shown of consumers.filter(({ stream }) => streamPlace(stream).account === account)) {
+        const own = this.#isWorthLookingUp(account, shown.count) ? await lookups.read(shown) : null;
+        needsWhole ||= own === null;
+        cost += own ?? 0;
+      }
+      if (needsWhole) wanted.push(account);
+    }
+    // It may take many seconds, in which the lookups go on.
+    this.#whole.show(wanted).catch(onError);
+    return cost;
   }
 
   /** Polls new accounts: those that servers list but that have not been read yet. */
-  async unread(): Promise<DurationMs> {
-    const { index } = this.#deps;
-    const fresh = index.accounts().filter(({ id }) => !index.isRead(id));
-    return this.#each(1, fresh, false);
+  unread(): Promise<PollCost> {
+    return this.#each(
+      1,
+      this.#accounts().filter((account) => !this.#deps.index.isRead(account)),
+    );
   }
 
-  /** `full` adds consumers and configuration. `urgent` shows the result without batching. */
-  async #account(
-    priority: Priority,
-    account: AccountId,
-    full: boolean,
-    urgent = false,
-  ): Promise<Pick<RoundResult, 'answered' | 'tookMs'>> {
-    if (this.#deps.ended()) return { answered: new Set(), tookMs: 0 };
-    const ask = () => this.#deps.round({ ...accountStreams(account, full), urgent });
-    const light = urgent && this.#deps.index.replicaCountOf(account) < lightReplicaLimit;
-    return light ? ask() : this.#deps.lane.run(priority, ask);
+  #isWorthLookingUp(account: AccountId, count: number): boolean {
+    const isOmitted = this.#sizes.routeOf(account) === 'omitted';
+    const cheaperUpTo = isOmitted ? Infinity : this.#sizes.assetsOf(account) / listingFactor;
+    return count <= Math.min(maxListed, Math.max(listPageSize, cheaperUpTo));
+  }
+
+  /** A stream's consumers count as loading until it has a configuration, so the first comes with them. */
+  #depthOf(account: AccountId, withConfigurations: boolean): ReadDepth {
+    if (this.#sizes.isSmall(account)) return 'consumers';
+    return withConfigurations && this.#whole.isRead(account) ? 'configurations' : 'streams';
+  }
+
+  #accounts(): readonly AccountId[] {
+    return this.#deps.index.accounts().map(({ id }) => id);
+  }
+
+  /** `urgent` shows the result without batching. */
+  async #account(priority: Priority, account: AccountId, depth: ReadDepth, urgent = false): Promise<AccountResult> {
+    const { index, lane, round, signal } = this.#deps;
+    if (signal.aborted) return { answered: new Set(), bytes: 0, tookMs: 0 };
+    const ask = () => round({ ...accountStreams(account, depth), urgent });
+    return urgent && index.replicaCountOf(account) < lightReplicaLimit ? ask() : lane.run(priority, ask);
   }
 
   /** Polls accounts in batches, each no larger than a request for all streams may be. */
-  async #each(priority: Priority, accounts: readonly { readonly id: AccountId }[], full: boolean): Promise<DurationMs> {
-    const { index, lane, round, ended } = this.#deps;
-    let took = 0;
-    for (const batch of batches(accounts, ({ id }) => index.expected(id))) {
-      if (ended()) break;
-      const ask = ({ id }: { readonly id: AccountId }) => round(accountStreams(id, full));
-      const results = await lane.run(priority, () => Promise.all(batch.map(ask)));
-      took += Math.max(...results.map(({ tookMs }) => tookMs));
+  async #each(priority: Priority, accounts: readonly AccountId[], isAwaited = false): Promise<PollCost> {
+    const { index, lane, round, budget, signal } = this.#deps;
+    const all = batches(accounts, maxReplicasPerRequest, (account) => index.expected(account));
+    let cost = 0;
+    for (const batch of all) {
+      if (signal.aborted) break;
+      const ask = (account: AccountId) =>
+        round({ ...accountStreams(account), urgent: isAwaited && batch === all.at(-1) });
+      cost += costOfAll(budget, await lane.run(priority, () => Promise.all(batch.map(ask))));
     }
-    return took;
+    return cost;
   }
 
-  async #all(priority: Priority, spec: Omit<RoundSpec, 'expected'>): Promise<DurationMs> {
+  async #all(priority: Priority, spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
     const result = await this.#deps.lane.run(priority, () => this.#deps.round(spec));
     this.#broken = result.failure?.code === 'interrupted' ? this.#broken + 1 : 0;
-    return result.tookMs;
+    return result;
+  }
+
+  #costOf({ bytes, tookMs }: AccountResult): PollCost {
+    return this.#deps.budget.costOf(bytes, tookMs);
   }
 }
 
-/** Maximum concurrent requests, however small: every server responds to all of them. */
-const batchLimit = 64;
-
-/** Keeps the order. An item larger than a whole batch gets a batch of its own. */
-function batches<T>(all: readonly T[], sizeOf: (one: T) => number): readonly (readonly T[])[] {
-  const made: T[][] = [];
-  let room = 0;
-  for (const one of all) {
-    const size = sizeOf(one);
-    const last = made.at(-1);
-    if (last === undefined || size > room || last.length === batchLimit) {
-      made.push([one]);
-      room = maxReplicasPerRequest - size;
-    } else {
-      last.push(one);
-      room -= size;
-    }
-  }
-  return made;
-}
+type AccountResult = Pick<RoundResult, 'answered' | 'bytes' | 'tookMs'>;

@@ -3,6 +3,7 @@ import { accountId, type AccountId, type PeerId, type ServerName, type StreamNam
 import type { AccountDetail, JszReply } from '../../domain/replies/jsz';
 import type { Advisory, Observation } from '../../domain/replies/observation';
 import { Coalescer } from '../rounds/coalescer';
+import { electionTime } from '../rounds/periods';
 
 /** Refreshes that run outside the polling schedule. */
 export interface TargetedPolls {
@@ -10,6 +11,8 @@ export interface TargetedPolls {
   accounts(accounts: ReadonlySet<AccountId>): Promise<unknown>;
   /** Refreshes all placement, as cheaply as the cluster's size allows. */
   everything(): Promise<unknown>;
+  /** Brings the next poll of all consumers forward. */
+  consumers(): void;
   /** Whether the account's consumers are on screen. */
   isWatched(account: AccountId): boolean;
   onError(error: unknown): void;
@@ -43,6 +46,7 @@ export class TargetedRefresh {
   readonly #elections = new Map<string, UnconfirmedElection>();
   #metaLeader: { readonly peer: PeerId; tries: number } | null = null;
   #cancelAgain: Cancel = () => undefined;
+  #cancelConsumers: Cancel = () => undefined;
   readonly #clock: Clock;
 
   constructor(clock: Clock, polls: TargetedPolls) {
@@ -57,6 +61,8 @@ export class TargetedRefresh {
   membershipChanged(): void {
     this.#meta.add('meta');
     this.#accounts.add(everything);
+    this.#cancelConsumers();
+    this.#cancelConsumers = this.#clock.after(electionTime, () => this.#polls.consumers());
   }
 
   /** A new server may be about to join the meta group. */
@@ -76,6 +82,7 @@ export class TargetedRefresh {
 
   stop(): void {
     this.#cancelAgain();
+    this.#cancelConsumers();
     this.#meta.stop();
     this.#metaElection.stop();
     this.#accounts.stop();

@@ -1,18 +1,17 @@
 import type { DurationMs } from '../../domain/base/time';
-import { Cadence, type AfterPoll } from '../rounds/cadence';
-import { configurationPeriod, periods, placementPeriod } from '../rounds/periods';
+import type { PollPeriods } from '../../domain/replies/observation';
+import { Cadence, type AfterPoll, type CadenceOptions } from '../rounds/cadence';
+import { backgroundPeriod, periods } from '../rounds/periods';
 import type { RoundPollDeps } from '../rounds/rounds';
 
-export type Tier = 'liveness' | 'summary' | 'placement' | 'configuration' | 'details' | 'names';
+export type Tier = 'liveness' | 'summary' | 'placement' | 'configuration' | 'details' | 'consumers' | 'names';
 export type Tiers = Readonly<Record<Tier, Cadence>>;
 
 /** The inputs that determine the polling periods. */
 export interface TierFacts extends Omit<RoundPollDeps, 'round'> {
   /** The streams are needed to identify the connected cluster, or to see a server rejoin. */
   readonly needsPlacement: () => boolean;
-  /** Number of known stream replicas. */
-  readonly replicaCount: () => number;
-  /** Consumers are on screen. */
+  /** A stream or its consumers are on screen. */
   readonly hasDetails: () => boolean;
   /** The list of all consumers is on screen. */
   readonly hasConsumerList: () => boolean;
@@ -23,21 +22,29 @@ export interface TierFacts extends Omit<RoundPollDeps, 'round'> {
 
 /** The scheduled polls, each with its period. In a hidden tab, only liveness and a slow summary keep running. */
 export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => Promise<AfterPoll>>>): Tiers {
-  const { clock, onError, isVisible } = facts;
+  const { clock, budget, onError, isVisible } = facts;
   const whileVisible = (period: DurationMs) => (isVisible() ? period : null);
-  const cadence = (tier: Tier, period: () => DurationMs | null) =>
-    new Cadence(clock, { period, run: run[tier], onError });
+  const cadence = (tier: Tier, period: CadenceOptions['period']) =>
+    new Cadence(clock, { period, budget, run: run[tier], onError });
   return {
-    liveness: cadence('liveness', () => periods.liveness),
+    liveness: new Cadence(clock, { period: () => periods.liveness, run: run.liveness, onError }),
     summary: cadence('summary', () => (isVisible() ? periods.summary : periods.summaryHidden)),
-    placement: cadence('placement', () =>
-      isVisible() || facts.needsPlacement() ? placementPeriod(facts.replicaCount()) : null,
-    ),
-    configuration: cadence('configuration', () =>
-      whileVisible(configurationPeriod(facts.replicaCount(), facts.hasConsumerList())),
+    placement: cadence('placement', () => (isVisible() || facts.needsPlacement() ? periods.placement : null)),
+    configuration: cadence('configuration', (cost) =>
+      whileVisible(facts.hasConsumerList() ? periods.consumerList : backgroundPeriod(cost, periods.configuration)),
     ),
     details: cadence('details', () => (facts.hasDetails() ? whileVisible(periods.details) : null)),
+    consumers: cadence('consumers', () => (facts.hasDetails() ? whileVisible(periods.details) : null)),
     names: cadence('names', () => whileVisible(namesPeriod(facts))),
+  };
+}
+
+/** The periods that hold whatever is on screen. Rounded up, so that they rarely change. */
+export function periodsOf({ placement, configuration }: Tiers): PollPeriods {
+  const longer = (wanted: DurationMs, { affordable }: Cadence) => Math.ceil(Math.max(wanted, affordable) / 5000) * 5000;
+  return {
+    streams: longer(periods.placement, placement),
+    consumers: longer(backgroundPeriod(configuration.cost, periods.configuration), configuration),
   };
 }
 

@@ -1,5 +1,6 @@
 import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
 import { smallClusterSize, topologyPeriod } from '../../domain/cluster/topology/period';
+import { costOfAll } from '../rounds/budget';
 import { Cadence, type AfterPoll } from '../rounds/cadence';
 import type { HeavyRequestQueue } from '../rounds/heavy-request-queue';
 import { topologyRounds } from '../rounds/requests';
@@ -26,6 +27,7 @@ export class TopologyPoll {
   constructor(deps: TopologyPollDeps) {
     this.#deps = deps;
     this.cadence = new Cadence(deps.clock, {
+      budget: deps.budget,
       period: () => (this.#watched && deps.isVisible() ? this.#period() : null),
       run: () => this.#poll(),
       onError: deps.onError,
@@ -47,12 +49,14 @@ export class TopologyPoll {
 
   /** Polls now, whether or not the topology is on screen. Resolves with `false` if a request was denied. */
   async once(): Promise<boolean> {
-    return (await this.#ask(3)).every(({ failure }) => failure?.code !== 'denied');
+    const results = await this.#ask(3);
+    this.#deps.budget.charge(costOfAll(this.#deps.budget, results));
+    return results.every(({ failure }) => failure?.code !== 'denied');
   }
 
   async #poll(): Promise<AfterPoll> {
     if (!this.#watched) return 'wait';
-    return Math.max(...(await this.#ask(1)).map(({ tookMs }) => tookMs));
+    return costOfAll(this.#deps.budget, await this.#ask(1));
   }
 
   /** With many servers the route replies are heavy, so these rounds queue with other heavy requests. */

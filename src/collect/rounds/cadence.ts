@@ -1,25 +1,22 @@
 import type { Cancel, Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
+import type { PollBudget, PollCost } from './budget';
 
-/**
- * `again`: poll again immediately, such as after an empty poll. A number: how long the cluster spent on the poll (ms).
- */
-export type AfterPoll = 'again' | 'wait' | DurationMs;
+/** `again`: poll again immediately, such as after an empty poll. `wait`: it has cost nothing. */
+export type AfterPoll = 'again' | 'wait' | PollCost;
 
 export interface CadenceOptions {
-  /** Read before each wait, so the period can follow the cluster's size. `null` pauses until the next `kick`. */
-  readonly period: () => DurationMs | null;
+  /** The period that it wants, given what it costs. Read before each wait. `null` pauses until the next `kick`. */
+  readonly period: (cost: PollCost) => DurationMs | null;
+  /** Without one, it always gets that period. */
+  readonly budget?: PollBudget;
   /** Resolves when the poll is over. */
   readonly run: () => Promise<AfterPoll>;
   readonly onError: (error: unknown) => void;
 }
 
-/** Fraction of the period that the cluster may spend on a poll. Above it, the next poll is delayed. */
-const maxWorkShare = 0.2;
-
 /**
  * Repeats a poll. The first wait is a random fraction of the period, so that many consoles do not poll in lockstep.
- * Backs off if the cluster spends more than a fifth of the period on a poll.
  */
 export class Cadence {
   readonly #clock: Clock;
@@ -29,10 +26,32 @@ export class Cadence {
   #kicked = false;
   #stopped = false;
   #jittered = false;
+  #isHastened = false;
+  #startedAt = 0;
+  #took: DurationMs = 0;
+  #costs: readonly PollCost[] = [];
 
   constructor(clock: Clock, options: CadenceOptions) {
     this.#clock = clock;
     this.#options = options;
+    options.budget?.include(() => this.cost / (options.period(this.cost) ?? Infinity));
+  }
+
+  /** The lower of the last two, so that one hiccup delays nothing. */
+  get cost(): PollCost {
+    return this.#costs.length === 0 ? 0 : Math.min(...this.#costs);
+  }
+
+  /** The shortest period that the budget and the poll's own length allow. */
+  get affordable(): DurationMs {
+    return Math.max(this.#took, this.cost / (this.#options.budget?.share ?? Infinity));
+  }
+
+  /** Polls as soon as the last poll is paid for. */
+  hasten(): void {
+    if (this.#stopped) return;
+    this.#isHastened = true;
+    if (!this.#running) this.#wait();
   }
 
   /** Polls now or, if a poll is running, right after it. */
@@ -54,7 +73,8 @@ export class Cadence {
 
   async #poll(): Promise<void> {
     this.#running = true;
-    const started = this.#clock.now();
+    this.#isHastened = false;
+    this.#startedAt = this.#clock.now();
     let after: AfterPoll = 'wait';
     try {
       after = await this.#options.run();
@@ -62,6 +82,8 @@ export class Cadence {
       this.#options.onError(error);
     }
     this.#running = false;
+    this.#took = Math.max(0, this.#clock.now() - this.#startedAt);
+    this.#costs = [typeof after === 'number' ? after : 0, ...this.#costs.slice(0, 1)];
     if (this.#stopped) return;
     if (after === 'again' || this.#kicked) {
       this.#kicked = false;
@@ -69,13 +91,14 @@ export class Cadence {
       this.#cancel = this.#clock.after(0, () => this.kick());
       return;
     }
-    this.#wait(this.#clock.now() - started, after === 'wait' ? 0 : after);
+    this.#wait();
   }
 
-  #wait(took: DurationMs, work: DurationMs): void {
-    const period = this.#options.period();
+  #wait(): void {
+    const period = this.#isHastened ? 0 : this.#options.period(this.cost);
     if (period === null) return;
-    const rest = Math.max(period, work / maxWorkShare) - took;
+    const rest = Math.max(period, this.affordable) - Math.abs(this.#clock.now() - this.#startedAt);
+    this.#cancel?.();
     const delay = this.#jittered ? rest : rest * (0.5 + this.#clock.random() / 2);
     this.#jittered = true;
     this.#cancel = this.#clock.after(Math.max(delay, 0), () => this.kick());

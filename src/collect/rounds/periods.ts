@@ -1,13 +1,18 @@
 import type { DurationMs } from '../../domain/base/time';
+import { shortestPeriods } from '../../domain/replies/observation';
+import type { PollCost } from './budget';
 
 /** Above this many stream replicas (1,000 R3 streams), accounts are polled one by one. */
 export const maxReplicasPerRequest = 3000;
 
-/** Intervals between polls (ms). */
+/** Intervals between polls, as far as the budget allows (ms). */
 export const periods = {
   liveness: 2000,
   summary: 5000,
   summaryHidden: 30_000,
+  placement: shortestPeriods.streams,
+  configuration: shortestPeriods.consumers,
+  consumerList: 5000,
   details: 2000,
   names: 60_000,
   namesWhileSilent: 10_000,
@@ -18,20 +23,15 @@ export const periods = {
 /** How long a connection counts as new, because its streams may be needed to identify the cluster (ms). */
 export const newConnectionMs: DurationMs = 60_000;
 
+/** How long the elections take that follow a server's coming or going (ms). */
+export const electionTime: DurationMs = 10_000;
+
 /** How long a server that has returned may take to rejoin its groups (ms). */
 export const rejoiningMs: DurationMs = 300_000;
 
-/**
- * This poll includes consumers and is about ten times as large as placement. In a small cluster it runs often enough to
- * spot consumer problems, and more often while their list is on screen.
- */
-export function configurationPeriod(replicaCount: number, isListed = false): DurationMs {
-  if (replicaCount <= maxReplicasPerRequest / 10) return isListed ? 5000 : 15_000;
-  return isListed && replicaCount <= maxReplicasPerRequest ? 15_000 : 60_000;
-}
+/** A poll that no page waits for takes only this share of the budget to run more often than it must. */
+const backgroundShare = 0.05;
 
-/** Scales with the number of replicas, as the cost of a poll does. */
-export function placementPeriod(replicaCount: number): DurationMs {
-  if (replicaCount <= maxReplicasPerRequest) return 5000;
-  return replicaCount <= 5 * maxReplicasPerRequest ? 15_000 : 30_000;
+export function backgroundPeriod(cost: PollCost, shortest: DurationMs): DurationMs {
+  return Math.min(Math.max(shortest, cost / backgroundShare), 4 * shortest);
 }

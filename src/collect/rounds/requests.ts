@@ -49,14 +49,17 @@ export function placement(): Spec {
 
 /** All replicas, with consumers and configuration. */
 export function configuration(): Spec {
-  const body = jszBody({ streams: true, consumers: true, config: true, raft: true });
+  const body = jszBody({ streams: true, consumers: true, config: true });
   const common = { subject: ping('JSZ'), body, deadlineMs: heavyDeadline, gzip: true } as const;
   return { request: 'configuration', family: 'placement', ...common };
 }
 
-/** The streams of one account. `full` adds consumers and configuration. */
-export function accountStreams(account: AccountId, full: boolean): Spec {
-  const options = full ? { streams: true, consumers: true, config: true, raft: true } : { streams: true };
+/** How much of an account is read. Each includes those before it. */
+export type ReadDepth = 'streams' | 'configurations' | 'consumers';
+
+/** The streams of one account. */
+export function accountStreams(account: AccountId, depth: ReadDepth = 'streams'): Spec {
+  const options = { streams: true, config: depth !== 'streams', consumers: depth === 'consumers' };
   const common = { request: 'account', deadlineMs: heavyDeadline / 2, gzip: true } as const;
   // A name with a dot or a space cannot be a subject token.
   return isToken(account)

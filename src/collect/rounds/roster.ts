@@ -17,8 +17,13 @@ const joiningRounds = 3;
  */
 const loadMaxAge: DurationMs = 15_000;
 
+const exactMatchSince: Version = { major: 2, minor: 12, patch: 0, pre: '' };
+const busyAllowance: DurationMs = 4000;
+
 /** The servers seen since this connection began, and which of them are worth waiting for. */
 export class Roster {
+  /** The server that is writing a large reply for us, and sends no other meanwhile. */
+  busy: ServerName | null = null;
   /** Peers of each meta group as listed by its leader, including those never seen. */
   readonly #members = new Map<DomainName, ReadonlySet<ServerName>>();
   readonly #known = new Map<ServerName, { version: string | null; responding: boolean; hasLeft?: true }>();
@@ -92,10 +97,15 @@ export class Roster {
     return isAnyLost;
   }
 
-  /** The extra time that a server gets for its distance. None once it is down: a late reply still brings it back. */
-  allowanceOf(name: ServerName): DurationMs {
-    const isDown = this.#missed.has(name) && this.#known.get(name)?.responding !== true;
-    return isDown ? 0 : this.#roundTrips.allowanceOf(name);
+  /**
+   * The extra time that a server gets for its distance. None once it is down: a late reply still brings it back. One
+   * that is busy with our request becomes late as soon as any other, but not down.
+   */
+  allowanceOf(name: ServerName, isLiveness = true): DurationMs {
+    const hasMissed = this.#missed.has(name);
+    if (hasMissed && this.#known.get(name)?.responding !== true) return 0;
+    const isExcused = name === this.busy && (!isLiveness || hasMissed || this.responding().size === 1);
+    return Math.max(this.#roundTrips.allowanceOf(name), isExcused ? busyAllowance : 0);
   }
 
   /** All servers that may respond in a round. */
@@ -114,6 +124,14 @@ export class Roster {
 
   responding(): ReadonlySet<ServerName> {
     return new Set([...this.#known].filter(([, { responding }]) => responding).map(([name]) => name));
+  }
+
+  /** How many respond to a request for this server. Older ones do if their name contains its name. */
+  responders(server: ServerName): number {
+    return [...this.#known].filter(
+      ([name, { responding, version }]) =>
+        responding && (name === server || (name.includes(server) && !isAtLeast(version, exactMatchSince))),
+    ).length;
   }
 
   /** Only the leader's list of peers is reliable. */

@@ -2,8 +2,9 @@ import type { Clock } from '../../domain/base/clock';
 import type { ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { RequestKind } from '../../domain/replies/observation';
+import type { Result } from '../../lib/result';
 import type { Subject } from '../../transport/subject';
-import type { Reply, Transport, TransportError } from '../../transport/transport';
+import type { Gathered, Reply, Transport, TransportError } from '../../transport/transport';
 import type { Ingest } from '../intake/ingest';
 import type { ReplyFamily } from '../intake/intake';
 
@@ -30,6 +31,10 @@ export interface RoundResult {
   readonly replies: number;
   /** Time taken by the servers that were awaited to the end. Excludes their distance, and those that went down. */
   readonly tookMs: DurationMs;
+  /** Of all replies, after decompression. */
+  readonly bytes: number;
+  /** The link broke, which a server does to a client with too much pending, or a reply was too large to read. */
+  readonly isCutOff: boolean;
   /** Why there was no reply, or `null` if there was one. */
   readonly failure: TransportError | null;
   /**
@@ -65,6 +70,7 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const begun = clock.now();
   let longestWork = 0;
   let replies = 0;
+  let bytes = 0;
   /** Until the first reply, the request may not even have left the connected server. */
   let firstReplyAfter = 0;
   const stopListening = deps.onUnresponsive?.((server) => {
@@ -93,6 +99,7 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
     expect(reply) {
       if (replies === 0) firstReplyAfter = reply.receivedAt - begun;
       replies += 1;
+      bytes += reply.payload.length;
       const server = ingest(reply);
       if (server === null) return false;
       longestWork = Math.max(longestWork, reply.receivedAt - begun - deps.allowanceOf(server));
@@ -107,5 +114,10 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const damaged = gathered.ok ? gathered.value.damaged.length : 0;
   take({ kind: 'roundEnd', at: clock.now(), round, interrupted, damaged }, urgent);
   const tookMs = waiting.size === 0 ? longestWork : clock.now() - begun;
-  return { answered, replies: replies + damaged, tookMs, failure, interrupted };
+  return { answered, replies: replies + damaged, tookMs, bytes, isCutOff: isCutOff(gathered), failure, interrupted };
+}
+
+function isCutOff(gathered: Result<Gathered, TransportError>): boolean {
+  if (!gathered.ok) return gathered.error.code === 'interrupted';
+  return gathered.value.interrupted || gathered.value.damaged.some(({ code }) => code === 'tooLarge');
 }

@@ -1,10 +1,13 @@
 import type { Clock } from '../../domain/base/clock';
+import type { ServerName } from '../../domain/base/ids';
+import type { PollBudget } from './budget';
 import type { Roster } from './roster';
 import { runRound, type RoundDeps, type RoundResult, type RoundSpec } from './round';
 
 /** What the polls that schedule their own rounds share. */
 export interface RoundPollDeps {
   readonly clock: Clock;
+  readonly budget: PollBudget;
   readonly isVisible: () => boolean;
   readonly round: Rounds['ask'];
   readonly onError: (error: unknown) => void;
@@ -15,6 +18,8 @@ const unavailable: RoundResult = {
   answered: new Set(),
   replies: 0,
   tookMs: 0,
+  bytes: 0,
+  isCutOff: false,
   failure: { code: 'denied', operation: 'publish' },
   interrupted: true,
 };
@@ -37,14 +42,15 @@ export class Rounds {
    * Polls all servers, and waits only for those that keep responding, so an unresponsive one does not hold up the
    * round.
    */
-  ask(spec: Omit<RoundSpec, 'expected'>): Promise<RoundResult> {
+  ask(spec: Omit<RoundSpec, 'expected'>, transport = this.deps.transport): Promise<RoundResult> {
     const { onUnresponsive } = this.roster;
-    return this.#run({ ...this.deps, onUnresponsive }, { ...spec, expected: this.roster.responding() });
+    return this.#run({ ...this.deps, transport, onUnresponsive }, { ...spec, expected: this.roster.responding() });
   }
 
   #run(deps: Omit<RoundDeps, 'allowanceOf'>, spec: RoundSpec): Promise<RoundResult> {
     const narrowed = this.narrow(spec);
     if (narrowed === null) return Promise.resolve(unavailable);
-    return runRound({ ...deps, allowanceOf: (server) => this.roster.allowanceOf(server) }, narrowed);
+    const allowanceOf = (server: ServerName) => this.roster.allowanceOf(server, spec.request === 'liveness');
+    return runRound({ ...deps, allowanceOf }, narrowed);
   }
 }

@@ -13,7 +13,7 @@ import type {
 import type { Summary } from '../../domain/cluster/model/summary';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
 import type { TopologyModel } from '../../domain/cluster/topology/topology-model';
-import type { ConnectionState } from '../../domain/replies/observation';
+import type { ConnectionState, PollPeriods } from '../../domain/replies/observation';
 import { ofAccount, ofCluster } from '../access';
 import { operation, topic, typed } from '../declare';
 
@@ -33,6 +33,7 @@ export interface ClusterRow {
   readonly metas: readonly MetaGroup[];
   readonly accounts: readonly AccountModel[];
   readonly rounds: readonly RoundModel[];
+  readonly periods: PollPeriods;
   /** `null` while it is not known whether messages were lost. */
   readonly problems: ProblemCount | null;
   readonly summary: Summary;
@@ -44,10 +45,7 @@ export const clusterContract = {
   'watch:streams': topic<StreamModel>(ofAccount('viewer', 'read')),
   /** The first screenful of the stream list, which is shown while a long list is still on its way. */
   'watch:firstStreams': topic<StreamModel>(ofAccount('viewer', 'read')),
-  /**
-   * The consumers of the stream in the filter, or of all streams. While watched, the engine polls their accounts'
-   * details.
-   */
+  /** The consumer in the filter, those of its stream, or all. While watched, they are polled more often. */
   'watch:consumers': topic<ConsumerModel>(ofAccount('viewer', 'read')),
   /** The engine polls the links between servers only while this is watched. */
   'watch:topology': topic<TopologyModel>(ofCluster('viewer', 'read')),

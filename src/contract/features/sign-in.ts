@@ -2,6 +2,7 @@ import type { Credentials } from '../../domain/session/access/credentials';
 import type { Identity } from '../../domain/session/access/identity';
 import type { JetStreamAddress } from '../../domain/session/access/jetstream-address';
 import type { AuditTarget } from '../../domain/session/installation/audit-target';
+import type { PollLimits } from '../../domain/session/installation/poll-limits';
 import type { Thresholds } from '../../domain/session/installation/thresholds';
 import { ownSession } from '../declare';
 
@@ -14,6 +15,7 @@ export interface InstallationSettings {
   /** Makes this page read-only regardless of the user's permissions. See `Identity.readOnly`. */
   readonly readOnly?: boolean;
   readonly thresholds?: Thresholds;
+  readonly pollBudget?: PollLimits;
 }
 
 export interface ConnectRequest extends InstallationSettings {

@@ -51,3 +51,8 @@ export function keepMapIdentity<K, V>(
   }
   return old && !changed ? old : result;
 }
+
+/** Whether two lists have the very same items. */
+export function sameItems(a: readonly unknown[] | undefined, b: readonly unknown[]): boolean {
+  return a?.length === b.length && a.every((item, index) => item === b[index]);
+}

@@ -1,4 +1,4 @@
-import type { AccountId, ConsumerName, DomainName, ServerName, StreamName } from '../base/ids';
+import type { AccountId, ConsumerName, DomainName, ServerName, StreamKey, StreamName } from '../base/ids';
 import type { LocalMs, ServerMs } from '../base/time';
 import type { ReportedConsumer, ReportedStream } from './jsz';
 
@@ -42,3 +42,11 @@ export type ApiReport = ListingTimes &
     /** A pass over all pages is over. `failure`: the server's text, or the transport's code. */
     | { readonly what: 'end'; readonly pages: number; readonly failure: string | null }
   );
+
+/** Consumers that were asked for by themselves, between two polls of their whole account. */
+export interface ConsumerLookup extends ListingTimes {
+  readonly stream: StreamKey;
+  readonly items: ListedItems<ConsumerName, ReportedConsumer>;
+  /** The stream has no others. */
+  readonly isAll: boolean;
+}

@@ -1,7 +1,7 @@
 import type { AccountId, ConsumerName, DomainName, PeerId, ServerId, ServerName, StreamName } from '../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../base/time';
 import type { AccountDetail, JszReply } from './jsz';
-import type { ApiReport } from './listed';
+import type { ApiReport, ConsumerLookup } from './listed';
 import type { RaftzReply } from './raftz';
 import type { ServerInfo } from './server';
 import type { GatewayzReply, HealthzReply, LeafzReply, RoutezReply } from './servers';
@@ -31,7 +31,18 @@ export type Observation =
       readonly server: ServerInfo;
       readonly account: AccountDetail;
     }
-  /** The same as a tenant's own user gets it, for whom there is no other account. */
+  /** The same from a server that was asked alone, whose positions cannot be compared with other servers'. */
+  | {
+      readonly kind: 'accountDetails';
+      readonly at: LocalMs;
+      readonly server: ServerInfo;
+      readonly account: AccountDetail;
+    }
+  /** Whether the account's consumers are left out of its polls, because a reply with them would be too large. */
+  | { readonly kind: 'oversize'; readonly at: LocalMs; readonly account: AccountId; readonly isOversize: boolean }
+  | ({ readonly kind: 'lookup' } & ConsumerLookup)
+  | { readonly kind: 'periods'; readonly at: LocalMs; readonly periods: PollPeriods }
+  /** An account as a tenant's own user gets it, for whom there is no other account. */
   | {
       readonly kind: 'tenantReport';
       readonly at: LocalMs;
@@ -78,6 +89,15 @@ export type Departure = 'shutdown' | 'lameduck';
 /** How `$JS.API` of an account is reached: an import under a prefix, a connection of the account itself, or not at all. */
 export type AccountAccess = 'prefix' | 'connection' | 'none' | 'unknown';
 
+/** How often all streams are polled, and all configurations and consumers. */
+export interface PollPeriods {
+  readonly streams: DurationMs;
+  readonly consumers: DurationMs;
+}
+
+/** Those of a cluster that is well within the budget. */
+export const shortestPeriods: PollPeriods = { streams: 5000, consumers: 15_000 };
+
 export type RequestKind =
   | 'liveness'
   | 'statsz'
@@ -85,6 +105,8 @@ export type RequestKind =
   | 'placement'
   | 'configuration'
   | 'account'
+  /** A large account with its consumers, from one server after the other. */
+  | 'consumers'
   | 'health'
   | 'raft'
   | 'routes'

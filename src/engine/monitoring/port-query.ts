@@ -7,6 +7,7 @@ import { writeJson } from '../../wire/write-json';
 export interface PortQuery {
   /** `null`: every server. */
   readonly serverId: string | null;
+  readonly serverName?: string;
   /** With its query. */
   readonly path: string;
   /** Makes the reply's members beside `server`. `null`: the response is its `data` as it is. */
@@ -33,9 +34,10 @@ const maxSearchedConnections = 1_000_000;
 export function portQuery(subject: string, body: string): PortQuery | null {
   const [, scope, whose = '', what = ''] = /^\$SYS\.REQ\.(SERVER|ACCOUNT)\.([^.]+)\.([A-Z]+)$/.exec(subject) ?? [];
   if (scope === undefined) return null;
-  const options = v.parse(requestOptions, JSON.parse(body || '{}'));
+  const { server_name: name, exact_match: _, ...options } = v.parse(requestOptions, JSON.parse(body || '{}'));
   const endpoint = scope === 'SERVER' ? ofServer(what, options) : ofAccount(whose, what, options);
-  return endpoint && { ...endpoint, serverId: scope === 'SERVER' && whose !== 'PING' ? whose : null };
+  const serverId = scope === 'SERVER' && whose !== 'PING' ? whose : null;
+  return endpoint && { ...endpoint, serverId, ...(typeof name === 'string' && { serverName: name }) };
 }
 
 /** The reply that the system account would have got. `null`: the response is unreadable. */

@@ -25,11 +25,23 @@ export function clusterRow(
     metas: sameList(known?.metas, [...model.metas.values()]),
     accounts: sameList(known?.accounts, [...model.accounts.values()]),
     rounds: sameList(known?.rounds, [...model.rounds.values()]),
+    periods: model.periods,
     problems,
     summary: model.summary,
   };
   if (!known) return fresh;
-  const parts = ['key', 'store', 'name', 'link', 'metas', 'accounts', 'rounds', 'problems', 'summary'] as const;
+  const parts = [
+    'key',
+    'store',
+    'name',
+    'link',
+    'metas',
+    'accounts',
+    'rounds',
+    'periods',
+    'problems',
+    'summary',
+  ] as const;
   return parts.every((part) => known[part] === fresh[part]) ? known : fresh;
 }
 

@@ -56,6 +56,7 @@ export class EngineSession {
       clock: engine.clock,
       recording: this.#recording,
       accountPrefix: deps.request.accountPrefix,
+      limits: () => deps.request.pollBudget,
       tenancy,
       facts: () => this.host.facts,
       sink: (observations, urgent) => {

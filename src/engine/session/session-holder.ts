@@ -1,6 +1,7 @@
 import type { ConnectRequest, InstallationSettings } from '../../contract/features/sign-in';
 import type { ConnectProblem, OpError } from '../../domain/session/access/errors';
 import type { Identity } from '../../domain/session/access/identity';
+import { defaultPollLimits } from '../../domain/session/installation/poll-limits';
 import { err, type Result } from '../../lib/result';
 import type { EngineDeps } from '../deps';
 import type { EngineStatus, FromEngine } from '../protocol';
@@ -220,6 +221,9 @@ export class SessionHolder {
       },
       get thresholds() {
         return now().thresholds ?? {};
+      },
+      get pollBudget() {
+        return now().pollBudget ?? defaultPollLimits;
       },
       get readOnly() {
         return now().readOnly === true;

@@ -3,6 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { isPassed } from '../../domain/actions/checklists/checklist';
 import { figuresOf, readFigures, writeFigures } from '../../domain/actions/checklists/comparison';
 import {
+  areConsumersCurrent,
   areStreamsCurrent,
   maintenanceModes,
   maintenanceOf,
@@ -86,8 +87,11 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const seen = useEvacuationCluster();
   const now = useNow();
   const rounds = useCluster()?.rounds ?? [];
-  const isStale = useStaleness() !== null || !areStreamsCurrent(rounds, localMs(now));
   const { rows: consumers } = useAllConsumers();
+  const isStale =
+    useStaleness() !== null ||
+    !areStreamsCurrent(rounds, localMs(now)) ||
+    !areConsumersCurrent(consumers, seen?.servers ?? [], localMs(now));
   const mutedServers = useMutedServers();
   const run = useRow('evacuation');
   const isReached = useIsAccountReachable();

@@ -2,7 +2,7 @@ import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { useOwnConnection } from '../../state/account/use-access';
 import { useAccountQuery } from '../../state/account/use-account-query';
-import { useConsumers } from '../../state/cluster/use-streams';
+import { useConsumer } from '../../state/cluster/use-streams';
 import { formatDuration, formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
@@ -24,7 +24,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
   const { stream } = consumerPlace(consumer);
   const { account } = streamPlace(stream);
   const { own, name } = useOwnConnection(account);
-  const model = useConsumers(stream).rows.find(({ key }) => key === consumer);
+  const model = useConsumer(consumer).row;
   const answer = useAccountQuery('consumerDetail', { consumer });
   const question = useQuestion({ consumer });
   const detail = answer?.ok === true ? answer.value : null;

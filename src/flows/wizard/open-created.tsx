@@ -1,7 +1,7 @@
 import { useRouter, type RouterHistory } from '@tanstack/react-router';
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
-import type { ConsumerName, StreamKey } from '../../domain/base/ids';
-import { useConsumers, useStream } from '../../state/cluster/use-streams';
+import { consumerKey, type ConsumerName, type StreamKey } from '../../domain/base/ids';
+import { useConsumer, useConsumers, useStream } from '../../state/cluster/use-streams';
 import { useTellNextScreen } from '../../state/next-screen';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
@@ -28,8 +28,10 @@ export function OpenCreated({ created: { stream, consumer, href, link }, outcome
   const router: { readonly history: RouterHistory } = useRouter();
   const tell = useTellNextScreen();
   const hasStream = useStream(stream) != null;
-  const consumers = useConsumers(stream).rows;
-  const isListed = consumer === undefined ? hasStream : consumers.some(({ name }) => name === consumer);
+  // Without a consumer, this has the stream polled.
+  useConsumers(consumer === undefined ? stream : null);
+  const { row } = useConsumer(consumer === undefined ? null : consumerKey(stream, consumer));
+  const isListed = consumer === undefined ? hasStream : row !== undefined;
   const open = useEffectEvent(() => {
     tell(<CarriedOutcome link={link}>{outcome}</CarriedOutcome>);
     router.history.replace(href.slice(1));

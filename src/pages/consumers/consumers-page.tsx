@@ -18,6 +18,7 @@ import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
 import { PartialChip } from '../../widgets/partial-chip';
+import { OmittedConsumers, PeriodChip } from '../../widgets/poll-coverage';
 import {
   compareConsumers,
   consumerColumns,
@@ -44,17 +45,20 @@ export function ConsumersPage() {
   const columns = useMemo(() => consumerColumns(t), [t]);
   const rows = useMemo(
     () =>
-      consumers.rows.filter(
-        (row) => (account === '' || row.account === account) && (state === '' || row.state === state),
-      ),
+      account === '' && state === ''
+        ? consumers.rows
+        : consumers.rows.filter(
+            (row) => (account === '' || row.account === account) && (state === '' || row.state === state),
+          ),
     [consumers.rows, account, state],
   );
   const reading = cluster?.link === 'live' ? cluster.summary.readingConsumers : null;
+  const omitted = cluster?.summary.omittedConsumers ?? 0;
   // The count arrives before the rows. Those on a server that is down may never follow.
   const areRowsDue =
     cluster?.link === 'live' &&
     cluster.summary.unresponsive.length === 0 &&
-    consumers.rows.length < cluster.summary.consumers;
+    consumers.rows.length < cluster.summary.consumers - omitted;
   const isReading = reading !== null || cluster?.summary.reading !== null || areRowsDue;
   return (
     <Page
@@ -62,10 +66,10 @@ export function ConsumersPage() {
       title={t('trends:consumers.title')}
       lead={
         <span className="inline-flex flex-wrap items-center gap-x-2">
-          {consumers.rows.length > 0 || (consumers.loaded && !isReading) ? (
+          {consumers.rows.length > 0 || (consumers.loaded && !isReading && omitted === 0) ? (
             <Counts rows={consumers.rows} />
           ) : (
-            t('model:loading')
+            omitted === 0 && t('model:loading')
           )}
           {reading !== null && (
             <Chip tone="unknown" className="normal-case">
@@ -73,6 +77,7 @@ export function ConsumersPage() {
             </Chip>
           )}
           <PartialChip cluster={cluster} of={['placement']} />
+          <PeriodChip of="consumers" />
         </span>
       }
       actions={
@@ -92,6 +97,7 @@ export function ConsumersPage() {
         </>
       }
     >
+      <OmittedConsumers />
       <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
         {consumers.loaded ? (
           <DataTable
@@ -109,7 +115,7 @@ export function ConsumersPage() {
             onSort={(next) => set({ sort: sortText(next) })}
             filter={filter}
             filterText={filterText}
-            isPartial={isReading}
+            isPartial={isReading || omitted > 0}
             empty={
               isReading ? (
                 <EmptyState title={t('model:loading')} />
@@ -121,7 +127,9 @@ export function ConsumersPage() {
                   }
                 />
               ) : (
-                <EmptyState title={t('trends:consumers.none')}>{t('trends:consumers.noneBody')}</EmptyState>
+                omitted === 0 && (
+                  <EmptyState title={t('trends:consumers.none')}>{t('trends:consumers.noneBody')}</EmptyState>
+                )
               )
             }
           />
@@ -146,7 +154,7 @@ function Counts({ rows }: { readonly rows: readonly ConsumerRow[] }) {
   const cluster = useClusterKey();
   const counts = useMemo(() => {
     const byState = new Map<ConsumerState, number>();
-    for (const { state } of rows) byState.set(state, (byState.get(state) ?? 0) + 1);
+    for (const { state } of rows) if (state !== 'healthy') byState.set(state, (byState.get(state) ?? 0) + 1);
     return byState;
   }, [rows]);
   return (

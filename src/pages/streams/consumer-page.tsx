@@ -1,3 +1,4 @@
+import { NoConsumers } from './consumers-panel';
 import { HoldUp } from './hold-up/hold-up';
 import { useState } from 'react';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
@@ -6,7 +7,7 @@ import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useAccountQuery, type AccountQueryResult } from '../../state/account/use-account-query';
-import { useConsumers, useStream } from '../../state/cluster/use-streams';
+import { useConsumer, useStream } from '../../state/cluster/use-streams';
 import { useTrendCharts } from '../../state/cluster/use-trend-charts';
 import { useFlows } from '../../state/flows';
 import { useClusterKey } from '../../state/use-page-search';
@@ -41,17 +42,21 @@ const refreshIntervalMs = 2000;
 export function ConsumerPage({ consumer: key }: { readonly consumer: ConsumerKey }) {
   const { stream: streamKey } = consumerPlace(key);
   const stream = useStream(streamKey);
-  const consumers = useConsumers(streamKey);
-  const present = consumers.rows.find((row) => row.key === key);
+  const { row: present, loaded } = useConsumer(key);
   const [last, setLast] = useState<ConsumerModel | null>(null);
   // The creation time of the consumer that the page was opened for. Another with the same name may replace it.
   const [opened, setOpened] = useState<ServerMs | null>(null);
   if (present !== undefined && present !== last) setLast(present);
   if (present !== undefined && opened === null && present.created !== null) setOpened(present.created);
-  const isRead =
-    stream != null && consumers.loaded && unloadedConsumerCount(stream) === 0 && !stream.consumers?.unknown;
+  const isRead = stream != null && loaded && unloadedConsumerCount(stream) === 0 && !stream.consumers?.unknown;
   const isGone = present === undefined && (stream === null || isRead);
   const shown = present ?? last;
+  if (shown === null && stream?.consumers?.isOmitted)
+    return (
+      <Page title={<Name text={consumerPlace(key).name} />} lead={<StreamLink consumer={key} />}>
+        <NoConsumers stream={stream} />
+      </Page>
+    );
   if (shown === null) return <ConsumerNotFound consumer={key} isLoading={!isGone} isStreamGone={stream === null} />;
   return (
     <Consumer

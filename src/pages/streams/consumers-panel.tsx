@@ -26,7 +26,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const models = useConsumers(stream.key).rows;
   const [sort, setSort] = useState<Sort>({ column: 'consumer', direction: 'ascending' });
   const unread = unloadedConsumerCount(stream);
-  const isCounted = areConsumersCounted(stream);
+  const isCounted = areConsumersCounted(stream) && consumers.rows.length >= (stream.consumers?.count ?? 0);
   const { ConsumerActions } = useFlows();
   const columns = useMemo(() => columnsOf(t, models, ConsumerActions), [t, models, ConsumerActions]);
   return (
@@ -76,7 +76,12 @@ export function NewConsumerLink({ stream }: { readonly stream: StreamModel }) {
 /** Says why no consumer is listed: they are loading, there are none, or that is unknown. */
 export function NoConsumers({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
-  const unread = unloadedConsumerCount(stream);
+  if (stream.consumers?.isOmitted) {
+    const title = t('model:omitted.title', { consumers: stream.consumers.count });
+    return <EmptyState title={title}>{t('model:omitted.why')}</EmptyState>;
+  }
+  // A stream counts its first consumer before the next poll names it.
+  const unread = areConsumersCounted(stream) ? (stream.consumers?.count ?? 0) : unloadedConsumerCount(stream);
   if (unread > 0) return <EmptyState title={t('model:reading.consumers', { read: 0, of: unread })} />;
   const count = stream.consumers?.unknown;
   if (count !== undefined) return <EmptyState title={t('overview:sentence.silentConsumers', { count })} />;

@@ -22,6 +22,7 @@ import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
 import { PartialChip } from '../../widgets/partial-chip';
+import { PeriodChip } from '../../widgets/poll-coverage';
 import { StreamTable } from '../../widgets/stream-table';
 
 const search = v.object({
@@ -83,7 +84,7 @@ export function StreamsPage() {
               </a>
             </>
           )}{' '}
-          <PartialChip cluster={cluster} of={['placement']} />
+          <PartialChip cluster={cluster} of={['placement']} /> <PeriodChip of="streams" />
         </>
       }
       actions={

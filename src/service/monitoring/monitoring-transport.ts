@@ -65,7 +65,9 @@ export class MonitoringTransport implements Transport {
     if (user !== null && subject === '$SYS.REQ.USER.INFO') return user.gather(subject, body, options);
     if (this.state !== 'live') return err({ code: this.state === 'closed' ? 'closed' : 'notConnected' });
     const query = portQuery(subject, body);
-    const asked = this.ports.usable.filter(({ server }) => query?.serverId === null || query?.serverId === server?.id);
+    const asked = this.ports.usable
+      .filter(({ server }) => query?.serverId === null || query?.serverId === server?.id)
+      .filter(({ server }) => query?.serverName === undefined || query.serverName === server?.name);
     if (query === null || asked.length === 0) return err({ code: 'noResponders' });
     const before = this.#stateChanges;
     const gathered = await gatherReplies(

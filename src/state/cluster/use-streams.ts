@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { ClusterRow } from '../../contract/features/cluster';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
 import type { ConsumerModel, MetaGroup, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { toStaleConsumer, toStaleStream } from '../../domain/cluster/model/stale-model';
 import { useEngine } from '../engine/engine-context';
@@ -84,6 +84,17 @@ export function useStream(key: StreamKey): StreamModel | null | undefined {
 /** The consumers of one stream, or none for `null`. The engine polls the stream's details while this is mounted. */
 export function useConsumers(stream: StreamKey | null): TopicListing<ConsumerModel> {
   return useStaleRows(useLateMarks(useRows('consumers', stream && { stream })), toStaleConsumer);
+}
+
+/** One consumer, or none for `null`. In a large account, the engine asks for it alone. */
+export function useConsumer(key: ConsumerKey | null): {
+  readonly row: ConsumerModel | undefined;
+  readonly loaded: boolean;
+} {
+  const place = key && consumerPlace(key);
+  const listing = useRows('consumers', place && { stream: place.stream, consumer: place.name });
+  const { rows, loaded } = useStaleRows(useLateMarks(listing), toStaleConsumer);
+  return { row: rows[0], loaded };
 }
 
 /** The consumers of all streams. The engine polls every account's details while this is mounted. */

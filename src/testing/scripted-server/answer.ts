@@ -36,7 +36,8 @@ export function answer(
   asker: ScriptedRequester,
   emit: (event: ScriptedEvent) => void,
 ): ScriptedResponse {
-  const up = [...cluster.nodes.values()].filter((node) => node.up);
+  const wanted = /"server_name":"([^"]+)","exact_match"/.exec(body)?.[1] ?? '';
+  const up = [...cluster.nodes.values()].filter((node) => node.up && node.name.includes(wanted));
   const ping = /^\$SYS\.REQ\.SERVER\.PING(?:\.(\w+))?$/.exec(subject);
   if (ping) return pinged(cluster, up, ping[1] ?? 'STATSZ', body);
   const one = /^\$SYS\.REQ\.SERVER\.(\w+)\.(VARZ|CONNZ)$/.exec(subject);

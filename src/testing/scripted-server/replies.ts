@@ -6,7 +6,6 @@ export interface ScriptedJszOptions {
   readonly streams?: boolean;
   readonly consumer?: boolean;
   readonly config?: boolean;
-  readonly raft?: boolean;
   readonly account?: string;
 }
 

@@ -2,6 +2,7 @@ import type { DomainName, ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ConsumerModel, RoundModel, ServerModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
+import { shortestPeriods } from '../../replies/observation';
 import type { EvacuationCluster, EvacuationRun } from '../evacuation/evacuation';
 import { isPassed, lockLaterSteps, type ChecklistStep, type RestartRow } from './checklist';
 import { decommissionChecklist, evacuationSteps } from './decommission';
@@ -59,6 +60,22 @@ export function areStreamsCurrent(rounds: readonly RoundModel[], now: LocalMs): 
   return rounds.some(
     ({ request, answered, endedAt }) =>
       streamPolls.includes(request) && answered.length > 0 && now - endedAt <= maxStreamsAge,
+  );
+}
+
+/** In a large account, what a leader last said of its followers may be from before one of them was restarted. */
+export function areConsumersCurrent(
+  consumers: readonly ConsumerModel[],
+  servers: readonly ServerModel[],
+  now: LocalMs,
+): boolean {
+  const starts = new Map<ServerName | null, number>(servers.map(({ name, upSince }) => [name, upSince ?? 0]));
+  return !consumers.some(
+    ({ group, replicas, asOf }) =>
+      replicas.length > 1 &&
+      group.leadership.kind === 'led' &&
+      now - asOf > shortestPeriods.consumers &&
+      replicas.some(({ server }) => (starts.get(server) ?? 0) > asOf),
   );
 }
 

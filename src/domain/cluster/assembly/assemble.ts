@@ -7,7 +7,7 @@ import { blockKey, holdersIn, type BlockKey, type Inventory } from '../inventory
 import type { ClusterModel, MetaGroup } from '../model/cluster-model';
 import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
-import { assembleConsumers } from './consumers';
+import { assembleConsumers, withConsumerChanges } from './consumers';
 import type { MembershipView } from './forget';
 import { peersOfHiddenGroups } from './hidden-peers';
 import { listedBlock, listingOf } from './listed/block';
@@ -55,7 +55,8 @@ export function assemble(
     now,
     ...parts,
     streams,
-    consumers: assembleConsumers(context, blocks, before, previous?.consumers),
+    ...assembleConsumers(context, blocks, before, before && (previous ?? undefined)),
+    periods: facts.periods.value,
     rounds: assembleRounds(context, previous?.rounds),
     summary: keepIdentity(previous?.summary, summarise({ ...parts, reading, ...listing }, tally, rows)),
   };
@@ -101,13 +102,7 @@ function fromServers(seen: AssemblyContext, inventory: Inventory, previous: Clus
 function fromApi(seen: AssemblyContext, api: ApiFacts, inventory: Inventory, previous: ClusterModel | null): Assembled {
   const context = withListedServers(seen, api, inventory);
   const key = blockKey(api.account.domain, api.account.id);
-  const block = listedBlock(
-    context,
-    api,
-    inventory,
-    previous ? blocksIn(previous).get(key) : undefined,
-    previous?.consumers,
-  );
+  const block = listedBlock(context, api, inventory, previous ? blocksIn(previous).get(key) : undefined);
   return { context, metas: previous?.metas ?? new Map(), blocks: new Map([[key, block]]) };
 }
 
@@ -116,9 +111,9 @@ export function blocksIn(model: ClusterModel): ReadonlyMap<BlockKey, StreamBlock
   return blocksOf.get(model) ?? new Map<BlockKey, StreamBlock>();
 }
 
-/** A copy of the model with these consumers, and the same blocks. */
-export function withConsumers(model: ClusterModel, consumers: ClusterModel['consumers']): ClusterModel {
-  const copy = { ...model, consumers };
+/** A copy of the model with other consumers for some streams, and the same blocks. */
+export function withConsumers(model: ClusterModel, changes: ClusterModel['consumersByStream']): ClusterModel {
+  const copy = { ...model, ...withConsumerChanges(model, changes) };
   blocksOf.set(copy, blocksIn(model));
   return copy;
 }

@@ -1,6 +1,8 @@
+import { sameItems } from '../../base/equality';
 import type { ConsumerName } from '../../base/ids';
 import type { ConsumerCount, ReplicaModel } from '../model/cluster-model';
-import type { StreamRecord } from './stream-record';
+import { fewConsumers } from '../model/stream-consumers';
+import { consumersIn, type StreamRecord } from './stream-record';
 
 /**
  * Counts a stream's consumers. Placement replies give a count per replica but no names: a fully replicated consumer is
@@ -10,22 +12,36 @@ import type { StreamRecord } from './stream-record';
 export function consumerCount(
   records: readonly StreamRecord[],
   replicas: readonly ReplicaModel[],
+  areOmitted: boolean,
 ): ConsumerCount | null {
-  const [first, ...others] = records;
-  if (!first) return null;
-  if (others.length === 0 && replicas.length === 1) return { count: first.detail.state.consumers, complete: true };
+  if (records.length === 0) return null;
+  const highest = Math.max(...records.map(({ detail }) => detail.state.consumers));
+  const isSingle = records.length === 1 && replicas.length === 1;
+  if (areOmitted && highest > 0) return { count: highest, complete: isSingle, isOmitted: true };
+  if (isSingle) return { count: highest, complete: true };
+  let [settled, deleted] = [0, 0];
+  const lists = records.map((record) => {
+    const { consumers } = record.detail.state;
+    const known = (consumers > 0 ? consumersIn(record)?.value : undefined) ?? noNames;
+    if (known.length === consumers) settled += 1;
+    deleted += Math.max(0, known.length - consumers);
+    return known;
+  });
+  return { count: Math.max(highest, countNames(lists) - deleted), complete: settled === replicas.length };
+}
+
+type Named = readonly { readonly name: ConsumerName }[];
+const noNames: Named = [];
+
+/** A busy stream's row is built again with every poll, long before its consumers are read again. */
+const counted = new WeakMap<Named, { readonly lists: readonly Named[]; readonly count: number }>();
+
+function countNames(lists: readonly Named[]): number {
+  const long = lists.find(({ length }) => length > fewConsumers);
+  const known = long && counted.get(long);
+  if (known && sameItems(known.lists, lists)) return known.count;
   const names = new Set<ConsumerName>();
-  let settled = 0;
-  let highest = 0;
-  for (const { detail, source } of records) {
-    const { consumers } = detail.state;
-    const kept = source.kept.get(detail.name)?.consumers;
-    // A replica without consumers sends no list that would replace the last one.
-    const known = consumers > 0 && kept && kept.created === detail.created ? kept.value : [];
-    highest = Math.max(highest, consumers);
-    if (known.length !== consumers) continue;
-    settled += 1;
-    for (const { name } of known) names.add(name);
-  }
-  return { count: Math.max(highest, names.size), complete: settled === replicas.length };
+  for (const list of lists) for (const { name } of list) names.add(name);
+  if (long) counted.set(long, { lists, count: names.size });
+  return names.size;
 }

@@ -1,7 +1,7 @@
 import { deepEqual } from '../../base/equality';
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { StreamState } from '../../replies/jsz';
-import type { Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
+import type { ConsumerModel, Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { presenceClass } from '../model/presence';
 import type { ContactStatus, LogStatus } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
@@ -86,6 +86,7 @@ function sameConsumers(a: StreamModel['consumers'], b: StreamModel['consumers'])
       a.count === b.count &&
       a.complete === b.complete &&
       a.isUnread === b.isUnread &&
+      a.isOmitted === b.isOmitted &&
       a.unknown === b.unknown)
   );
 }
@@ -132,4 +133,25 @@ function sameStore(a: StoreStatus, b: StoreStatus): boolean {
 
 function sameSources(a: StreamModel['sources'], b: StreamModel['sources']): boolean {
   return a === b || (a.length === 0 && b.length === 0) || deepEqual(a, b);
+}
+
+export function sameConsumer(a: ConsumerModel, b: ConsumerModel): boolean {
+  return (
+    sameAsOf(a.asOf, b.asOf, asOfSlack.least) &&
+    a.mark === b.mark &&
+    a.delivery === b.delivery &&
+    a.created === b.created &&
+    a.pending === b.pending &&
+    a.ackPending === b.ackPending &&
+    a.redelivered === b.redelivered &&
+    a.waiting === b.waiting &&
+    a.pushBound === b.pushBound &&
+    a.paused === b.paused &&
+    a.pinnedGroups === b.pinnedGroups &&
+    deepEqual(a.delivered, b.delivered) &&
+    deepEqual(a.ackFloor, b.ackFloor) &&
+    deepEqual(a.config, b.config) &&
+    sameGroup(a.group, b.group) &&
+    sameReplicas(a.replicas, b.replicas, asOfSlack.least)
+  );
 }

@@ -1,8 +1,9 @@
 import type { ServerName } from '../../base/ids';
-import type { ReportedStream } from '../../replies/jsz';
+import type { ReportedConsumer, ReportedStream } from '../../replies/jsz';
 import type { GroupFacts } from '../../replies/raft';
-import type { AccountListing } from '../facts/listing';
-import type { Stamp } from '../facts/stamp';
+import type { AccountListing, RetainedValue } from '../facts/listing';
+import { isNewer, type Stamp } from '../facts/stamp';
+import type { RaftGroup } from '../model/cluster-model';
 import type { ServerSnapshot } from './server-snapshots';
 
 /** A stream as last reported by one server with a replica. */
@@ -25,4 +26,27 @@ export function claimsLeadership(
   if (group === null) return true;
   const isAlone = group.raftGroup === null && group.replicas.length === 0;
   return group.leader === server && !(isAlone && configuredReplicas !== null && configuredReplicas > 1);
+}
+
+/**
+ * The replica's consumers. A server omits those of a replica that has none, as if they had not been requested. Only the
+ * count in a later reply shows that the last one is gone.
+ */
+export function consumersIn({
+  stamp,
+  source,
+  detail,
+}: StreamRecord): RetainedValue<readonly ReportedConsumer[]> | null {
+  const kept = source.kept.get(detail.name)?.consumers;
+  if (kept?.created !== detail.created) return null;
+  return detail.state.consumers === 0 && isNewer(stamp, kept.stamp) ? null : kept;
+}
+
+/** The record of a group's leader or, without one, of any responding server. */
+export function reportingRecord(
+  { leadership }: RaftGroup,
+  records: readonly StreamRecord[] = [],
+): StreamRecord | undefined {
+  const leader: ServerName | null = leadership.kind === 'led' ? leadership.by : null;
+  return records.find(({ snapshot }) => snapshot.responding && (leader === null || snapshot.name === leader));
 }

@@ -93,7 +93,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
       reported && quorum.have !== null && leadership.kind !== 'unknown' ? Math.max(0, quorum.have - quorum.need) : null,
     state,
     clockShift: source === null ? (previous?.clockShift ?? 0) : clockShiftOf(source),
-    consumers: consumerCount(records, replicas),
+    consumers: consumerCount(records, replicas, context.facts.accounts.get(account)?.oversize?.value === true),
     asOf: source?.stamp.at ?? remembered?.lastSeen ?? null,
     created: createdBy(context, records) ?? source?.detail.created ?? remembered?.created ?? null,
     mirror,

@@ -1,3 +1,4 @@
+import { sameItems } from '../../base/equality';
 import {
   domainName,
   streamKey,
@@ -8,11 +9,12 @@ import {
 } from '../../base/ids';
 import { localMs, type DurationMs } from '../../base/time';
 import type { ApiFacts } from '../facts/api-facts';
+import type { AccountFacts } from '../facts/facts';
 import { currentListing, type AccountListing, type StreamListing } from '../facts/listing';
 import { alignedTimes } from '../facts/stamp';
 import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '../inventory/inventory';
 import { isWrittenFrom } from '../inventory/remember';
-import type { ConsumerModel, StreamModel } from '../model/cluster-model';
+import type { ConsumerSet, StreamModel } from '../model/cluster-model';
 import { isAnyLate } from '../raft/same-poll';
 import { isDeleted, isForgotten, type MembershipView } from './forget';
 import { isNameOnly } from './name-only';
@@ -34,10 +36,11 @@ export interface StreamBlock {
   readonly settled: boolean;
   readonly rows: ReadonlyMap<StreamName, StreamModel>;
   readonly records: ReadonlyMap<StreamName, readonly StreamRecord[]>;
+  readonly lookups?: AccountFacts['lookups'];
   /** In place of records, if the account is read through its API. */
   readonly listed?: {
     readonly streams: ApiFacts['streams'];
-    readonly consumers: ReadonlyMap<StreamName, readonly ConsumerModel[]>;
+    readonly consumers: ReadonlyMap<StreamName, ConsumerSet>;
   };
 }
 
@@ -88,7 +91,7 @@ export function samePresence(a: Pick<StreamBlock, 'inputs'>, b: Pick<StreamBlock
 /** An inventory update does not count as a change if it was derived from these same rows. */
 function sameInputs(before: StreamBlock, inputs: readonly unknown[], remembered: BlockInput['remembered']): boolean {
   if (remembered !== before.remembered && !isWrittenFrom(before.rows, remembered)) return false;
-  return inputs.length === before.inputs.length && inputs.every((part, i) => part === before.inputs[i]);
+  return sameItems(before.inputs, inputs);
 }
 
 /** All streams by key. Returns the previous map if no row changed. */
@@ -139,8 +142,10 @@ function likelyDomain(account: AccountId, inputs: ReadonlyMap<BlockKey, BlockInp
 }
 
 function inputsOf(context: AssemblyContext, input: BlockInput, signature: string): readonly unknown[] {
-  const reported = input.namesApply ? context.facts.accounts.get(input.account) : null;
-  const parts: unknown[] = [context.live, signature, reported?.names, reported?.offline];
+  const account = context.facts.accounts.get(input.account);
+  const reported = input.namesApply ? account : null;
+  const coverage = account?.oversize?.value ? `${signature} without consumers` : signature;
+  const parts: unknown[] = [context.live, coverage, reported?.names, reported?.offline, account?.lookups];
   parts.push(context.facts.deletions, input.sources.length);
   for (const { facts } of context.snapshots.values())
     parts.push((facts && currentListing(facts, input.account)?.stamp) ?? null);
@@ -190,7 +195,18 @@ function block(
   }
   const same = before?.rows.size === rows.size && unchanged === rows.size;
   const { remembered } = input;
-  return { domain, account, accountName, inputs, remembered, settled, rows: same ? before.rows : rows, records };
+  const lookups = context.facts.accounts.get(account)?.lookups;
+  return {
+    domain,
+    account,
+    accountName,
+    inputs,
+    remembered,
+    settled,
+    rows: same ? before.rows : rows,
+    records,
+    lookups,
+  };
 }
 
 /** Whether a responding server missed a whole poll of the account. The missing reply can change a row. */

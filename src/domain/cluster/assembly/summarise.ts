@@ -17,7 +17,7 @@ type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'
 /** The counts for the overview's summary sentence. Each can be checked by counting rows. */
 export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonly StreamRows[]): Summary {
   const { streams, replicated, surviveOne, uncertain, unknown, noQuorum, electing, leaderless, unreachable } = tally;
-  const { consumers, unreadConsumers } = tally;
+  const { consumers, unreadConsumers, omittedConsumers } = tally;
   return {
     mark: markOf(parts, tally),
     unresponsive: notRespondingServers(parts),
@@ -53,6 +53,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
     reading: parts.reading,
     ...(parts.listing && { listing: parts.listing }),
     readingConsumers: unreadConsumers === 0 ? null : { read: consumers - unreadConsumers, of: consumers },
+    ...(omittedConsumers > 0 && { omittedConsumers }),
     unseenAccounts: [...parts.accounts.values()].filter(({ streams: seen }) => seen === 'unknown').map(({ id }) => id),
   };
 }
@@ -95,7 +96,7 @@ function markOf({ link, servers, metas, accounts, listing }: SummaryInput, tally
     if (presence.kind === 'unknown') marks.add('unknown');
   }
   for (const { streams: seen } of accounts.values()) if (seen !== 'complete') marks.add('unknown');
-  if (listing?.silentConsumers) marks.add('unknown');
+  if (listing?.silentConsumers || tally.omittedConsumers > 0) marks.add('unknown');
   return worstMark(marks, 'ok');
 }
 

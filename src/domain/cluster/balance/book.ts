@@ -1,8 +1,9 @@
 import { approximate } from '../../base/count';
 import type { ConsumerKey, StreamKey } from '../../base/ids';
-import { reportedConsumers, reportedStreams, stateBeside } from '../assembly/reports';
+import { reportedStreams } from '../assembly/reports';
 import type { Stamp } from '../facts/stamp';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
+import type { ClusterModel, ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '../model/cluster-model';
+import { consumersGone, noConsumers } from '../model/stream-consumers';
 import type { ConsumerBalance, StreamBalance } from './balance';
 import { ConsumerLedger } from './consumer-ledger';
 import { isUpstream } from './hidden-readers';
@@ -13,6 +14,14 @@ import { writesOf } from './writes';
 /** Readings are taken no more often than this, and less often in a cluster whose polls are rare anyway (ms). */
 const period = { least: 1500, perRow: 0.2, most: 10_000 } as const;
 
+interface EnteredConsumers {
+  readonly reports: ConsumerSet;
+  /** Of those that have a leader. */
+  readonly ledgers: readonly ConsumerLedger[];
+  /** No reading waits for one of the stream. */
+  readonly isSettled: boolean;
+}
+
 /** The ledgers of all streams and consumers. It needs no poll of its own. */
 export class BalanceBook {
   /** Changes whenever a balance may have. */
@@ -20,6 +29,7 @@ export class BalanceBook {
   readonly #streams = new Map<StreamKey, StreamLedger>();
   readonly #consumers = new Map<ConsumerKey, ConsumerLedger>();
   readonly #awaiting = new WeakMap<ConsumerLedger, ConsumerReading>();
+  readonly #entered = new Map<StreamKey, EnteredConsumers>();
   #model: ClusterModel | null = null;
 
   get streamLedgers(): ReadonlyMap<StreamKey, StreamLedger> {
@@ -37,16 +47,18 @@ export class BalanceBook {
     this.#model = model;
     this.version += 1;
     for (const key of this.#streams.keys()) if (!model.streams.has(key)) this.#streams.delete(key);
-    for (const key of this.#consumers.keys()) if (!model.consumers.has(key)) this.#consumers.delete(key);
+    for (const key of this.#entered.keys()) if (!model.consumersByStream.has(key)) this.#forgetAllBut(key, noConsumers);
     for (const [stream, stamp] of reportedStreams(model)) this.#enterStream(stream, stamp);
-    const byStream = this.#enterConsumers(model);
     for (const stream of model.streams.values()) {
       const ledger = this.#streams.get(stream.key);
-      const own = byStream.get(stream.key) ?? [];
+      if (ledger === undefined) continue;
+      const reports = model.consumersByStream.get(stream.key);
+      // A lookup has no state of the stream beside it.
+      const own = reports ? this.#enterConsumers(stream.key, reports.polled ?? reports, ledger) : [];
       const isListed = stream.consumers?.complete === true && stream.consumers.count === own.length;
       const isReadUnseen = stream.config?.retention !== 'limits' && isUpstream(model, stream);
-      ledger?.enterConsumers(own, isListed && !isReadUnseen);
-      ledger?.enterWrites(writesOf(model, stream, own));
+      ledger.enterConsumers(own, isListed && !isReadUnseen);
+      ledger.enterWrites(writesOf(model, stream, own));
     }
   }
 
@@ -60,6 +72,11 @@ export class BalanceBook {
     return this.#consumers.get(key)?.balance ?? null;
   }
 
+  /** Keeps its identity until one of the ledgers of this stream's consumers changes. */
+  revisionOf(stream: StreamKey): object | undefined {
+    return this.#entered.get(stream);
+  }
+
   #enterStream({ key, created, config, state, group }: StreamModel, stamp: Stamp | null): void {
     if (stamp === null || config === null || state === null || group.leadership.kind !== 'led') return;
     const known = this.#streams.get(key);
@@ -67,24 +84,41 @@ export class BalanceBook {
     else if (stamp.at > known.latest.stamp.at) known.enter({ stamp, config, state });
   }
 
-  /** Returns those that have a leader, by stream. */
-  #enterConsumers(model: ClusterModel): ReadonlyMap<StreamKey, readonly ConsumerLedger[]> {
-    const byStream = new Map<StreamKey, ConsumerLedger[]>();
-    for (const [row, stream, stamp] of reportedConsumers(model)) {
-      const ofStream = this.#streams.get(stream.key);
-      if (ofStream === undefined || stamp === null || row.pending === null) continue;
-      let ledger = this.#consumers.get(row.key);
-      ledger?.compareWith(ofStream.latest);
-      const isNew = ledger === undefined || stamp.at > ledger.latest.stamp.at;
-      const latest = isNew ? readingOf(row, stamp, ofStream, stateBeside(model, row, stream)) : null;
-      const reading = ledger && latest?.isOneReply === false ? this.#enclosed(ledger, latest, ofStream.latest) : latest;
-      if (reading !== null && ledger?.continuesWith(reading) === true) ledger.enter(reading);
-      else if (reading !== null) this.#consumers.set(row.key, (ledger = new ConsumerLedger(reading)));
-      const siblings = byStream.get(stream.key) ?? [];
-      if (ledger !== undefined) siblings.push(ledger);
-      byStream.set(stream.key, siblings);
-    }
-    return byStream;
+  /** Returns the ledgers of those that have a leader. */
+  #enterConsumers(key: StreamKey, reports: ConsumerSet, ofStream: StreamLedger): readonly ConsumerLedger[] {
+    const known = this.#entered.get(key);
+    const { lastSeq } = ofStream.latest.state;
+    const mayBeAhead = ({ ahead, latest }: ConsumerLedger) => ahead > 0 || latest.row.delivered.streamSeq > lastSeq;
+    if (known?.reports === reports && known.isSettled && !known.ledgers.some(mayBeAhead)) return known.ledgers;
+    this.#forgetAllBut(key, reports);
+    let isSettled = true;
+    const ledgers = reports.rows
+      .map((row, index) => {
+        const source = reports.sources[index];
+        if (source == null || row.pending === null) return undefined;
+        const ledger = this.#enterConsumer(row, source, ofStream);
+        isSettled &&= ledger !== undefined && ledger.latest.stamp.at >= source.stamp.at;
+        return ledger;
+      })
+      .filter((ledger) => ledger !== undefined);
+    this.#entered.set(key, { reports, ledgers, isSettled });
+    return ledgers;
+  }
+
+  #enterConsumer(row: ConsumerModel, source: ConsumerSource, ofStream: StreamLedger): ConsumerLedger | undefined {
+    let ledger = this.#consumers.get(row.key);
+    ledger?.compareWith(ofStream.latest);
+    const isNew = ledger === undefined || source.stamp.at > ledger.latest.stamp.at;
+    const latest = isNew ? readingOf(row, source, ofStream) : null;
+    const reading = ledger && latest?.isOneReply === false ? this.#enclosed(ledger, latest, ofStream.latest) : latest;
+    if (reading !== null && ledger?.continuesWith(reading) === true) ledger.enter(reading);
+    else if (reading !== null) this.#consumers.set(row.key, (ledger = new ConsumerLedger(reading)));
+    return ledger;
+  }
+
+  #forgetAllBut(stream: StreamKey, { rows }: ConsumerSet): void {
+    for (const key of consumersGone(this.#entered.get(stream)?.reports.rows ?? [], rows)) this.#consumers.delete(key);
+    this.#entered.delete(stream);
   }
 
   /** A consumer that was reported without its stream waits for the stream's next reading. */
@@ -101,12 +135,11 @@ export class BalanceBook {
 
 function readingOf(
   row: ConsumerModel,
-  stamp: Stamp,
+  { stamp, state: beside }: ConsumerSource,
   ledger: StreamLedger,
-  beside: ReturnType<typeof stateBeside>,
 ): ConsumerReading | null {
   const { config, pending, ackPending } = row;
-  if (config === null || pending === null || beside === undefined) return null;
+  if (config === null || pending === null) return null;
   const isOneReply = typeof beside === 'object';
   const stream = isOneReply ? { stamp, config: ledger.latest.config, state: beside } : ledger.readingBefore(beside);
   if (stream === undefined) return null;

@@ -1,11 +1,13 @@
+import { oncePer } from '../../../lib/once-per';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
 
-const upstreamNames = new WeakMap<ClusterModel['streams'], ReadonlySet<string>>();
+const upstreamNames = oncePer(
+  (streams: ClusterModel['streams']) => new Set([...streams.values()].flatMap(upstreamNamesOf)),
+);
 
 /** Mirrors and sources read through consumers that are not listed. An external one may mean any account's stream. */
 export function isUpstream({ streams }: ClusterModel, { domain, account, name }: StreamModel): boolean {
-  const names = upstreamNames.get(streams) ?? new Set([...streams.values()].flatMap(upstreamNamesOf));
-  upstreamNames.set(streams, names);
+  const names = upstreamNames(streams);
   return names.has(name) || names.has(`${domain}\n${account}\n${name}`);
 }
 

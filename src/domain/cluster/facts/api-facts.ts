@@ -46,11 +46,11 @@ export interface ListedStream extends ListedAsset<ReportedStream> {
   } | null;
 }
 
-type Servers = ReadonlyMap<ServerName, { readonly info: ServerInfo | null }>;
+export type ServerInfos = ReadonlyMap<ServerName, { readonly info: ServerInfo | null }>;
 
 interface KnownFacts {
   readonly api: ApiFacts | null;
-  readonly servers: Servers;
+  readonly servers: ServerInfos;
   readonly link: { readonly state: ConnectionState };
 }
 
@@ -98,7 +98,7 @@ function nextStream(
   known: ListedStream | undefined,
   item: ListedItem<ReportedStream>,
   times: ListingTimes,
-  servers: Servers,
+  servers: ServerInfos,
 ): ListedStream {
   if (known && known.askedAt > times.askedAt) return known;
   const next = nextAsset(known, item, times, servers);
@@ -118,11 +118,11 @@ function nextStream(
   };
 }
 
-function nextAsset<Detail extends { readonly group: GroupFacts | null }>(
+export function nextAsset<Detail extends { readonly group: GroupFacts | null }>(
   known: ListedAsset<Detail> | undefined,
   item: ListedItem<Detail>,
   { askedAt, at }: ListingTimes,
-  servers: Servers,
+  servers: ServerInfos,
 ): ListedAsset<Detail> {
   if (item.kind === 'gone') return { askedAt, report: null, missing: null };
   if (item.kind === 'missing') {

@@ -8,13 +8,15 @@ import {
 } from '../../base/ids';
 import { localMs, type LocalMs, type ServerMs } from '../../base/time';
 import type { JszTotals } from '../../replies/jsz';
-import type {
-  AccountAccess,
-  Advisory,
-  ConnectionState,
-  Departure,
-  PollRound,
-  RequestKind,
+import {
+  shortestPeriods,
+  type AccountAccess,
+  type Advisory,
+  type ConnectionState,
+  type Departure,
+  type PollPeriods,
+  type PollRound,
+  type RequestKind,
 } from '../../replies/observation';
 import type { MetaFacts } from '../../replies/raft';
 import type { ServerInfo } from '../../replies/server';
@@ -23,6 +25,7 @@ import type { ServerLoad } from '../../replies/statsz';
 import type { ApiFacts } from './api-facts';
 import { noLinks, type LinkReports } from './link-reports';
 import type { AccountListing } from './listing';
+import type { StreamLookups } from './lookups';
 import { noRaftReports, type RaftReports } from './raft-reports';
 import type { Stamp } from './stamp';
 
@@ -41,6 +44,7 @@ export interface ClusterFacts {
   /** The latest polls for each request, newest first. */
   readonly rounds: ReadonlyMap<RequestKind, readonly PollRound[]>;
   readonly accounts: ReadonlyMap<AccountId, AccountFacts>;
+  readonly periods: { readonly at: LocalMs; readonly value: PollPeriods };
   /** A server's silence may then be only that of its monitoring port. */
   readonly isOverPorts: boolean;
   /** Set if the streams are read from one account's API, and not from the servers. */
@@ -112,6 +116,9 @@ export interface AccountFacts {
   } | null;
   /** Streams that the servers do not run, with the reason. */
   readonly offline: { readonly at: LocalMs; readonly value: ReadonlyMap<StreamName, string> } | null;
+  /** Its consumers are left out of its polls. */
+  readonly oversize?: { readonly at: LocalMs; readonly value: boolean };
+  readonly lookups?: ReadonlyMap<StreamKey, StreamLookups>;
 }
 
 export interface AdvisoryFact {
@@ -135,6 +142,7 @@ export function emptyFacts(): ClusterFacts {
     servers: new Map(),
     rounds: new Map(),
     accounts: new Map(),
+    periods: { at: never, value: shortestPeriods },
     isOverPorts: false,
     api: null,
     links: noLinks,

@@ -33,7 +33,7 @@ interface RetainedDetails {
   readonly configured: RetainedValue<readonly ReportedConsumer[]> | null;
 }
 
-interface RetainedValue<T> {
+export interface RetainedValue<T> {
   readonly stamp: Stamp;
   /** The stream's creation time: a recreated stream must not inherit the value. */
   readonly created: ServerMs | null;
@@ -65,12 +65,12 @@ export function insertListing(
       accountName: detail.name,
       latest: listing(stamp, detail),
       previous: null,
-      kept: keep(new Map(), stamp, detail, pool),
+      kept: keepDetails(new Map(), stamp, detail, pool),
     };
   }
   const order = compareStamps(stamp, known.latest.stamp);
   if (order === 0) return known;
-  const kept = keep(known.kept, stamp, detail, pool);
+  const kept = keepDetails(known.kept, stamp, detail, pool);
   if (order > 0) {
     const latest = listing(stamp, detail);
     const previous = { stamp: known.latest.stamp, lastSeq: positions(known.latest.streams.values()) };
@@ -122,7 +122,7 @@ function positions(streams: Iterable<ReportedStream>): ReadonlyMap<StreamName, C
   return lastSeq;
 }
 
-function keep(
+export function keepDetails(
   known: ReadonlyMap<StreamName, RetainedDetails>,
   stamp: Stamp,
   detail: AccountDetail,

@@ -1,13 +1,16 @@
 import { assertNever } from '../../../lib/invariant';
-import type { AccountId, ServerName, StreamName } from '../../base/ids';
+import { streamPlace, type AccountId, type ServerName, type StreamName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
+import type { ConsumerLookup } from '../../replies/listed';
 import type { ConnectionState, Observation, PollRound } from '../../replies/observation';
 import { foldAdvisory } from './advisories';
 import { foldApi } from './api-facts';
 import { emptyServer, type AccountFacts, type ClusterFacts, type ServerFacts } from './facts';
 import { foldGateways, foldLeafs, foldRoutes, type LinkReports } from './link-reports';
+import { foldLookup } from './lookups';
 import { foldRaft } from './raft-reports';
 import {
+  foldAccountDetails,
   foldAccountPlacement,
   foldAccounts,
   foldAnswered,
@@ -46,6 +49,20 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
       return withServer(facts, observation.server.name, (server) =>
         foldAccountPlacement(server, observation.server, observation.account, observation.at, poolOf(facts)),
       );
+    case 'accountDetails':
+      return withServer(facts, observation.server.name, (server) =>
+        foldAccountDetails(server, observation.server, observation.account, observation.at, poolOf(facts)),
+      );
+    case 'oversize':
+      return withAccount(facts, observation.account, (account) =>
+        isLater(observation.at, account.oversize ?? null)
+          ? { ...account, oversize: { at: observation.at, value: observation.isOversize } }
+          : account,
+      );
+    case 'lookup':
+      return withLookup(facts, observation);
+    case 'periods':
+      return withPeriods(facts, { at: observation.at, value: observation.periods });
     case 'tenantReport':
       return withServer(facts, observation.server.name, (server) =>
         foldAccounts(server, observation, observation.at, observation.full, poolOf(facts)),
@@ -130,6 +147,18 @@ function withAccount(facts: ClusterFacts, id: AccountId, fold: (account: Account
   const known = facts.accounts.get(id);
   const next = fold(known ?? { access: null, names: null, offline: null });
   return next === known ? facts : { ...facts, accounts: new Map(facts.accounts).set(id, next) };
+}
+
+/** A lookup is kept until the polls of its account must have overtaken it. */
+function withLookup(facts: ClusterFacts, lookup: ConsumerLookup): ClusterFacts {
+  return withAccount(facts, streamPlace(lookup.stream).account, (account) => ({
+    ...account,
+    lookups: foldLookup(account.lookups, lookup, facts.servers, 3 * facts.periods.value.consumers),
+  }));
+}
+
+function withPeriods(facts: ClusterFacts, periods: ClusterFacts['periods']): ClusterFacts {
+  return periods.at < facts.periods.at ? facts : { ...facts, periods };
 }
 
 function withRound(facts: ClusterFacts, round: PollRound): ClusterFacts {

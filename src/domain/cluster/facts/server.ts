@@ -6,7 +6,7 @@ import type { ServerInfo } from '../../replies/server';
 import type { HealthzReply } from '../../replies/servers';
 import type { StatszReply } from '../../replies/statsz';
 import type { ServerFacts } from './facts';
-import { insertListing, type AccountListing, type ConfigPool } from './listing';
+import { insertListing, keepDetails, type AccountListing, type ConfigPool } from './listing';
 import { isNewer, newestTwo, stampOf } from './stamp';
 
 /** Folds in a STATSZ reply or broadcast. */
@@ -72,6 +72,20 @@ export function foldAccountPlacement(
   const listing = insertListing(server.accounts.get(detail.id), stampOf(info, at), detail, pool);
   const accounts = new Map(server.accounts).set(detail.id, listing);
   return { ...markSeen(server, info, at), accounts: withoutVanished(accounts, server.full) };
+}
+
+/** Folds in only the configurations and consumers of such a reply. */
+export function foldAccountDetails(
+  server: ServerFacts,
+  info: ServerInfo,
+  detail: AccountDetail,
+  at: LocalMs,
+  pool: ConfigPool,
+): ServerFacts {
+  const known = server.accounts.get(detail.id);
+  if (known === undefined) return foldAccountPlacement(server, info, detail, at, pool);
+  const listing = { ...known, kept: keepDetails(known.kept, stampOf(info, at), detail, pool) };
+  return { ...markSeen(server, info, at), accounts: new Map(server.accounts).set(detail.id, listing) };
 }
 
 /** Folds in a HEALTHZ reply; the newest wins. */

@@ -27,6 +27,7 @@ export function tenantFacts(facts: ClusterFacts, account: AccountId): ClusterFac
     servers: new Map([...facts.servers].map(([name, server]) => [name, tenantServer(server, account)])),
     rounds: new Map(commonPolls.map((request) => [request, facts.rounds.get(request)?.map(tenantRound) ?? []])),
     accounts: new Map([[account, facts.accounts.get(account) ?? unreported]]),
+    periods: facts.periods,
     isOverPorts: facts.isOverPorts,
     api: facts.api && tenantApi(facts.api, account, facts.link.at),
     // The model takes from these only whether a server that does not respond is still running.

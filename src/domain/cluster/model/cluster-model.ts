@@ -20,10 +20,18 @@ import type {
   SourceFacts,
   StreamState,
 } from '../../replies/jsz';
-import type { AccountAccess, ConnectionState, Departure, RequestKind, Undecodable } from '../../replies/observation';
+import type {
+  AccountAccess,
+  ConnectionState,
+  Departure,
+  PollPeriods,
+  RequestKind,
+  Undecodable,
+} from '../../replies/observation';
 import type { DesiredFacts, MetaSnapshot } from '../../replies/raft';
 import type { HealthError } from '../../replies/servers';
 import type { ServerLoad } from '../../replies/statsz';
+import type { Stamp } from '../facts/stamp';
 import type { Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
 import type { ContactStatus, LogStatus } from '../raft/replica-status';
@@ -42,6 +50,9 @@ export interface ClusterModel {
   readonly accounts: ReadonlyMap<AccountId, AccountModel>;
   readonly streams: ReadonlyMap<StreamKey, StreamModel>;
   readonly consumers: ReadonlyMap<ConsumerKey, ConsumerModel>;
+  /** The same rows, for the streams that have any. */
+  readonly consumersByStream: ReadonlyMap<StreamKey, ConsumerSet>;
+  readonly periods: PollPeriods;
   readonly rounds: ReadonlyMap<RequestKind, RoundModel>;
   readonly summary: Summary;
 }
@@ -225,6 +236,8 @@ export interface ConsumerCount {
   readonly isUnread?: true;
   /** Those that cannot be read, because no server has answered for them or the user may not list them. */
   readonly unknown?: number;
+  /** They are not polled, because their account has too many for one reply. */
+  readonly isOmitted?: true;
 }
 
 export interface StreamModel {
@@ -291,6 +304,21 @@ export interface ConsumerModel {
   /** Priority groups with a pinned client. Omitted if it has no groups. */
   readonly pinnedGroups?: number;
   readonly asOf: LocalMs;
+}
+
+/** The consumers of one stream. Keeps its identity until a reply or a server's presence changes one of them. */
+export interface ConsumerSet {
+  readonly rows: readonly ConsumerModel[];
+  /** For each row, the latest reply about it. `null`: no responding server reports it. */
+  readonly sources: readonly (ConsumerSource | null)[];
+  /** Set if some rows were looked up since: the same by the polls of the account alone. */
+  readonly polled?: ConsumerSet;
+}
+
+export interface ConsumerSource {
+  readonly stamp: Stamp;
+  /** The stream's state in that reply or, if it has none, when it was requested. */
+  readonly state: StreamState | LocalMs;
 }
 
 export interface AccountModel {

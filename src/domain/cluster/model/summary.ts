@@ -56,6 +56,8 @@ export interface Summary {
   readonly reading: LoadProgress | null;
   /** Progress in loading the known streams' consumers; `null` when done. */
   readonly readingConsumers: LoadProgress<number> | null;
+  /** At least this many are not polled, because their account has too many for one reply. */
+  readonly omittedConsumers?: number;
   /** Accounts whose streams on unresponsive servers cannot be known. */
   readonly unseenAccounts: readonly AccountId[];
   /** Set if the streams are known only through their account's API, and so as their leaders see them. */

@@ -25,6 +25,7 @@ export interface StreamTally {
   readonly consumers: number;
   /** Consumers that are counted but not loaded yet. */
   readonly unreadConsumers: number;
+  readonly omittedConsumers: number;
   readonly unreachable: readonly StreamModel[];
   readonly marks: ReadonlySet<HealthMark>;
   readonly servers: ReadonlyMap<ServerName, ServerTally>;
@@ -81,6 +82,7 @@ function emptyTally(): Sum {
     underReplicated: 0,
     consumers: 0,
     unreadConsumers: 0,
+    omittedConsumers: 0,
   };
   return { ...numbers, buckets: { keyValue: 0, objects: 0 }, unreachable: [], marks: new Set(), servers: new Map() };
 }
@@ -99,6 +101,7 @@ function add(sum: Sum, tally: StreamTally): void {
   sum.underReplicated += tally.underReplicated;
   sum.consumers += tally.consumers;
   sum.unreadConsumers += tally.unreadConsumers;
+  sum.omittedConsumers += tally.omittedConsumers;
   for (const stream of tally.unreachable) sum.unreachable.push(stream);
   for (const mark of tally.marks) sum.marks.add(mark);
   for (const [name, own] of tally.servers) {
@@ -130,6 +133,7 @@ function count(rows: StreamsByKey): StreamTally {
     if (bucket !== null) sum.buckets[bucket.kind] += 1;
     sum.consumers += stream.consumers?.count ?? 0;
     sum.unreadConsumers += unloadedConsumerCount(stream);
+    if (stream.consumers?.isOmitted) sum.omittedConsumers += stream.consumers.count;
   }
   for (const group of failureGroups(rows)) countStops(sum, group);
   return sum;

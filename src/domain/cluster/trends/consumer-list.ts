@@ -1,17 +1,17 @@
-import { keepIdentity } from '../../base/equality';
-import type { ConsumerKey } from '../../base/ids';
+import { deepEqual, sameItems } from '../../base/equality';
+import type { ConsumerKey, StreamKey } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
-import { reportedConsumers } from '../assembly/reports';
+import { sameAsOf } from '../assembly/same-row';
 import type { BalanceBook } from '../balance/book';
 import type { ConsumerLedger } from '../balance/consumer-ledger';
 import { isRecent } from '../balance/spell';
 import type { Stamp } from '../facts/stamp';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../model/cluster-model';
+import type { ClusterModel, ConsumerModel, ConsumerSet, StreamModel } from '../model/cluster-model';
 import { isLeftOver, isMqttSession } from '../model/consumer-plan';
 import { drainOf, type ConsumerRow, type ConsumerState, type Drain } from './consumer-row';
 import type { TrendHistory } from './history';
 import { growthOf, pointsOf, windowOf } from './points';
-import { rowTrendOf } from './read';
+import { encodeSpark } from './spark';
 
 /** Where the backlog is heading is judged from this long at least, and from two polls (ms). */
 const minDrainSpan: DurationMs = 30_000;
@@ -24,9 +24,13 @@ const stillLosing: DurationMs = 60_000;
 
 export interface ConsumerList {
   readonly rows: ReadonlyMap<ConsumerKey, ConsumerRow>;
-  /** What the rows were made from. */
-  readonly consumers: ClusterModel['consumers'];
-  readonly version: number;
+  readonly streams: ReadonlyMap<StreamKey, ListPart>;
+}
+
+/** The rows of one stream, and what they were made from. */
+interface ListPart {
+  readonly inputs: readonly unknown[];
+  readonly rows: readonly ConsumerRow[];
 }
 
 /** The consumers of all streams, or of one. Unchanged rows keep their identity. */
@@ -34,35 +38,76 @@ export function consumerList(
   history: TrendHistory,
   balances: BalanceBook,
   model: ClusterModel,
-  only: string | undefined,
+  only: StreamKey | undefined,
   known: ConsumerList | undefined,
 ): ConsumerList {
-  const recent = windowOf(history, 'consumer', 'minutes');
-  const span = Math.max(minDrainSpan, 2 * history.periods.consumers);
-  const count = Math.min(recent.count, Math.ceil(span / recent.step) + 1);
-  const lately = { from: recent.from + (recent.count - count) * recent.step, step: recent.step, count };
-  const rows = new Map<ConsumerKey, ConsumerRow>();
-  for (const [consumer, stream, stamp] of reportedConsumers(model)) {
-    if (only !== undefined && consumer.stream !== only) continue;
-    const { key, pending } = consumer;
-    const before = known?.rows.get(key);
-    if (before && known?.version === history.version && known.consumers.get(key) === consumer) {
-      rows.set(key, before);
+  const step = Math.floor(history.asOf / history.stepOf('consumer', 'minutes'));
+  const streams = new Map<StreamKey, ListPart>();
+  let hasChanged = false;
+  for (const key of only === undefined ? model.consumersByStream.keys() : [only]) {
+    const [stream, own, before] = [model.streams.get(key), model.consumersByStream.get(key), known?.streams.get(key)];
+    if (stream === undefined || own === undefined) continue;
+    const inputs = [own, step, history.revisionOf(key), balances.revisionOf(key)];
+    if (before && sameItems(before.inputs, inputs)) {
+      streams.set(key, before);
       continue;
     }
-    const { rate, growth, spark } = rowTrendOf(history, 'consumer', key, 'minutes');
-    const change = pending ? growthOf(pointsOf(history, 'consumer', key, 'unprocessed', lately), lately.step) : null;
-    const row = {
-      ...factsOf(consumer, stream),
-      lastDelivery: unlessClose(before?.lastDelivery, lastDeliveryOf(consumer, stamp, before), slack.lastDelivery),
-      trend: { rate, growth, spark },
-      drain: drainByBalance(balances.consumerLedgers.get(key)) ?? drainOf(consumer, rate, change),
-      asOf: unlessClose(before?.asOf, consumer.asOf, slack.asOf) ?? consumer.asOf,
-    };
-    const kept = keepIdentity(before, row);
-    rows.set(key, kept === before ? kept : { ...row, asOf: consumer.asOf });
+    const rows = rowsOf({ history, balances, model }, stream, own, known?.rows);
+    hasChanged ||= !sameItems(before?.rows, rows);
+    streams.set(key, { inputs, rows });
   }
-  return { rows, consumers: model.consumers, version: history.version };
+  if (!hasChanged && known?.streams.size === streams.size) return { rows: known.rows, streams };
+  const rows = new Map<ConsumerKey, ConsumerRow>();
+  for (const part of streams.values()) for (const row of part.rows) rows.set(row.key, row);
+  return { rows, streams };
+}
+
+function rowsOf(
+  { history, balances, model }: { history: TrendHistory; balances: BalanceBook; model: ClusterModel },
+  stream: StreamModel,
+  { rows, sources }: ConsumerSet,
+  known: ConsumerList['rows'] | undefined,
+): readonly ConsumerRow[] {
+  const recent = windowOf(history, 'consumer', 'minutes');
+  const span = Math.max(minDrainSpan, 2 * model.periods.consumers);
+  const lately = Math.ceil(span / recent.step) + 1;
+  const asOfSlack = Math.max(slack.asOf, span);
+  return rows.map((consumer, index) => {
+    const { key, pending } = consumer;
+    const before = known?.get(key);
+    const points = pointsOf(history, 'consumer', key, 'unprocessed', recent);
+    const rate = history.tables.consumer.minutes.latest(key, 'rate');
+    const change = pending ? growthOf(points.slice(-lately), recent.step) : null;
+    const lastDelivery = lastDeliveryOf(consumer, sources[index]?.stamp ?? null, before);
+    const row = rowOf(consumer, stream, {
+      lastDelivery: unlessClose(before?.lastDelivery, lastDelivery, slack.lastDelivery),
+      trend: { rate, growth: growthOf(points, recent.step), spark: encodeSpark(points) },
+      drain: drainByBalance(balances.consumerLedgers.get(key)) ?? drainOf(consumer, rate, change),
+    });
+    return before && sameAsOf(before.asOf, row.asOf, asOfSlack) && isSameRow(before, row) ? before : row;
+  });
+}
+
+/** Apart from its age. Field by field, because there can be 100,000. */
+function isSameRow(a: ConsumerRow, b: ConsumerRow): boolean {
+  return (
+    a.unprocessed === b.unprocessed &&
+    a.outstanding === b.outstanding &&
+    a.redelivered === b.redelivered &&
+    a.waiting === b.waiting &&
+    a.delivered === b.delivered &&
+    a.ackFloor === b.ackFloor &&
+    a.lastDelivery === b.lastDelivery &&
+    a.mark === b.mark &&
+    a.state === b.state &&
+    a.leader === b.leader &&
+    a.mode === b.mode &&
+    a.isDurable === b.isDurable &&
+    a.maxOutstanding === b.maxOutstanding &&
+    a.accountName === b.accountName &&
+    deepEqual(a.trend, b.trend) &&
+    deepEqual(a.drain, b.drain)
+  );
 }
 
 /** Where the number of unprocessed messages does not tell how a consumer is doing. */
@@ -76,7 +121,11 @@ function drainByBalance(ledger: ConsumerLedger | undefined): Drain | null {
   return row.pending === 0 && row.ackPending > 0 && ledger.balance.unheld.least > 0 ? { kind: 'idle' } : null;
 }
 
-function factsOf(consumer: ConsumerModel, stream: StreamModel) {
+function rowOf(
+  consumer: ConsumerModel,
+  stream: StreamModel,
+  { lastDelivery, trend, drain }: Pick<ConsumerRow, 'lastDelivery' | 'trend' | 'drain'>,
+): ConsumerRow {
   const { key, name, mark, config, group, pending, ackPending, redelivered, waiting, delivered, ackFloor } = consumer;
   return {
     key,
@@ -97,7 +146,11 @@ function factsOf(consumer: ConsumerModel, stream: StreamModel) {
     waiting,
     delivered: delivered.streamSeq,
     ackFloor: ackFloor.streamSeq,
-  } as const;
+    lastDelivery,
+    trend,
+    drain,
+    asOf: consumer.asOf,
+  };
 }
 
 function stateOf({ mark, delivery, paused }: ConsumerModel): ConsumerState {

@@ -60,7 +60,7 @@ describe('rates', () => {
     const recorder = new TrendRecorder().run(10, busy);
     for (let ms = 10_000; ms < 40_000; ms += 5000) {
       const model = recorder.replay.then(ms + 1100, three.rounds(ms - 2000, 2), three.statsz(ms));
-      recorder.history.observe(model, { streams: 5000, consumers: 5000 });
+      recorder.history.observe(model);
     }
     recorder.seconds = 40;
     expect(rateOf(recorder.run(10, busy))?.values).toEqual([null, 14, 14, 14, null, null, null, null, null, 14]);
@@ -68,7 +68,6 @@ describe('rates', () => {
 });
 
 describe('before any stream is reported', () => {
-  const periods = { streams: 5000, consumers: 5000 };
   const known = ({ lines }: Trend) =>
     Object.entries(lines).flatMap(([name, { latest }]) => (latest === null ? [] : name));
 
@@ -77,7 +76,7 @@ describe('before any stream is reported', () => {
     ['the streams', () => new TrendRecorder().run(10, busy).replay.picture.inventory],
   ])('a start that remembers %s draws no 0, nor in the next sample', (_, inventory) => {
     const recorder = new TrendRecorder(inventory());
-    recorder.history.observe(recorder.replay.then(1100, three.liveness(0), three.statsz(0)), periods);
+    recorder.history.observe(recorder.replay.then(1100, three.liveness(0), three.statsz(0)));
     expect(known(recorder.trend('cluster'))).toEqual(['cpu']);
     expect(known(recorder.trend('account', 'APP'))).toEqual([]);
     recorder.seconds = 5;
@@ -90,7 +89,7 @@ describe('before any stream is reported', () => {
     recorder.replay.then(29_000, [{ kind: 'link', at: at(29_000), link: 'reconnecting' }]);
     recorder.run(30, () => null);
     const replies = [{ kind: 'link', at: at(60_000), link: 'live' } as const, down(60).statszOf('n1', 60_500)];
-    recorder.history.observe(recorder.replay.then(61_100, replies), periods);
+    recorder.history.observe(recorder.replay.then(61_100, replies));
     expect(recorder.trend('cluster').lines.unavailable?.latest).not.toBe(0);
   });
 
@@ -142,7 +141,7 @@ describe('a failure', () => {
     recorder.replay.then(9000, [{ kind: 'link', at: at(9000), link: 'reconnecting' }]);
     recorder.run(5, () => null);
     const model = recorder.replay.then(16_100, [{ kind: 'link', at: at(14_000), link: 'live' }], replies(15_000));
-    recorder.history.observe(model, { streams: 5000, consumers: 5000 });
+    recorder.history.observe(model);
     recorder.seconds = 25;
     expect(new Set(rateOf(recorder.run(10, busy))?.values)).toEqual(new Set([null, 14]));
   });

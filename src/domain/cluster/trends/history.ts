@@ -1,7 +1,10 @@
+import type { StreamKey } from '../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
 import { unavailableStreams } from '../model/summary';
-import { knowsNoStream, Sampler, type PollPeriods, type StreamTrouble } from './sampler';
+import type { Meter } from './meter';
+import type { SampleSink } from './sample';
+import { knowsNoStream, Sampler, type StreamTrouble } from './sampler';
 import { TrendTable } from './table';
 import { trendKinds, trendMetrics, trendRanges, trendSpans, type TrendKind, type TrendRange } from './trend';
 
@@ -11,7 +14,9 @@ export const maxTrendBytes = 24 * 1024 * 1024;
 /** What a subject takes besides its frames: its places in maps, its meter and its last sample (measured). */
 const subjectBytes = 400;
 
-const rowSteps: readonly DurationMs[] = [5000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000];
+/** With a longer one, ten minutes would show no direction. Beyond that, memory grows with the cluster. */
+const longestRowStep: DurationMs = 120_000;
+const rowSteps: readonly DurationMs[] = [5000, 10_000, 15_000, 30_000, 60_000];
 
 /** How many subjects of each kind are kept for a day. */
 export const maxKept: ByKind<number> = { cluster: 1, account: 500, server: 500, stream: 100, consumer: 100 };
@@ -48,7 +53,6 @@ export class TrendHistory {
   version = 0;
   /** When a sample was last due. */
   asOf = localMs(0);
-  periods: PollPeriods = { streams: 0, consumers: 0 };
   readonly #sampler = new Sampler();
   #rowStep = trendSpans.minutes.step;
   #trouble = noTrouble;
@@ -65,15 +69,20 @@ export class TrendHistory {
     return range === 'minutes' && (kind === 'stream' || kind === 'consumer') ? this.#rowStep : trendSpans[range].step;
   }
 
+  /** Keeps its identity until the consumers of this stream are sampled from other reports. */
+  revisionOf(stream: StreamKey): object | undefined {
+    return this.#sampler.consumers.revisionOf(stream);
+  }
+
   /** Call with every model. Takes a sample every five seconds. */
-  observe(model: ClusterModel, periods: PollPeriods): void {
+  observe(model: ClusterModel): void {
     const { step } = trendSpans.minutes;
     const isLive =
       model.link === 'live' && [...model.servers.values()].some(({ presence }) => presence.kind === 'answering');
     if (isLive) this.#trouble = worseOf(this.#trouble, model);
     if (Math.floor(model.now / step) === Math.floor(this.asOf / step)) return;
+    if (!isLive || Math.abs(model.now - this.asOf) > longestRowStep) this.#sampler.consumers.interrupt();
     this.asOf = model.now;
-    this.periods = periods;
     this.version += 1;
     if (isLive) this.#sample(model);
     else for (const kind of trendKinds) this.tables[kind].minutes.skip();
@@ -90,13 +99,17 @@ export class TrendHistory {
         this.tables[kind][range].begin(now, this.stepOf(kind, range), range === 'minutes' ? counts[kind] : 0);
     this.#samples += 1;
     if (this.#samples % ranking.every === ranking.first) this.#rank(model);
-    this.#sampler.sample(model, this.periods, this.#trouble, (kind, id, values) => {
-      const { minutes, hour, day } = this.tables[kind];
-      minutes.put(id, values);
-      if (day.size >= maxKept[kind] && !day.has(id)) return;
-      hour.put(id, values);
-      day.put(id, values);
-    });
+    const put: SampleSink = (kind, id, values) => {
+      const { minutes, day } = this.tables[kind];
+      if (day.size < maxKept[kind]) day.put(id, []);
+      return minutes.put(id, values);
+    };
+    this.#sampler.sample(model, this.#trouble, put, (places) => this.tables.consumer.minutes.repeat(places));
+    for (const { minutes, hour, day } of Object.values(this.tables))
+      for (const id of day.ids) {
+        const values = minutes.sampleOf(id);
+        if (values !== null) for (const table of [hour, day]) table.put(id, values);
+      }
   }
 
   /** Makes room for the busiest streams and consumers, at the cost of those that are gone or least busy. */
@@ -107,7 +120,9 @@ export class TrendHistory {
     for (const kind of rowKinds) {
       const meters = this.#sampler.meters[kind];
       const { hour, day } = this.tables[kind];
-      const busy = [...meters].filter(([, { score }]) => score > 0).sort(([, a], [, b]) => b.score - a.score);
+      const busy: [string, Meter][] = [];
+      meters.forEach((meter, id) => meter.score > 0 && busy.push([id, meter]));
+      busy.sort(([, a], [, b]) => b.score - a.score);
       const wanted = new Set([...busy.slice(0, alwaysKept).map(([id]) => id), ...day.ids]);
       const scoreOf = (id: string) => meters.get(id)?.score ?? 0;
       const ranked = [...wanted].filter((id) => meters.has(id) || !isComplete).sort((a, b) => scoreOf(b) - scoreOf(a));
@@ -129,7 +144,7 @@ function rowStepFor(counts: ByKind<number>): DurationMs {
       const long = Math.min(counts[kind], maxKept[kind]) * (framesOf('hour') + framesOf('day'));
       return sum + counts[kind] * subjectBytes + 4 * trendMetrics[kind].length * (counts[kind] * recent + long);
     }, 0);
-  return rowSteps.find((step) => bytesAt(step) <= maxTrendBytes) ?? trendSpans.minutes.length;
+  return rowSteps.find((step) => bytesAt(step) <= maxTrendBytes) ?? longestRowStep;
 }
 
 function worseOf(known: StreamTrouble, model: ClusterModel): StreamTrouble {

@@ -48,7 +48,8 @@ export class Meter {
     if (compare(this.#counter, counter) < 0 && this.#counter === 0) this.#counter = counter;
   }
 
-  rank(activity: number): void {
-    this.score = Math.max(this.score * decay, Number.isNaN(activity) ? 0 : activity);
+  /** `samples`: taken since the last call. */
+  rank(activity: number, samples = 1): void {
+    this.score = Math.max(this.score * decay ** samples, Number.isNaN(activity) ? 0 : activity);
   }
 }

@@ -1,5 +1,8 @@
+import { oncePer } from '../../../lib/once-per';
+import { compare } from '../../base/count';
 import { localMs } from '../../base/time';
-import type { ClusterModel } from '../model/cluster-model';
+import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
+import { noConsumers } from '../model/stream-consumers';
 import { storageForecast } from './forecast';
 import type { TrendHistory } from './history';
 import { growthOf, pointsOf, windowOf, type TrendWindow } from './points';
@@ -80,11 +83,20 @@ function partsOf(
       ...lineOf(history, 'account', account.id, 'rate', window),
     }));
   if (kind !== 'stream') return [];
-  const parts: TrendShare[] = [];
-  for (const { key, stream, name } of model.consumers.values())
-    if (stream === id) parts.push({ id: key, name, ...lineOf(history, 'consumer', key, 'unprocessed', window) });
-  return parts;
+  const byStream: ReadonlyMap<string, ConsumerSet> = model.consumersByStream;
+  const { rows } = byStream.get(id) ?? noConsumers;
+  return (rows.length > maxCandidates ? furthestBehind(rows) : rows).map(({ key, name }) => ({
+    id: key,
+    name,
+    ...lineOf(history, 'consumer', key, 'unprocessed', window),
+  }));
 }
+
+/** Of more consumers, only those with the largest backlog now can get a layer. */
+const maxCandidates = 200;
+const furthestBehind = oncePer((rows: ConsumerSet['rows']) =>
+  rows.toSorted((a, b) => compare(b.pending ?? 0, a.pending ?? 0)).slice(0, maxCandidates),
+);
 
 /** The largest parts, and the rest of the total as one. A part that was always 0 is left out. */
 function sharesOf(parts: readonly TrendShare[], total: TrendLine): readonly TrendShare[] {

@@ -1,22 +1,13 @@
 import { approximate, subtract } from '../../base/count';
-import type { AccountId, ServerName } from '../../base/ids';
+import type { AccountId, ServerName, StreamKey } from '../../base/ids';
 import type { DurationMs } from '../../base/time';
-import { reportedConsumers, reportedStreams } from '../assembly/reports';
-import type { Stamp } from '../facts/stamp';
+import { reportedStreams } from '../assembly/reports';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { isLeftOver } from '../model/consumer-plan';
+import { maxAgeOf } from '../model/poll-age';
 import { replicaBytes } from '../model/replica-size';
+import { ConsumerSampler, type ConsumerSample } from './consumer-sampler';
 import { Meter } from './meter';
-import type { TrendKind } from './trend';
-
-/** How often streams and consumers are polled (ms). */
-export interface PollPeriods {
-  readonly streams: DurationMs;
-  readonly consumers: DurationMs;
-}
-
-/** Takes a subject's values in the order of `trendMetrics`. NaN: unknown, which makes every sum with it unknown too. */
-export type SampleSink = (kind: TrendKind, id: string, values: readonly number[]) => void;
+import { isOlder, wasCreatedSince, type SampleSink } from './sample';
 
 /** The most streams that were unavailable and under-replicated since the last sample. */
 export interface StreamTrouble {
@@ -32,26 +23,21 @@ interface Sums {
   isBlind: boolean;
 }
 
-/** A reply counts as current until two polls should have followed it, and their responses had time to arrive. */
-const maxAgeOf = (period: DurationMs): DurationMs => 2 * period + 5000;
-
-/** For ranking consumers, a backlog counts like the rate that would clear it in this many seconds. */
-const backlogSeconds = 60;
-
 /** Reads the values that the history records from a model. */
 export class Sampler {
-  readonly meters = { stream: new Map<string, Meter>(), consumer: new Map<string, Meter>() } as const;
+  readonly consumers = new ConsumerSampler();
+  readonly meters = { stream: new Map<string, Meter>(), consumer: this.consumers.meters } as const;
   #sample = 0;
   /** When the first sample was taken. */
   #since: number | null = null;
   /** The accounts that had a rate in the last sample. A stream of theirs that has none is new or has just come back. */
   readonly #warm = new Set<AccountId>();
 
-  sample(model: ClusterModel, periods: PollPeriods, trouble: StreamTrouble, put: SampleSink): void {
+  sample(model: ClusterModel, trouble: StreamTrouble, put: SampleSink, repeat: ConsumerSample['repeat']): void {
     this.#sample += 1;
     this.#since ??= model.now;
-    const backlogs = this.#consumers(model, maxAgeOf(periods.consumers), put);
-    const { accounts, led, messages } = this.#streams(model, maxAgeOf(periods.streams), backlogs, put);
+    const backlogs = this.consumers.sample({ model, number: this.#sample, since: this.#since, put, repeat });
+    const { accounts, led, messages } = this.#streams(model, maxAgeOf(model.periods.streams), backlogs, put);
     const isRead = model.summary.reading === null && !knowsNoStream(model);
     const total = { rate: isRead ? 0 : NaN, unprocessed: isRead ? 0 : NaN };
     this.#warm.clear();
@@ -77,48 +63,25 @@ export class Sampler {
       unavailable,
       underReplicated,
     ]);
-    for (const meters of Object.values(this.meters))
-      for (const [id, meter] of meters) if (meter.sample !== this.#sample) meters.delete(id);
+    for (const [id, meter] of this.meters.stream) if (meter.sample !== this.#sample) this.meters.stream.delete(id);
   }
 
-  /** Returns each stream's unprocessed messages. */
-  #consumers(model: ClusterModel, maxAge: DurationMs, put: SampleSink): ReadonlyMap<StreamModel, number> {
-    const backlogs = new Map<StreamModel, number>();
-    for (const [consumer, stream, stamp] of reportedConsumers(model)) {
-      const meter = this.#meter('consumer', consumer.key);
-      const { pending, delivered, ackPending } = consumer;
-      const isOld = isOlder(stamp, maxAge, model);
-      if (stamp !== null && pending !== null && !isOld) {
-        meter.read(delivered.consumerSeq, stamp, maxAge);
-        meter.unprocessed = approximate(pending);
-        meter.rank((meter.rate || 0) + meter.unprocessed / backlogSeconds);
-        put('consumer', consumer.key, [meter.rate, meter.unprocessed, approximate(ackPending)]);
-      }
-      // A new consumer has no leader at first, which must not interrupt the totals.
-      if (stamp !== null && this.#wasCreatedSince(consumer, stamp)) meter.unprocessed ||= 0;
-      // Nobody waits for the backlog of a consumer that is only left to be removed.
-      const backlog = stamp !== null && isLeftOver(consumer, stamp.time) ? 0 : meter.unprocessed;
-      // Without a leader nothing is delivered, so the last known backlog is still there.
-      backlogs.set(stream, (backlogs.get(stream) ?? 0) + (isOld ? NaN : backlog));
-    }
-    return backlogs;
-  }
-
-  #streams(model: ClusterModel, maxAge: DurationMs, backlogs: ReadonlyMap<StreamModel, number>, put: SampleSink) {
+  #streams(
+    model: ClusterModel,
+    maxAge: DurationMs,
+    backlogs: ReadonlyMap<StreamKey, { readonly backlog: number }>,
+    put: SampleSink,
+  ) {
     const accounts = new Map<AccountId, Sums>();
     const led = new Map<ServerName, number>();
     let messages = 0;
     for (const [stream, stamp] of reportedStreams(model)) {
-      const meter = this.#meter('stream', stream.key);
+      const meter = this.#meter(stream.key);
       const sums = accounts.get(stream.account) ?? emptySums();
       accounts.set(stream.account, sums);
       const { state, group } = stream;
       const isOld = isOlder(stamp, maxAge, model);
-      const unprocessed =
-        backlogs.get(stream) ??
-        ((stream.config === null || stream.consumers?.isUnread || stream.consumers?.unknown) && stream.consumers?.count
-          ? NaN
-          : 0);
+      const unprocessed = backlogOf(stream, backlogs.get(stream.key)?.backlog);
       // A stream that no responding server has cannot take messages from this side of the cluster.
       let rate = isOld ? NaN : 0;
       if (stream.health === 'unreachable' || stream.created !== meter.created) meter.restart();
@@ -130,7 +93,7 @@ export class Sampler {
         put('stream', stream.key, [meter.rate, approximate(state.bytes), unprocessed]);
         rate = meter.rate;
         const isStarting = Number.isNaN(rate) && !meter.isInterrupted;
-        if (isStarting && (this.#warm.has(stream.account) || this.#wasCreatedSince(stream, stamp))) rate = 0;
+        if (isStarting && (this.#warm.has(stream.account) || wasCreatedSince(stream, stamp, this.#since))) rate = 0;
       }
       sums.isBlind &&= stream.health === 'unknown';
       sums.rate += rate;
@@ -142,14 +105,9 @@ export class Sampler {
     return { accounts, led, messages };
   }
 
-  /** Otherwise a cluster in which streams are created all the time would never get its first rate. */
-  #wasCreatedSince({ created }: Pick<StreamModel, 'created'>, { time, at }: Stamp): boolean {
-    return created !== null && at - (time - created) > (this.#since ?? Infinity);
-  }
-
-  #meter(kind: keyof Sampler['meters'], id: string): Meter {
-    const meter = this.meters[kind].get(id) ?? new Meter();
-    if (meter.sample === 0) this.meters[kind].set(id, meter);
+  #meter(id: string): Meter {
+    const meter = this.meters.stream.get(id) ?? new Meter();
+    if (meter.sample === 0) this.meters.stream.set(id, meter);
     meter.sample = this.#sample;
     return meter;
   }
@@ -165,11 +123,12 @@ export function knowsNoStream({ summary, servers }: ClusterModel): boolean {
   );
 }
 
-const emptySums = (): Sums => ({ rate: 0, storage: 0, unprocessed: 0, isBlind: true });
-
-function isOlder(stamp: Stamp | null, maxAge: DurationMs, { now }: ClusterModel): boolean {
-  return stamp !== null && now - stamp.at > maxAge;
+function backlogOf({ config, consumers }: StreamModel, sampled: number | undefined): number {
+  if (consumers?.isOmitted) return NaN;
+  return sampled ?? ((config === null || consumers?.isUnread || consumers?.unknown) && consumers?.count ? NaN : 0);
 }
+
+const emptySums = (): Sums => ({ rate: 0, storage: 0, unprocessed: 0, isBlind: true });
 
 /** All replicas count, as they do against an account's limit. */
 function storageOf({ replicas }: StreamModel): number {

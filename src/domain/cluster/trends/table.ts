@@ -38,6 +38,7 @@ export class TrendTable {
   #frames: Frame[] = [];
   /** The last sample, exact, where the frames have means. */
   #latest = new Float64Array();
+  #beforeLatest = new Float64Array();
   /** For each value of the last frame, how many of its samples were known. */
   #counts = new Uint16Array();
   #now = 0;
@@ -92,14 +93,37 @@ export class TrendTable {
 
   /** Notes that a sample could not be taken. */
   skip(): void {
-    this.#latest.fill(NaN);
+    const spare = this.#beforeLatest;
+    this.#beforeLatest = this.#latest;
+    this.#latest = (spare.length === this.#latest.length ? spare : new Float64Array(this.#latest.length)).fill(NaN);
   }
 
-  /** `values` has the order of the metrics. */
-  put(id: string, values: readonly number[]): void {
+  /** `values` has the order of the metrics. Returns the subject's place. */
+  put(id: string, values: readonly number[]): number {
+    const place = this.#placeOf(id);
+    this.#fill(place, values, 0);
+    return place;
+  }
+
+  /** Gives the subjects in these places the values that they had in the sample before. */
+  repeat(places: readonly number[]): void {
+    for (const place of places) {
+      this.#seen[place] = Math.floor(this.#now / 1000);
+      this.#fill(place, this.#beforeLatest, place * this.#metrics.length);
+    }
+  }
+
+  /** `null`: the subject is not part of this sample. */
+  sampleOf(id: string): readonly number[] | null {
+    const place = this.#places.get(id);
+    if (place === undefined || this.#seen[place] !== Math.floor(this.#now / 1000)) return null;
+    return this.#metrics.map((_, index) => this.#latest[place * this.#metrics.length + index] ?? NaN);
+  }
+
+  #fill(place: number, values: ArrayLike<number>, from: number): void {
     const frame = this.#frames.at(-1);
     if (frame === undefined) return;
-    const first = this.#placeOf(id) * this.#metrics.length;
+    const first = place * this.#metrics.length;
     if (first >= frame.values.length) frame.values = this.#grown(frame.values);
     if (first >= this.#latest.length) {
       const known = this.#latest;
@@ -111,11 +135,11 @@ export class TrendTable {
       this.#counts = new Uint16Array(frame.values.length);
       this.#counts.set(counts);
     }
-    this.#latest.set(values, first);
-    for (let index = 0; index < values.length; index += 1) {
+    for (let index = 0; index < this.#metrics.length; index += 1) {
       const known = frame.values[first + index] ?? NaN;
-      const value = values[index] ?? NaN;
+      const value = values[from + index] ?? NaN;
       if (Number.isNaN(value)) continue;
+      this.#latest[first + index] = value;
       const count = Number.isNaN(known) ? 1 : (this.#counts[first + index] ?? 0) + 1;
       this.#counts[first + index] = count;
       if (Number.isNaN(known)) frame.values[first + index] = value;

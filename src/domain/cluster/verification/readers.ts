@@ -1,5 +1,8 @@
+import { oncePer } from '../../../lib/once-per';
+import type { StreamKey } from '../../base/ids';
 import { withConsumers } from '../assembly/assemble';
-import type { ClusterModel } from '../model/cluster-model';
+import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
+import { consumersWhere, noConsumers } from '../model/stream-consumers';
 
 /** Begins the names of the temporary consumers that read a replica. */
 export const readerPrefix = '_verify_';
@@ -8,11 +11,17 @@ export function isReader(consumer: string | null): boolean {
   return consumer?.startsWith(readerPrefix) === true;
 }
 
+const readersIn = consumersWhere(({ name }) => isReader(name));
+
+const othersAmong = oncePer(({ rows, sources }: ConsumerSet) => ({
+  rows: rows.filter(({ name }) => !isReader(name)),
+  sources: sources.filter((_, index) => !isReader(rows[index]?.name ?? null)),
+}));
+
 /** They do none of an application's work, so no rule judges them. */
 export function withoutReaders(model: ClusterModel): ClusterModel {
-  const readers = [...model.consumers.values()].filter(({ name }) => isReader(name));
-  if (readers.length === 0) return model;
-  const consumers = new Map(model.consumers);
-  for (const { key } of readers) consumers.delete(key);
-  return withConsumers(model, consumers);
+  const changes = new Map<StreamKey, ConsumerSet>();
+  for (const { stream } of readersIn(model))
+    changes.set(stream, othersAmong(model.consumersByStream.get(stream) ?? noConsumers));
+  return changes.size === 0 ? model : withConsumers(model, changes);
 }

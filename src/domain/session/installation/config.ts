@@ -4,6 +4,7 @@ import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
 import { embedSetting } from './embed-setting.mjs';
 import { maybeAudit } from './maybe-audit';
+import { defaultPollLimits, pollBudgetSetting, type PollLimits } from './poll-limits';
 import type { StreamingAddress } from './streaming-address';
 import { streamingEntry, streamingSetting } from './streaming-setting.mjs';
 import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds';
@@ -20,6 +21,7 @@ export interface InstallationConfig {
   readonly allowWriting: boolean;
   /** Of the diagnosis rules. */
   readonly thresholds: Thresholds;
+  readonly pollBudget: PollLimits;
   /** `origins`: of the pages that may show `embed.html` in a frame. */
   readonly embed: { readonly origins: readonly string[] };
   /** NATS Streaming systems offered on their page. */
@@ -38,6 +40,7 @@ export const defaults: InstallationConfig = {
   audit: null,
   allowWriting: false,
   thresholds: {},
+  pollBudget: defaultPollLimits,
   embed: { origins: [] },
   streaming: [],
 };
@@ -87,6 +90,7 @@ export function readConfig(bytes: Uint8Array): ParsedInstallationConfig {
     audit: setting<AuditTarget | null>('audit', audit, defaults.audit),
     allowWriting: setting('allowWriting', v.boolean(), defaults.allowWriting),
     thresholds: Object.hasOwn(file, 'thresholds') ? readThresholds(file['thresholds'], faults) : {},
+    pollBudget: setting('pollBudget', pollBudgetSetting, defaults.pollBudget),
     embed: setting('embed', embedSetting, defaults.embed),
     streaming: setting('streaming', streamingSetting, defaults.streaming),
   };
@@ -127,6 +131,7 @@ function unknownFields(file: JsonFields): readonly ConfigFieldFault[] {
     ['', file, defaults],
     ['thresholds.', file['thresholds'], thresholdTable],
     ['audit.', file['audit'], audit.entries],
+    ['pollBudget.', file['pollBudget'], pollBudgetSetting.entries],
     ['embed.', file['embed'], embedSetting.entries],
     ...items('servers', server.entries),
     ...items('streaming', streamingEntry.entries),

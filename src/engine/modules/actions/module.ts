@@ -133,9 +133,7 @@ export class ActionsModule implements EngineModule {
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
       read: async (reading) => {
         const answered =
-          reading.kind === 'meta'
-            ? (await collector.freshSummary()).answered
-            : await collector.freshAccount(reading.account, reading.stream);
+          reading.kind === 'meta' ? (await collector.freshSummary()).answered : await collector.freshAccount(reading);
         host.flush();
         return answered;
       },

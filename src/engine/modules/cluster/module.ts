@@ -1,11 +1,15 @@
 import { unreadStreams } from '../../../collect/polls/unread-configurations';
+import { consumerKey, consumerName } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { consumersByKey } from '../../../domain/cluster/model/consumer-index';
+import { consumersOf } from '../../../domain/cluster/model/stream-consumers';
 import { firstStreams } from '../../../domain/cluster/model/stream-order';
 import { ok } from '../../../lib/result';
 import type { OpHandlers } from '../../serving/op-server';
 import type { WatchedTopic } from '../../serving/watch-board';
 import { atMostOne } from '../../session/engine-view';
 import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
+import { shownBy } from './shown';
 
 /** Rows of the stream list that fill a tall screen. */
 const screenful = 70;
@@ -18,8 +22,11 @@ export class ClusterModule implements EngineModule {
     servers: ({ servers }) => servers,
     streams: ({ streams }, { stream }) => (stream === undefined ? streams : atMostOne(streams.get(stream))),
     firstStreams: ({ streams }) => new Map(firstStreams(streams.values(), screenful).map((one) => [one.key, one])),
-    consumers: ({ consumers }, { stream }) =>
-      stream === undefined ? consumers : new Map([...consumers].filter(([, one]) => one.stream === stream)),
+    consumers: (model, { stream, consumer }) => {
+      if (stream === undefined) return model.consumers;
+      const all = consumersByKey(consumersOf(model, stream));
+      return consumer === undefined ? all : atMostOne(all.get(consumerKey(stream, consumerName(consumer))));
+    },
   };
 
   readonly operations: Partial<OpHandlers> = {
@@ -31,19 +38,8 @@ export class ClusterModule implements EngineModule {
     this.context.collector.setUnread(unreadStreams(model));
   }
 
-  /** An account is polled with its consumers while they, or one of its streams, are watched. */
   poll(watches: readonly WatchedTopic[]): void {
-    const { streams } = this.context.model();
-    const named = watches.flatMap(({ filter }) => (filter.stream && streams.get(filter.stream)) ?? []);
-    const lists = new Set(
-      watches.filter(({ topic, filter }) => topic === 'consumers' && !filter.stream).map(({ account }) => account),
-    );
-    const listed =
-      lists.size === 0 ? [] : [...streams.values()].filter(({ account }) => lists.has(undefined) || lists.has(account));
-    this.context.collector.setDetails({
-      accounts: new Set([...named, ...listed].map(({ account }) => account)),
-      streams: [...new Set(named.map(({ name }) => name))],
-    });
+    this.context.collector.setDetails(shownBy(watches, this.context.model()));
   }
 
   forTenant(): TopicSource {

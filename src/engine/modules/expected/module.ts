@@ -22,7 +22,7 @@ export class ExpectedModule implements EngineModule {
       ...context,
       activity: () => activity.rows,
       freshModel: async (accounts) => {
-        for (const account of accounts) await collector.freshAccount(account);
+        for (const account of accounts) await collector.freshAccount({ account, withAllConsumers: true });
         host.flush();
         return host.model;
       },

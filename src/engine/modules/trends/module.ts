@@ -1,9 +1,6 @@
-import { listedPeriods } from '../../../collect/api/api-polls';
-import { configurationPeriod, placementPeriod } from '../../../collect/rounds/periods';
 import type { BalanceBook } from '../../../domain/cluster/balance/book';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { TrendHistory } from '../../../domain/cluster/trends/history';
-import type { PollPeriods } from '../../../domain/cluster/trends/sampler';
 import type { WatchedTopic } from '../../serving/watch-board';
 import type { EngineModule, ModuleContext, TenantContext, TopicReaders } from '../../session/module';
 import { BalancesModule } from '../balances/module';
@@ -24,7 +21,7 @@ export class TrendsModule implements EngineModule {
   }
 
   update(model: ClusterModel): void {
-    this.history.observe(model, periodsOf(model));
+    this.history.observe(model);
     this.#view.update();
   }
 
@@ -37,13 +34,4 @@ export class TrendsModule implements EngineModule {
   forTenant({ account }: Pick<TenantContext, 'account'>): TrendView {
     return new TenantTrends(this.history, this.#balances, account);
   }
-}
-
-function periodsOf({ servers, summary: { listing, streams } }: ClusterModel): PollPeriods {
-  if (listing) return listedPeriods(streams);
-  const replicas = [...servers.values()].reduce(
-    (sum, { totals, replicaCount }) => sum + (totals?.streams ?? replicaCount ?? 0),
-    0,
-  );
-  return { streams: placementPeriod(replicas), consumers: configurationPeriod(replicas) };
 }

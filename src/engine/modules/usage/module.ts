@@ -1,5 +1,6 @@
 import { AccountsPoll, type AccountsPollDeps } from '../../../collect/polls/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../../../collect/polls/clients-poll';
+import { chargedTo } from '../../../collect/rounds/budget';
 import { StreamingFinder } from '../../../collect/streaming/finder';
 import { ok } from '../../../lib/result';
 import type { OpHandlers } from '../../serving/op-server';
@@ -14,7 +15,7 @@ export class UsageModule implements EngineModule {
 
   constructor({ transport, clock, model, identity, tenancy, collector }: ModuleContext) {
     this.polls = {
-      transport,
+      transport: chargedTo(collector.budget, transport),
       clock,
       model,
       rights: identity,

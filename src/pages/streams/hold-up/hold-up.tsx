@@ -1,10 +1,10 @@
 import { blockedRange, type BlockedRange } from '../../../domain/account/queries/blocking-message';
-import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../../domain/base/ids';
+import { streamPlace, type ConsumerKey, type StreamKey } from '../../../domain/base/ids';
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import { subjectKey } from '../../../domain/cluster/diagnosis/subjects';
 import { useBlockingMessage } from '../../../state/account/use-blocking-message';
 import { useIncidents } from '../../../state/cluster/use-incidents';
-import { useConsumers } from '../../../state/cluster/use-streams';
+import { useConsumer } from '../../../state/cluster/use-streams';
 import { useClusterKey } from '../../../state/use-page-search';
 import { formatCount } from '../../../text/format';
 import { literal } from '../../../text/literal';
@@ -18,7 +18,7 @@ const codes: readonly FindingCode[] = ['consumerStalled', 'ackFloorStuck', 'cons
 
 /** The message at which a consumer is held up, and its likely clients. Nothing for a consumer that works. */
 export function HoldUp({ consumer: key }: { readonly consumer: ConsumerKey }) {
-  const consumer = useConsumers(consumerPlace(key).stream).rows.find((row) => row.key === key);
+  const consumer = useConsumer(key).row;
   const isFound = useIncidents()
     .rows.flatMap(({ findings }) => findings)
     .some(

@@ -17,7 +17,7 @@ export function ConsumersPage({ cluster: { summary }, headline }: WallPageProps)
   const { t } = useTranslation();
   const found = useRow('consumersBehind');
   if (found === null) return <PageLayout page="consumers" sentence={null} />;
-  const isCounted = summary.reading === null && summary.readingConsumers === null;
+  const isCounted = summary.reading === null && summary.readingConsumers === null && !summary.omittedConsumers;
   const backlog = ({ unprocessed }: ConsumerRow) => approximate(unprocessed ?? 0);
   const largest = Math.max(1, ...found.rows.map(backlog));
   return (

@@ -101,6 +101,14 @@ export default {
     unread: 'Unreadable response from {{names}}.',
     rest: 'Data that only these servers report is missing or out of date.',
   },
+  period: {
+    chip: 'Up to {{period}} old',
+    why: 'Polling more often would exceed the poll budget. The page of a stream or consumer may be more recent.',
+  },
+  omitted: {
+    title: 'Consumers that are not monitored: at least {{consumers}}.',
+    why: 'A server can only report all consumers of an account at once, and that response is too large. With access to the account, the page of a consumer, or of a stream with up to 10,240, reads them while it is open.',
+  },
   reading: {
     chip: 'Loading streams: {{share}}',
     uncounted: 'Loading streams',

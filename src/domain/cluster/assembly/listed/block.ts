@@ -2,7 +2,8 @@ import type { StreamName } from '../../../base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../../base/time';
 import type { ApiFacts, ListedStream } from '../../facts/api-facts';
 import { blockKey, type Inventory } from '../../inventory/inventory';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import type { ClusterModel, ConsumerSet, StreamModel } from '../../model/cluster-model';
+import { noConsumers } from '../../model/stream-consumers';
 import type { ApiListing } from '../../model/summary';
 import { asOfSlack, sameStream } from '../same-row';
 import type { AssemblyContext } from '../server-snapshots';
@@ -20,7 +21,6 @@ export function listedBlock(
   api: ApiFacts,
   inventory: Inventory,
   before: StreamBlock | undefined,
-  knownConsumers: ClusterModel['consumers'] | undefined,
 ): StreamBlock {
   const { account, failure } = api;
   const remembered = inventory.blocks.get(blockKey(account.domain, account.id)) ?? new Map<never, never>();
@@ -30,21 +30,24 @@ export function listedBlock(
   const isOutdated = (at: LocalMs | undefined) =>
     failure !== null && context.now - Math.max(at ?? 0, failure.since) > maxUnconfirmedAge;
   const rows = new Map<StreamName, StreamModel>();
-  const consumers = new Map<StreamName, readonly ConsumerModel[]>();
+  const consumers = new Map<StreamName, ConsumerSet>();
   for (const [name, stream] of streamsIn(api, remembered.keys())) {
     const previous = before?.rows.get(name);
     if (isSteady && previous && stream.report !== null && before.listed?.streams.get(name) === stream) {
       rows.set(name, previous);
-      consumers.set(name, before.listed.consumers.get(name) ?? []);
+      consumers.set(name, before.listed.consumers.get(name) ?? noConsumers);
       continue;
     }
     const input = { account, name, stream, remembered: remembered.get(name), previous };
     const fresh = listedStreamRow(context, { ...input, isOutdated: stream === unlisted || isOutdated(stream.askedAt) });
     const row = previous && sameStream(previous, fresh, asOfSlack.least) ? previous : fresh;
     rows.set(name, row);
+    const known = before?.listed?.consumers.get(name);
+    const isSameList = isSteady && before.listed?.streams.get(name)?.consumers === stream.consumers;
+    const isKept = known && isSameList && previous?.configuredReplicas === row.configuredReplicas;
     consumers.set(
       name,
-      listedConsumerRows(context, row, stream, isOutdated(stream.consumers?.askedAt), knownConsumers),
+      isKept ? known : listedConsumerRows(context, row, stream, isOutdated(stream.consumers?.askedAt), known),
     );
   }
   const isSame = before?.rows.size === rows.size && [...rows].every(([name, row]) => before.rows.get(name) === row);
@@ -57,6 +60,7 @@ export function listedBlock(
     settled,
     rows: isSame ? before.rows : rows,
     records: new Map(),
+    lookups: context.facts.accounts.get(account.id)?.lookups,
     listed: { streams: api.streams, consumers },
   };
 }

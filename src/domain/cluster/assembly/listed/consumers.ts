@@ -1,43 +1,67 @@
+import { sameItems } from '../../../base/equality';
 import { consumerKey } from '../../../base/ids';
-import type { ListedStream } from '../../facts/api-facts';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import type { ReportedConsumer } from '../../../replies/jsz';
+import type { ListedAsset, ListedStream } from '../../facts/api-facts';
+import type { ConsumerModel, ConsumerSource, ConsumerSet, StreamModel } from '../../model/cluster-model';
+import { consumersByKey } from '../../model/consumer-index';
 import { deliveryOf } from '../../model/delivery';
+import { noConsumers } from '../../model/stream-consumers';
 import { isStuck } from '../../raft/leadership';
-import { consumerMark, consumerReplicaCount, sameConsumer } from '../consumers';
+import { consumerMark, consumerReplicaCount } from '../consumer-group';
+import { sameConsumer } from '../same-row';
 import type { AssemblyContext } from '../server-snapshots';
-import { listedGroup } from './group';
+import { listedGroup, listedStamp } from './group';
 
-/** The rows of a listed stream's consumers. One that no server has ever answered for has nothing to show. */
+/** The consumers of a listed stream. */
 export function listedConsumerRows(
   context: AssemblyContext,
   stream: StreamModel,
   { consumers }: ListedStream,
   isOutdated: boolean,
-  known: ClusterModel['consumers'] | undefined,
-): readonly ConsumerModel[] {
-  return [...(consumers?.items ?? [])].flatMap(([name, asset]) => {
-    if (asset.report === null) return [];
-    const { detail, stamp } = asset.report;
-    const key = consumerKey(stream.key, name);
-    const previous = known?.get(key);
-    const configured = detail.config && consumerReplicaCount(detail.config, stream);
-    const { group, replicas, isLost } = listedGroup(context, { asset, configured, isOutdated, previous });
-    const isLed = group.leadership.kind === 'led';
-    const delivery = isLed ? deliveryOf(detail, detail.config, stamp.time) : 'open';
-    const row: ConsumerModel = {
-      ...detail,
-      key,
-      stream: stream.key,
-      group,
-      replicas,
-      delivery,
-      mark:
-        isLost || isStuck(group.leadership, asset.askedAt)
-          ? 'crit'
-          : consumerMark(context, { ...group, replicas, delivery }),
-      pending: isLed ? detail.pending : null,
-      asOf: stamp.at,
-    };
-    return [previous && sameConsumer(previous, row) ? previous : row];
-  });
+  known: ConsumerSet = noConsumers,
+): ConsumerSet {
+  const assets = [...(consumers?.items.values() ?? [])];
+  const rows = assets.flatMap((asset) => listedConsumerRow(context, stream, asset, isOutdated, known) ?? []);
+  if (rows.length === 0) return noConsumers;
+  return {
+    rows: sameItems(known.rows, rows) ? known.rows : rows,
+    sources: rows.map((row) => listedSource(row, consumers?.items.get(row.name))),
+  };
+}
+
+/** `null`: no server has ever answered for it, so it has nothing to show. */
+export function listedConsumerRow(
+  context: AssemblyContext,
+  stream: StreamModel,
+  asset: ListedAsset<ReportedConsumer>,
+  isOutdated: boolean,
+  known: ConsumerSet,
+): ConsumerModel | null {
+  if (asset.report === null) return null;
+  const { detail, stamp } = asset.report;
+  const key = consumerKey(stream.key, detail.name);
+  const previous = consumersByKey(known.rows).get(key);
+  const configured = detail.config && consumerReplicaCount(detail.config, stream);
+  const { group, replicas, isLost } = listedGroup(context, { asset, configured, isOutdated, previous });
+  const { leadership, quorum } = group;
+  const isLed = leadership.kind === 'led';
+  const delivery = isLed ? deliveryOf(detail, detail.config, stamp.time) : 'open';
+  const isDown = isLost || isStuck(leadership, asset.askedAt);
+  const row: ConsumerModel = {
+    key,
+    stream: stream.key,
+    replicas,
+    delivery,
+    mark: isDown ? 'crit' : consumerMark(context, { leadership, quorum, replicas, delivery }),
+    asOf: stamp.at,
+    ...detail,
+    group,
+    pending: isLed ? detail.pending : null,
+  };
+  return previous && sameConsumer(previous, row) ? previous : row;
+}
+
+export function listedSource({ group }: ConsumerModel, asset: ListedAsset<unknown> | undefined): ConsumerSource | null {
+  const stamp = listedStamp(group, asset);
+  return asset && stamp ? { stamp, state: asset.askedAt } : null;
 }

@@ -2,6 +2,7 @@ import type { ServerName } from '../../../base/ids';
 import type { DurationMs } from '../../../base/time';
 import type { GroupFacts, PeerFacts } from '../../../replies/raft';
 import type { ListedAsset } from '../../facts/api-facts';
+import type { Stamp } from '../../facts/stamp';
 import type { RaftGroup, ReplicaModel } from '../../model/cluster-model';
 import { contactOf, logFollowerMark } from '../../model/marks';
 import { isResponding } from '../../model/presence';
@@ -137,4 +138,9 @@ function replicaOf(
     store: { kind: 'unknown' },
     mark: logFollowerMark(presence, contact, log, told),
   };
+}
+
+/** Of its latest report, unless no responding server has the asset. */
+export function listedStamp({ quorum }: RaftGroup, asset: ListedAsset<unknown> | undefined): Stamp | undefined {
+  return asset?.missing === null && quorum.have !== 0 ? asset.report?.stamp : undefined;
 }

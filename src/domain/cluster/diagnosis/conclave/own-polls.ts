@@ -13,6 +13,7 @@ const regularPolls: Partial<Record<RequestKind, string>> = {
   placement: 'JSZ',
   configuration: 'JSZ',
   account: 'JSZ',
+  consumers: 'JSZ',
   health: 'HEALTHZ',
 };
 

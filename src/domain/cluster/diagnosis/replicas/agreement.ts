@@ -1,11 +1,12 @@
 import { deepEqual } from '../../../base/equality';
-import { consumerKey, type ServerName } from '../../../base/ids';
+import type { ServerName } from '../../../base/ids';
 import type { DurationMs, LocalMs } from '../../../base/time';
 import type { ReportedConsumer, ReportedConsumerConfig, ReportedStreamConfig } from '../../../replies/jsz';
 import type { GroupFacts } from '../../../replies/raft';
 import { blocksIn } from '../../assembly/assemble';
 import type { StreamRecord } from '../../assembly/stream-record';
 import type { ClusterModel, StreamModel } from '../../model/cluster-model';
+import { consumersOf } from '../../model/stream-consumers';
 import { peerIdOf } from '../../raft/peer-id';
 import type { FindingRule } from '../finding-rule';
 import { countingReports, restartedServers } from '../restart-grace';
@@ -73,7 +74,7 @@ export function replicasDisagree(): FindingRule {
       const member = disagreement(asset, reports, fields);
       if (member !== null) {
         const id = `${member.code}:${'stream' in asset ? 'consumers' : 'streams'}:${member.server}`;
-        suspects.add(model.now, { key: asset.key, id, member, asOf: member.asOf, holdFor: settlingTime, progress: id });
+        suspects.add(model, { key: asset.key, id, member, asOf: member.asOf, holdFor: settlingTime, progress: id });
       } else if (asset.group.leadership.kind !== 'led' || reports.length < asset.replicas.length)
         suspects.keep(asset.key);
     };
@@ -99,20 +100,18 @@ function streamReport({ snapshot, source, detail, stamp }: StreamRecord): Report
 }
 
 function* consumerReports(model: ClusterModel, stream: StreamModel, records: readonly StreamRecord[]) {
-  const byName = new Map<ReportedConsumer['name'], Report<ReportedConsumerConfig>[]>();
+  const replicated = consumersOf(model, stream.key).filter(({ replicas }) => replicas.length > 1);
+  if (replicated.length === 0) return;
+  const byName = new Map<ReportedConsumer['name'], Report<ReportedConsumerConfig>[]>(
+    replicated.map(({ name }) => [name, []]),
+  );
   for (const { snapshot, source, detail } of records) {
     const kept = detail.state.consumers > 0 ? source.kept.get(detail.name)?.configured : null;
     if (kept?.created !== detail.created) continue;
-    for (const { name, group, config } of kept.value) {
-      const reports = byName.get(name) ?? [];
-      reports.push({ server: snapshot.name, at: kept.stamp.at, group, config });
-      byName.set(name, reports);
-    }
+    for (const { name, group, config } of kept.value)
+      byName.get(name)?.push({ server: snapshot.name, at: kept.stamp.at, group, config });
   }
-  for (const [name, reports] of byName) {
-    const consumer = model.consumers.get(consumerKey(stream.key, name));
-    if (consumer) yield [consumer, reports] as const;
-  }
+  for (const consumer of replicated) yield [consumer, byName.get(consumer.name) ?? []] as const;
 }
 
 function disagreement<Config extends object>(

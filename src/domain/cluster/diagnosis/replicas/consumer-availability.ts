@@ -1,6 +1,7 @@
 import type { ServerName } from '../../../base/ids';
 import type { DurationMs } from '../../../base/time';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import { consumersWhere } from '../../model/stream-consumers';
 import type { FindingRule } from '../finding-rule';
 import { countingReports, restartedServers } from '../restart-grace';
 import { about, isAway, isDetached, serverCauses, serversAway, serversOf } from './assets';
@@ -16,6 +17,12 @@ interface Member {
 /** Longer than an election, or than creating a consumer takes. */
 const settlingTime: DurationMs = 30_000;
 
+/** Clients replace an ephemeral consumer by themselves. */
+const troubled = consumersWhere(
+  ({ group, replicas, config }) =>
+    (group.leadership.kind !== 'led' || replicas.some(isDetached)) && config?.durable !== false,
+);
+
 /**
  * Consumers without a quorum, a leader or one of their followers, of streams that work. If the stream does not, its
  * own finding says it all.
@@ -25,10 +32,8 @@ export function consumerAvailability(): FindingRule {
   return (input) => {
     const { model } = input;
     const restarted = restartedServers(input);
-    for (const consumer of model.consumers.values()) {
-      const { key, group, replicas, config } = consumer;
-      // Clients replace an ephemeral consumer by themselves.
-      if ((group.leadership.kind === 'led' && !replicas.some(isDetached)) || config?.durable === false) continue;
+    for (const consumer of troubled(model)) {
+      const { key, group } = consumer;
       const stream = model.streams.get(consumer.stream);
       if (
         stream?.group.leadership.kind !== 'led' ||
@@ -43,7 +48,7 @@ export function consumerAvailability(): FindingRule {
       const isCertain = member.code === 'consumerUnavailable';
       // The API has no newer report of a consumer that stays without a leader.
       const asOf = model.summary.listing && consumer.mark === 'crit' ? null : consumer.asOf;
-      suspects.add(model.now, { key, id, member, asOf, holdFor: isCertain ? 0 : settlingTime, progress: member.code });
+      suspects.add(model, { key, id, member, asOf, holdFor: isCertain ? 0 : settlingTime, progress: member.code });
     }
     return suspects.results((members) => {
       const [{ code, servers }] = members;

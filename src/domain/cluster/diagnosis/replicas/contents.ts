@@ -56,7 +56,7 @@ export function replicasDiffer(): FindingRule {
     const suspect = (member: Member | Verified) => {
       const { key, domain } = member.asset;
       const id = `replicasDiffer:${domain}:${member.odd.join(',')}`;
-      suspects.add(model.now, { key, id, member, holdFor: 0, asOf: null });
+      suspects.add(model, { key, id, member, holdFor: 0, asOf: null });
     };
     for (const asset of model.streams.values()) {
       const { key, group, config, created } = asset;

@@ -2,6 +2,7 @@ import { approximate } from '../../../base/count';
 import type { ServerName } from '../../../base/ids';
 import { thresholdFor } from '../../../session/installation/thresholds';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
+import { consumersWhere } from '../../model/stream-consumers';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import { about, isDetached, serverCauses, worstFirst, type JudgedAsset } from './assets';
@@ -47,8 +48,7 @@ export function replicaBehind(): FindingRule {
       const id = `replicaBehind:${asset === stream ? 'streams' : 'consumers'}:${server}`;
       const stuckFor = thresholdFor(thresholds, 'catch-up-stuck-for', stream.config);
       const isStuck =
-        state !== null &&
-        stuck.add(model.now, { key, id, member: null, asOf, holdFor: stuckFor, progress: state.lastSeq });
+        state !== null && stuck.add(model, { key, id, member: null, asOf, holdFor: stuckFor, progress: state.lastSeq });
       const isRaised = behind.isConfirmed(key);
       if (!isStuck && lag <= limitOf(input, asset, stream) * (isRaised ? 0.5 : 1)) return;
       const known = before.get(key);
@@ -62,11 +62,11 @@ export function replicaBehind(): FindingRule {
         isRead: asset === stream && stream.config?.other['allow_direct'] === true,
       };
       const holdFor = isStuck ? 0 : thresholdFor(thresholds, 'peer-lag-for', asset.config, stream.config);
-      behind.add(model.now, { key, id, member, asOf, holdFor, progress });
+      behind.add(model, { key, id, member, asOf, holdFor, progress });
     };
     for (const stream of model.streams.values())
       if (stream.health !== 'healthy') for (const replica of stream.replicas) visit(stream, stream, replica);
-    for (const consumer of model.consumers.values())
+    for (const consumer of mayLag(model))
       for (const replica of consumer.replicas) {
         const stream = replica.mark === 'ok' ? undefined : model.streams.get(consumer.stream);
         if (stream) visit(consumer, stream, replica);
@@ -75,6 +75,8 @@ export function replicaBehind(): FindingRule {
     return behind.results((members) => describe(model, members));
   };
 }
+
+const mayLag = consumersWhere(({ replicas }) => replicas.length > 1 && replicas.some(({ mark }) => mark !== 'ok'));
 
 function limitOf({ thresholds }: RuleInput, asset: JudgedAsset, stream: StreamModel): number {
   return thresholdFor(thresholds, 'peer-lag-critical', asset.config, stream.config);

@@ -40,7 +40,7 @@ export function leaderUnstable(): FindingRule {
       else recent.set(key, changes);
       const limit = thresholdFor(thresholds, 'leader-changes', config);
       if (suspects.isConfirmed(key) ? changes.length > limit / 2 : changes.length >= Math.max(limit, 1))
-        suspects.add(model.now, {
+        suspects.add(model, {
           key,
           id: `leaderUnstable:${domain}`,
           member: { asset, changes },

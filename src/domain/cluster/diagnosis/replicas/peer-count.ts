@@ -22,7 +22,7 @@ export function replicaCountShort(): FindingRule {
       const { key, domain, group, replicas, configuredReplicas } = asset;
       if (group.leadership.kind !== 'led' || configuredReplicas === null) suspects.keep(key);
       else if (group.quorum.of < configuredReplicas && group.desired === null && !replicas.some(isPending))
-        suspects.add(model.now, {
+        suspects.add(model, {
           key,
           id: `replicaCountShort:${domain}`,
           member: { asset },
@@ -54,7 +54,7 @@ export function reconfigurationStuck(): FindingRule {
       else if (group.desired !== null || group.quorum.of > (configuredReplicas ?? Infinity)) {
         const holdFor = thresholdFor(thresholds, 'reconfiguration-stuck-for', config);
         const progress = [group.desired?.status, ...unfinished(asset).map(positionOf)].join(' ');
-        suspects.add(model.now, {
+        suspects.add(model, {
           key,
           id: `reconfigurationStuck:${domain}`,
           member: { asset },

@@ -41,7 +41,8 @@ export function placementProblems(): FindingRule {
       const verdict = verdicts.get(kind);
       if (!verdict) continue;
       const [id, member] = [`${verdict.code}:${domain}`, { ...verdict, asset }];
-      suspects.add(model.now, { key, id, member, asOf, holdFor: configurationAge, progress: id });
+      const holdFor = Math.max(configurationAge, 1.5 * model.periods.consumers);
+      suspects.add(model, { key, id, member, asOf, holdFor, progress: id });
     }
     return suspects.results((members) => {
       const [{ code, values, asset }] = members;

@@ -41,7 +41,7 @@ export function streamAvailability(): FindingRule {
         const id = `${kind}:${stream.domain}:${servers.join(',')}`;
         // The model has waited for an election before it calls a stream leaderless or unavailable.
         const holdFor = isDown || kind === 'streamLeaderless' || kind === 'streamUnreachable' ? 0 : settlingTime;
-        suspects.add(model.now, { key: stream.key, id, member, holdFor, asOf: stream.asOf });
+        suspects.add(model, { key: stream.key, id, member, holdFor, asOf: stream.asOf });
       } else if (stream.health === 'unknown' || stream.health === 'electing') suspects.keep(stream.key);
     }
     return suspects.results((members) => describe(model, members));

@@ -10,7 +10,7 @@ export function streamOffline(): FindingRule {
     for (const asset of model.streams.values()) {
       const { key, domain, offline: reason, health } = asset;
       if (reason !== null)
-        suspects.add(model.now, {
+        suspects.add(model, {
           key,
           id: `streamOffline:${domain}`,
           member: { asset, reason },

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest';
 import { at } from '../../../../testing/builders';
+import { shortestPeriods } from '../../../replies/observation';
 import { Suspects } from './suspects';
 
 it('puts a member first that joins its group much later', () => {
   const suspects = new Suspects<string>();
   const run = (ms: number, ...keys: readonly string[]) => {
-    for (const key of keys) suspects.add(at(ms), { key, id: 'group', member: key, holdFor: 0, asOf: null });
+    for (const key of keys)
+      suspects.add(
+        { now: at(ms), periods: shortestPeriods },
+        { key, id: 'group', member: key, holdFor: 0, asOf: null },
+      );
     const subjects = [{ kind: 'cluster', name: '' }] as const;
     return suspects.results((members) => ({ code: 'streamOffline', severity: 'P1', subjects, values: { members } }));
   };

@@ -1,4 +1,6 @@
 import type { DurationMs, LocalMs } from '../../../base/time';
+import type { ClusterModel } from '../../model/cluster-model';
+import { maxAgeOf } from '../../model/poll-age';
 import { maxEvidenceGap, type FindingCandidate, type RuleResult } from '../finding-rule';
 import { latecomersFirst } from '../latecomers';
 
@@ -48,10 +50,14 @@ export class Suspects<Member> {
   }
 
   /** Returns whether it counts. */
-  add(now: LocalMs, { key, id, member, holdFor, asOf, progress }: Suspicion<Member>): boolean {
+  add(
+    { now, periods }: Pick<ClusterModel, 'now' | 'periods'>,
+    { key, id, member, holdFor, asOf, progress }: Suspicion<Member>,
+  ): boolean {
     const known = this.#before.get(key);
     const at = asOf ?? now;
-    const isContinued = known !== undefined && (known.isConfirmed || Math.abs(at - known.at) <= maxEvidenceGap);
+    const maxGap = Math.max(maxEvidenceGap, maxAgeOf(periods.consumers));
+    const isContinued = known !== undefined && (known.isConfirmed || Math.abs(at - known.at) <= maxGap);
     const { since, isConfirmed: was } =
       isContinued && known.progress === progress ? known : { since: now, isConfirmed: false };
     const isConfirmed = was || holdFor === 0 || (asOf !== null && asOf - since >= holdFor);

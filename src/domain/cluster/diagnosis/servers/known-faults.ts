@@ -1,4 +1,5 @@
-import type { ClusterModel, ConsumerModel, ServerModel } from '../../model/cluster-model';
+import type { ClusterModel, ServerModel } from '../../model/cluster-model';
+import { consumersWhere } from '../../model/stream-consumers';
 import type { FindingRule } from '../finding-rule';
 import { ackAllVersions, acksAllOn, isInRange, type VersionRange } from './ack-all-fault';
 import { serversRule, type Complaint } from './servers-rule';
@@ -35,12 +36,10 @@ const faults: readonly KnownFault[] = [
   })),
 ];
 
-const ackingAll = new WeakMap<ClusterModel['consumers'], readonly ConsumerModel[]>();
+const ackingAll = consumersWhere(({ config }) => config?.ackPolicy === 'all');
 
-function hasAckAll(server: ServerModel, { consumers }: ClusterModel): boolean {
-  const found = ackingAll.get(consumers) ?? [...consumers.values()].filter(({ config }) => config?.ackPolicy === 'all');
-  ackingAll.set(consumers, found);
-  return found.some((consumer) => acksAllOn(consumer, server));
+function hasAckAll(server: ServerModel, model: ClusterModel): boolean {
+  return ackingAll(model).some((consumer) => acksAllOn(consumer, server));
 }
 
 export function knownFault(): FindingRule {

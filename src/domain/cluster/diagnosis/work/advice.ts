@@ -1,11 +1,13 @@
 import { bucketOf } from '../../../base/bucket-names';
 import { approximate } from '../../../base/count';
+import { sameItems } from '../../../base/equality';
 import { isSystemMade } from '../../../base/system-streams';
 import type { ReportedConsumerConfig, ReportedStreamConfig } from '../../../replies/jsz';
 import { thresholdFor, type ThresholdName } from '../../../session/installation/thresholds';
-import type { ClusterModel, StreamModel } from '../../model/cluster-model';
+import type { ClusterModel, ConsumerSet, StreamModel } from '../../model/cluster-model';
+import { fewConsumers } from '../../model/stream-consumers';
 import type { FindingCode } from '../codes';
-import type { Finding, FindingSubject } from '../finding';
+import type { Finding } from '../finding';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import type { Row } from './case';
@@ -40,8 +42,11 @@ const consumerChecks: readonly (readonly [FindingCode, Check<ReportedConsumerCon
   ],
 ];
 
+const maxNamed = 12;
+
 interface Advised {
-  readonly subjects: [FindingSubject, ...FindingSubject[]];
+  /** The first few. */
+  readonly rows: [Row, ...Row[]];
   readonly values: Values;
   count: number;
 }
@@ -51,32 +56,69 @@ export const configurationAdvice: FindingRule = (input) => {
   const { model } = input;
   const advised = new Map<FindingCode, Advised>();
   let isPartial = false;
-  const advise = (code: FindingCode, row: Row, stream: StreamModel, values: Values | null) => {
-    if (values === null || monitorSwitch('enabled', row.config, stream.config) === false) return;
-    // The server sets up the streams for MQTT. Only their replicas are the operator's choice.
-    if (code !== 'streamSingleReplica' && isSystemMade(stream.key)) return;
-    const known = advised.get(code);
-    if (!known)
-      advised.set(code, { subjects: [subjectOf(model, row)], values: { ...values, name: row.name }, count: 1 });
-    else if ((known.count += 1) <= 12) known.subjects.push(subjectOf(model, row));
-  };
   for (const stream of model.streams.values()) {
     const { config, source } = stream;
     if (config === null || source !== 'reported') isPartial = true;
-    else for (const [code, check] of streamChecks) advise(code, stream, stream, check(config, stream, input));
+    else
+      for (const [code, check] of streamChecks)
+        merge(advised, code, adviceOn(code, stream, stream, check(config, stream, input)));
   }
-  for (const consumer of model.consumers.values()) {
-    const stream = model.streams.get(consumer.stream);
-    const { config } = consumer;
-    if (config === null || stream?.source !== 'reported') isPartial = true;
-    else for (const [code, check] of consumerChecks) advise(code, consumer, stream, check(config, stream, input));
+  for (const [key, { rows }] of model.consumersByStream) {
+    const stream = model.streams.get(key);
+    if (stream?.source !== 'reported') isPartial = true;
+    else {
+      const own = consumerAdvice(rows, stream, input);
+      isPartial ||= own.isPartial;
+      for (const [code, found] of own.advised) merge(advised, code, found);
+    }
   }
   return [...streamChecks, ...consumerChecks].flatMap<RuleResult>(([code]) => {
     const found = advised.get(code);
-    if (found) return bad({ id: code, code, severity: 'advice', ...found });
-    return isPartial ? unknown(code) : [];
+    if (found === undefined) return isPartial ? unknown(code) : [];
+    const [first, ...others] = found.rows;
+    const subjects = [subjectOf(model, first), ...others.map((row) => subjectOf(model, row))] as const;
+    const values = { ...found.values, name: first.name };
+    return bad({ id: code, code, severity: 'advice', subjects, values, count: found.count });
   });
 };
+
+function adviceOn(code: FindingCode, row: Row, stream: StreamModel, values: Values | null): Advised | null {
+  if (values === null || monitorSwitch('enabled', row.config, stream.config) === false) return null;
+  // The server sets up the streams for MQTT. Only their replicas are the operator's choice.
+  if (code !== 'streamSingleReplica' && isSystemMade(stream.key)) return null;
+  return { rows: [row], values, count: 1 };
+}
+
+function merge(all: Map<FindingCode, Advised>, code: FindingCode, more: Advised | null): void {
+  if (more === null) return;
+  const known = all.get(code);
+  if (known === undefined) all.set(code, { ...more, rows: [...more.rows] });
+  else {
+    known.count += more.count;
+    if (known.rows.length < maxNamed) known.rows.push(...more.rows.slice(0, maxNamed - known.rows.length));
+  }
+}
+
+interface ConsumerAdvice {
+  readonly inputs: readonly unknown[];
+  readonly advised: ReadonlyMap<FindingCode, Advised>;
+  readonly isPartial: boolean;
+}
+
+const given = new WeakMap<ConsumerSet['rows'], ConsumerAdvice>();
+
+function consumerAdvice(rows: ConsumerSet['rows'], stream: StreamModel, input: RuleInput): ConsumerAdvice {
+  const inputs = [stream.config, stream.configuredReplicas, input.thresholds['many-filters']];
+  const known = given.get(rows);
+  if (known && sameItems(known.inputs, inputs)) return known;
+  const advised = new Map<FindingCode, Advised>();
+  for (const [code, check] of consumerChecks)
+    for (const row of rows)
+      merge(advised, code, adviceOn(code, row, stream, row.config && check(row.config, stream, input)));
+  const advice = { inputs, advised, isPartial: rows.some(({ config }) => config === null) };
+  if (rows.length > fewConsumers) given.set(rows, advice);
+  return advice;
+}
 
 /** Work queues and interest streams are emptied by their consumers. */
 function isUnbounded(config: ReportedStreamConfig): boolean {

@@ -1,12 +1,17 @@
+import { groupedOnce } from '../../../../lib/grouped-once';
+import { sameItems } from '../../../base/equality';
+import { consumerPlace, type StreamKey } from '../../../base/ids';
 import type { DurationMs, LocalMs } from '../../../base/time';
-import { reportedConsumers, reportedStreams } from '../../assembly/reports';
+import { reportedStreams } from '../../assembly/reports';
 import type { Stamp } from '../../facts/stamp';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import type { ClusterModel, ConsumerModel, ConsumerSet, StreamModel } from '../../model/cluster-model';
+import { maxAgeOf } from '../../model/poll-age';
+import { fewConsumers } from '../../model/stream-consumers';
 import type { FindingCode } from '../codes';
 import { compareSeverity, type FindingSubject } from '../finding';
 import type { FindingCandidate, FindingRule, RuleResult } from '../finding-rule';
 import { latecomersFirst } from '../latecomers';
-import type { RuleInput } from '../rule-input';
+import type { FailureAdvisory, RuleInput } from '../rule-input';
 import { consumerSubject, streamSubject } from '../subjects';
 import { Case, type Judge, type Row, type Verdict } from './case';
 import { monitorSwitch } from './metadata';
@@ -17,11 +22,13 @@ const staleAfter: DurationMs = 300_000;
 /** More findings of one code in one account are taken to have one cause, and become one finding. */
 const maxSingleFindings = 5;
 
-type Visit<Of> = (row: Of, stream: StreamModel, stamp: Stamp | null) => void;
+/** What a judge makes of many unchanged consumers changes only as findings expire, so it looks this rarely. */
+const secondLook: DurationMs = 60_000;
 
 /** A row with a verdict, which may not have lasted yet. */
 interface Suspect {
   readonly verdict: Verdict;
+  readonly key: string;
   readonly name: string;
   readonly subject: FindingSubject;
   readonly group: string;
@@ -32,16 +39,51 @@ interface Suspect {
 
 /** Judges each stream that has a leader. Its finding has the id `<rule>:<key>`. */
 export function eachStream<Kept>(rule: string, judge: Judge<StreamModel, Kept>): FindingRule {
-  return rowRule(rule, judge, (model, visit) => {
-    for (const [stream, stamp] of reportedStreams(model)) visit(stream, stream, stamp);
-  });
+  let last: Judgements<StreamModel, Kept> | undefined;
+  return (input) => {
+    const all = new Judgements(judge);
+    for (const [stream, stamp] of reportedStreams(input.model)) all.add(input, stream, stream, stamp, last);
+    last = all;
+    return resultsOf(rule, [all], input);
+  };
+}
+
+interface JudgedStream<Kept> {
+  readonly judgements: Judgements<ConsumerModel, Kept>;
+  readonly inputs: readonly unknown[];
+  readonly at: LocalMs;
 }
 
 /** Judges each consumer that has a leader, as has its stream. Its finding has the id `<rule>:<key>`. */
 export function eachConsumer<Kept>(rule: string, judge: Judge<ConsumerModel, Kept>): FindingRule {
-  return rowRule(rule, judge, (model, visit) => {
-    for (const [consumer, stream, stamp] of reportedConsumers(model)) visit(consumer, stream, stamp);
-  });
+  let last = { few: new Judgements(judge), crowded: new Map<StreamKey, JudgedStream<Kept>>() };
+  return (input) => {
+    const { model } = input;
+    const next = { few: new Judgements(judge), crowded: new Map<StreamKey, JudgedStream<Kept>>() };
+    for (const [key, own] of model.consumersByStream) {
+      const [stream, known] = [model.streams.get(key), last.crowded.get(key)];
+      if (stream === undefined) continue;
+      const inputs = own.rows.length > fewConsumers ? inputsOf(input, stream, own) : null;
+      if (inputs && known && sameItems(known.inputs, inputs) && Math.abs(model.now - known.at) < secondLook) {
+        next.crowded.set(key, known);
+        continue;
+      }
+      const [judgements, before] = [inputs ? new Judgements(judge) : next.few, known?.judgements ?? last.few];
+      own.rows.forEach((row, index) => judgements.add(input, row, stream, own.sources[index]?.stamp ?? null, before));
+      if (inputs) next.crowded.set(key, { judgements, inputs, at: model.now });
+    }
+    last = next;
+    return resultsOf(rule, [next.few, ...[...next.crowded.values()].map(({ judgements }) => judgements)], input);
+  };
+}
+
+const failuresOf = groupedOnce(
+  (all: readonly FailureAdvisory[]) => all,
+  ({ consumer }) => consumerPlace(consumer).stream,
+);
+
+function inputsOf({ balances, failedMessages }: RuleInput, { key, config, group }: StreamModel, own: ConsumerSet) {
+  return [own, config, group.leadership.kind, balances.revisionOf(key), failuresOf(failedMessages, key).at(-1)];
 }
 
 /** The id of the one finding for many rows of an account. */
@@ -53,40 +95,42 @@ export function subjectOf(model: ClusterModel, row: Row): FindingSubject {
   return 'stream' in row ? consumerSubject(model, row) : streamSubject(row);
 }
 
-function rowRule<Of extends Row, Kept>(
-  rule: string,
-  judge: Judge<Of, Kept>,
-  forEach: (model: ClusterModel, visit: Visit<Of>) => void,
-): FindingRule {
-  let memory = new Map<string, Kept>();
-  let suspects = new Map<string, Suspect>();
-  return (input) => {
-    const { model } = input;
-    const [earlier, known] = [memory, suspects];
-    [memory, suspects] = [new Map<string, Kept>(), new Map<string, Suspect>()];
-    forEach(model, (row, stream, stamp) => {
-      const before = known.get(row.key);
-      const one = isJudgeable(model, row, stream, stamp) ? new Case<Of, Kept>(input, row, stream, stamp) : null;
-      if (one !== null) {
-        one.raised = before?.isRaised === true ? before.verdict.code : null;
-        one.earlier = earlier.get(row.key);
-      }
-      const verdict = one === null ? 'unknown' : judge(one);
-      // Time without evidence does not count toward a finding, and does not end one.
-      const isHeld = verdict === 'unknown' && before?.isRaised === true;
-      const kept = one?.kept ?? (isHeld ? earlier.get(row.key) : undefined);
-      if (kept !== undefined) memory.set(row.key, kept);
-      if (isHeld) suspects.set(row.key, { ...before, isKnown: false });
-      if (one === null || verdict === null || verdict === 'unknown') return;
-      if (monitorSwitch('enabled', row.config, stream.config) !== false)
-        suspects.set(row.key, suspectOf(one, verdict, before));
-    });
-    return resultsOf(rule, suspects, input);
-  };
+/** What a judge has made of some rows in one run. */
+class Judgements<Of extends Row, Kept> {
+  readonly suspects = new Map<string, Suspect>();
+  readonly #memory = new Map<string, Kept>();
+
+  constructor(private readonly judge: Judge<Of, Kept>) {}
+
+  add(input: RuleInput, row: Of, stream: StreamModel, stamp: Stamp | null, last: this | undefined): void {
+    const before = last?.suspects.get(row.key);
+    const earlier = last && last.#memory.get(row.key);
+    const one = isJudgeable(input.model, row, stream, stamp) ? new Case<Of, Kept>(input, row, stream, stamp) : null;
+    if (one !== null) {
+      one.raised = before?.isRaised === true ? before.verdict.code : null;
+      one.earlier = earlier;
+    }
+    const verdict = one === null ? 'unknown' : this.judge(one);
+    // Time without evidence does not count toward a finding, and does not end one.
+    const isHeld = verdict === 'unknown' && before?.isRaised === true;
+    const kept = one?.kept ?? (isHeld ? earlier : undefined);
+    if (kept !== undefined) this.#memory.set(row.key, kept);
+    if (isHeld) this.suspects.set(row.key, { ...before, isKnown: false });
+    if (one === null || verdict === null || verdict === 'unknown') return;
+    if (monitorSwitch('enabled', row.config, stream.config) !== false)
+      this.suspects.set(row.key, suspectOf(one, verdict, before));
+  }
 }
 
-function isJudgeable({ now }: ClusterModel, row: Row, stream: StreamModel, stamp: Stamp | null): stamp is Stamp {
-  if (stamp === null || now - stamp.at > staleAfter || row.config === null || stream.config === null) return false;
+function isJudgeable(
+  { now, periods }: ClusterModel,
+  row: Row,
+  stream: StreamModel,
+  stamp: Stamp | null,
+): stamp is Stamp {
+  if (stamp === null || row.config === null || stream.config === null) return false;
+  if (now - stamp.at > Math.max(staleAfter, maxAgeOf(row === stream ? periods.streams : periods.consumers)))
+    return false;
   return row.group.leadership.kind === 'led' && stream.group.leadership.kind === 'led';
 }
 
@@ -95,6 +139,7 @@ function suspectOf(one: Case<Row, unknown>, verdict: Verdict, before: Suspect | 
   const since = before && (raised !== null || before.verdict.code === verdict.code) ? before.since : stamp.at;
   return {
     verdict,
+    key: row.key,
     name: row.name,
     subject: before?.subject ?? subjectOf(model, row),
     group: groupId(verdict.code, stream),
@@ -104,20 +149,23 @@ function suspectOf(one: Case<Row, unknown>, verdict: Verdict, before: Suspect | 
   };
 }
 
-function resultsOf(rule: string, suspects: ReadonlyMap<string, Suspect>, { isRaised }: RuleInput): RuleResult[] {
-  const groups = new Map<string, Map<string, Suspect>>();
-  for (const [key, suspect] of suspects) {
-    if (!suspect.isRaised) continue;
-    const members = groups.get(suspect.group) ?? new Map<string, Suspect>();
-    groups.set(suspect.group, members.set(`${rule}:${key}`, suspect));
-  }
+function resultsOf(
+  rule: string,
+  judged: readonly Pick<Judgements<Row, never>, 'suspects'>[],
+  { isRaised }: RuleInput,
+): RuleResult[] {
+  const groups = new Map<string, Suspect[]>();
+  for (const { suspects } of judged)
+    for (const one of suspects.values())
+      if (one.isRaised && groups.get(one.group)?.push(one) === undefined) groups.set(one.group, [one]);
+  const idOf = ({ key }: Suspect) => `${rule}:${key}`;
   return [...groups].flatMap(([group, members]) => {
-    const isAdvice = members.values().next().value?.verdict.severity === 'advice';
-    if (members.size <= maxSingleFindings && !isAdvice && !isRaised(group))
-      return [...members].flatMap(([id, one]) => resultOf(id, [one]));
+    const isAdvice = members[0]?.verdict.severity === 'advice';
+    if (members.length <= maxSingleFindings && !isAdvice && !isRaised(group))
+      return members.flatMap((one) => resultOf(idOf(one), [one]));
     // Those that were raised before it became many have not ended.
-    const open = [...members].filter(([id]) => isRaised(id));
-    return [...resultOf(group, [...members.values()]), ...open.flatMap(([id, one]) => resultOf(id, [one], [group]))];
+    const open = members.filter((one) => isRaised(idOf(one)));
+    return [...resultOf(group, members), ...open.flatMap((one) => resultOf(idOf(one), [one], [group]))];
   });
 }
 
@@ -137,7 +185,7 @@ function resultOf(id: string, members: Suspect[], causes: readonly string[] = []
     values: { ...values, name: first.name },
     members: [first, ...others].map((one) => ({
       severity: one.verdict.severity,
-      values: { ...one.verdict.values, name: one.name },
+      values: { name: one.name, ...one.verdict.values },
       since: one.since,
     })),
     causedBy: [...causes, ...causedBy],

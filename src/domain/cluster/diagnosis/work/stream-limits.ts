@@ -1,11 +1,11 @@
 import { approximate } from '../../../base/count';
 import type { DurationMs } from '../../../base/time';
 import type { StreamModel } from '../../model/cluster-model';
+import { consumersOf } from '../../model/stream-consumers';
 import type { FindingRule } from '../finding-rule';
 import { advanceGrowth, type Growth } from '../growth';
 import { clearsAt, confirmed, type Case, type Verdict } from './case';
 import { standstillIds } from './consumer-flow';
-import { consumersOf } from './consumers-of';
 import { fillOf, fillValues, type Fill } from './fill';
 import { eachStream } from './row-rule';
 

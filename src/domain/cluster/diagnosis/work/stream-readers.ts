@@ -4,10 +4,10 @@ import type { LocalMs } from '../../../base/time';
 import { isUpstream } from '../../balance/hidden-readers';
 import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
 import { hasClient } from '../../model/consumer-plan';
+import { consumersOf } from '../../model/stream-consumers';
 import type { FindingRule } from '../finding-rule';
 import { advanceGrowth, type Growth } from '../growth';
 import { confirmed, type Case } from './case';
-import { consumersOf } from './consumers-of';
 import { eachStream } from './row-rule';
 
 /** Without a consumer, a work queue only fills up, and an interest stream discards what it accepts. */

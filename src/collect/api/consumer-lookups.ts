@@ -1,0 +1,72 @@
+import type { Clock } from '../../domain/base/clock';
+import {
+  streamPlace,
+  type AccountId,
+  type ConsumerName,
+  type DomainName,
+  type ServerName,
+  type StreamKey,
+  type StreamName,
+} from '../../domain/base/ids';
+import { isToken } from '../../domain/base/token';
+import { domainOf, type ClusterFacts, type ServerFacts } from '../../domain/cluster/facts/facts';
+import { err, ok } from '../../lib/result';
+import type { ApiRoute } from '../access/account-access-probe';
+import type { Ingest } from '../intake/ingest';
+import type { ShownConsumers } from '../polls/stream-source';
+import type { PollBudget, PollCost } from '../rounds/budget';
+import { apiCost, trafficOf } from './api-cost';
+import { askApi, consumerPages } from './list-pages';
+
+export interface ConsumerLookupsDeps {
+  readonly clock: Clock;
+  readonly take: Ingest;
+  readonly budget: PollBudget;
+  readonly apiRoute: (account: AccountId, domain: DomainName) => Pick<ApiRoute, 'transport' | 'prefix'> | null;
+  /** The server of a stream that is not clustered, whose consumers name none. */
+  readonly hostOf: (stream: StreamKey) => ServerName | null;
+}
+
+/** Reads one consumer, or those of one stream, through the account's API. */
+export class ConsumerLookups {
+  /** The server logs each denial, so these are not asked for again. */
+  readonly #denied = new Set<string>();
+
+  constructor(private readonly deps: ConsumerLookupsDeps) {}
+
+  /** `null`: that is not possible now. */
+  async read({ stream, name }: Omit<ShownConsumers, 'count'>): Promise<PollCost | null> {
+    const { clock, take, budget, apiRoute, hostOf } = this.deps;
+    const place = streamPlace(stream);
+    const [route, host] = [apiRoute(place.account, place.domain), hostOf(stream)];
+    const request = `${route?.prefix.join('.') ?? ''} ${stream} ${name === undefined ? 'list' : 'info'}`;
+    if (!route || host === null || this.#denied.has(request) || ![place.name, name ?? '_'].every(isToken)) return null;
+    const askedAt = clock.now();
+    const pages = await (name === undefined ? consumerPages(route, place.name) : consumerInfo(route, place.name, name));
+    if (!pages.ok) {
+      if (pages.error === 'denied') this.#denied.add(request);
+      return null;
+    }
+    const entry = { askedAt, at: clock.now(), stream, host, consumer: name ?? null, pages: pages.value };
+    const { observations } = take({ kind: 'lookup', ...entry }, false);
+    return observations.length === 0 ? null : apiCost(budget, trafficOf(pages.value));
+  }
+}
+
+async function consumerInfo(
+  route: Pick<ApiRoute, 'transport' | 'prefix'>,
+  stream: StreamName,
+  name: ConsumerName,
+): ReturnType<typeof consumerPages> {
+  const answer = await askApi(route, ['CONSUMER', 'INFO', stream, name]);
+  return answer.ok ? ok([answer.value.payload]) : err(answer.error.code);
+}
+
+/** Any server that has reported the stream. */
+export function holderOf({ servers, api }: ClusterFacts, stream: StreamKey): ServerName | null {
+  const { domain, account, name } = streamPlace(stream);
+  if (api !== null) return api.streams.get(name)?.report?.detail.group?.leader ?? null;
+  const holds = (server: ServerFacts) =>
+    domainOf(server) === domain && server.accounts.get(account)?.latest.streams.has(name);
+  return [...servers.values()].find(holds)?.name ?? null;
+}

@@ -1,0 +1,118 @@
+import { sameItems } from '../../base/equality';
+import { consumerKey, type ConsumerName } from '../../base/ids';
+import type { ReportedConsumerConfig } from '../../replies/jsz';
+import type { ConsumerModel, RaftGroup, ConsumerSet, StreamModel } from '../model/cluster-model';
+import { deliveryOf } from '../model/delivery';
+import {
+  consumerGroup,
+  consumerMark,
+  consumerReplicaCount,
+  type ConsumerGroup,
+  type ConsumerRecord,
+} from './consumer-group';
+import { sameConsumer } from './same-row';
+import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
+import { consumersIn, reportingRecord, type StreamRecord } from './stream-record';
+
+/** A stream's consumers, from the reports of its replicas. */
+export function consumerRows(
+  context: AssemblyContext,
+  stream: StreamModel,
+  records: readonly StreamRecord[],
+  known: ConsumerSet | undefined,
+): ConsumerSet {
+  const before = new Map<ConsumerName, ConsumerModel>();
+  for (const row of known?.rows ?? []) before.set(row.name, row);
+  const groupOf = sharedGroups(context, stream);
+  const rows = [...consumerRecords(records).values()].map((own) => {
+    const previous = before.get(own[0].detail.name);
+    const fresh = consumerRow(context, stream, own, groupOf(own, previous), previous);
+    return previous && sameConsumer(previous, fresh) ? previous : fresh;
+  });
+  return {
+    rows: known && sameItems(known.rows, rows) ? known.rows : rows,
+    sources: rows.map(({ group }) => reportingRecord(group, records)?.source.kept.get(stream.name)?.consumers ?? null),
+  };
+}
+
+type ConsumerRecords = [ConsumerRecord, ...ConsumerRecord[]];
+
+function consumerRecords(records: readonly StreamRecord[]): ReadonlyMap<ConsumerName, ConsumerRecords> {
+  const byName = new Map<ConsumerName, ConsumerRecords>();
+  for (const record of records) {
+    const { snapshot, detail, source } = record;
+    const reported = consumersIn(record);
+    if (reported === null) continue;
+    const configured = source.kept.get(detail.name)?.configured;
+    const configs = new Map(configured === reported ? [] : configured?.value.map(({ name, config }) => [name, config]));
+    const { at, time } = reported.stamp;
+    for (const consumer of reported.value) {
+      const withConfig = consumer.config ? consumer : { ...consumer, config: configs.get(consumer.name) ?? null };
+      const own = { snapshot, at, time, detail: withConfig };
+      if (byName.get(consumer.name)?.push(own) === undefined) byName.set(consumer.name, [own]);
+    }
+  }
+  return byName;
+}
+
+/** The R1 consumers of a stream on one server are alike but for their figures, so they share one group. */
+function sharedGroups(context: AssemblyContext, stream: StreamModel) {
+  const shared = new Map<ServerSnapshot | RaftGroup, ConsumerGroup>();
+  return (records: ConsumerRecords, previous: ConsumerModel | undefined): ConsumerGroup => {
+    const config = configIn(records);
+    const configured = config && consumerReplicaCount(config, stream);
+    const [first] = records;
+    if (configured !== 1 || records.length > 1 || !leadsAlone(first))
+      return consumerGroup(context, stream, records, configured, previous);
+    // A group also follows from what it was before.
+    const kind = previous?.group ?? first.snapshot;
+    const known = shared.get(kind);
+    if (known?.reporter === first.snapshot) return known;
+    const group = consumerGroup(context, stream, records, configured, previous);
+    shared.set(kind, group);
+    return group;
+  };
+}
+
+function leadsAlone({ snapshot, detail: { group } }: ConsumerRecord): boolean {
+  if (group === null) return true;
+  const { leader, replicas, raftGroup, leaderSince, desired } = group;
+  return leader === snapshot.name && replicas.length === 0 && (raftGroup ?? leaderSince ?? desired) === null;
+}
+
+function configIn(records: ConsumerRecords): ReportedConsumerConfig | null {
+  return records.find(({ detail }) => detail.config)?.detail.config ?? null;
+}
+
+function consumerRow(
+  context: AssemblyContext,
+  stream: StreamModel,
+  records: ConsumerRecords,
+  { group, replicas, reporter, isClaimed }: ConsumerGroup,
+  previous: ConsumerModel | undefined,
+): ConsumerModel {
+  const { detail, at, time } = records.find(({ snapshot }) => snapshot === reporter) ?? records[0];
+  const config = detail.config ?? configIn(records);
+  const delivery = isClaimed ? deliveryOf(detail, config, time) : 'open';
+  const row = {
+    key: previous?.key ?? consumerKey(stream.key, detail.name),
+    stream: stream.key,
+    name: detail.name,
+    created: detail.created,
+    config,
+    group,
+    replicas,
+    mark: consumerMark(context, { leadership: group.leadership, quorum: group.quorum, replicas, delivery }),
+    delivery,
+    delivered: detail.delivered,
+    ackFloor: detail.ackFloor,
+    ackPending: detail.ackPending,
+    redelivered: detail.redelivered,
+    waiting: detail.waiting,
+    pending: isClaimed ? detail.pending : null,
+    pushBound: detail.pushBound,
+    paused: detail.paused,
+    asOf: at,
+  };
+  return detail.pinnedGroups === undefined ? row : { ...row, pinnedGroups: detail.pinnedGroups };
+}

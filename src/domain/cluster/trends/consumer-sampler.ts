@@ -1,0 +1,92 @@
+import { approximate } from '../../base/count';
+import type { StreamKey } from '../../base/ids';
+import type { DurationMs } from '../../base/time';
+import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
+import { isLeftOver } from '../model/consumer-plan';
+import { maxAgeOf } from '../model/poll-age';
+import { consumersGone } from '../model/stream-consumers';
+import { Meter } from './meter';
+import { isOlder, wasCreatedSince, type SampleSink } from './sample';
+
+export interface ConsumerSample {
+  readonly model: ClusterModel;
+  readonly number: number;
+  /** When the first sample was taken. */
+  readonly since: number;
+  readonly put: SampleSink;
+  /** Gives the consumers in these places the values of the sample before. */
+  readonly repeat: (places: readonly number[]) => void;
+}
+
+interface SampledStream {
+  readonly reports: ConsumerSet;
+  /** The unprocessed messages of all its consumers. */
+  readonly backlog: number;
+  readonly places: readonly number[];
+  /** When the oldest of the reports that count was received. */
+  readonly oldest: number;
+}
+
+/** For ranking consumers, a backlog counts like the rate that would clear it in this many seconds. */
+const backlogSeconds = 60;
+
+/** Samples consumers. They are polled more rarely than sampled, and in between their values are only repeated. */
+export class ConsumerSampler {
+  readonly meters = new Map<string, Meter>();
+  readonly #streams = new Map<StreamKey, SampledStream>();
+  #mayRepeat = false;
+
+  /** Call if a sample was left out. */
+  interrupt(): void {
+    this.#mayRepeat = false;
+  }
+
+  revisionOf(stream: StreamKey): object | undefined {
+    return this.#streams.get(stream);
+  }
+
+  sample(sample: ConsumerSample): ReadonlyMap<StreamKey, Pick<SampledStream, 'backlog'>> {
+    const { now, periods, consumersByStream } = sample.model;
+    const maxAge = maxAgeOf(periods.consumers);
+    for (const [key, { reports }] of this.#streams) {
+      const current = consumersByStream.get(key);
+      for (const gone of consumersGone(reports.rows, current?.rows ?? [])) this.meters.delete(gone);
+      if (current === undefined) this.#streams.delete(key);
+    }
+    for (const [key, reports] of consumersByStream) {
+      const known = this.#streams.get(key);
+      if (this.#mayRepeat && known?.reports === reports && now - known.oldest <= maxAge) sample.repeat(known.places);
+      else this.#streams.set(key, this.#read(reports, maxAge, sample));
+    }
+    this.#mayRepeat = true;
+    return this.#streams;
+  }
+
+  #read(reports: ConsumerSet, maxAge: DurationMs, { model, number, since, put }: ConsumerSample): SampledStream {
+    const places: number[] = [];
+    let [backlog, oldest] = [0, Infinity];
+    reports.rows.forEach((consumer, index) => {
+      const stamp = reports.sources[index]?.stamp ?? null;
+      const { key, pending, delivered, ackPending } = consumer;
+      const meter = this.meters.get(key) ?? new Meter();
+      if (meter.sample === 0) this.meters.set(key, meter);
+      const isOld = isOlder(stamp, maxAge, model);
+      if (stamp !== null && !isOld) oldest = Math.min(oldest, stamp.at);
+      if (stamp !== null && pending !== null && !isOld) {
+        meter.read(delivered.consumerSeq, stamp, maxAge);
+        meter.unprocessed = approximate(pending);
+        meter.rank((meter.rate || 0) + meter.unprocessed / backlogSeconds, number - meter.sample);
+        places.push(put('consumer', key, [meter.rate, meter.unprocessed, approximate(ackPending)]));
+      }
+      meter.sample = number;
+      // A new consumer has no leader at first, which must not interrupt the totals.
+      if (stamp !== null && wasCreatedSince(consumer, stamp, since)) meter.unprocessed ||= 0;
+      // Nobody waits for the backlog of a consumer that is only left to be removed.
+      const awaited = stamp !== null && isLeftOver(consumer, stamp.time) ? 0 : meter.unprocessed;
+      // Without a leader nothing is delivered, so the last known backlog is still there.
+      backlog += isOld ? NaN : awaited;
+    });
+    // The copy has no spare room.
+    return { reports, backlog, places: places.slice(), oldest };
+  }
+}

@@ -1,0 +1,35 @@
+import { shortestPeriods, type PollPeriods } from '../domain/replies/observation';
+import { useCluster } from '../state/cluster/use-rows';
+import { formatDuration } from '../text/format';
+import { Chip } from '../ui/chip';
+import { Notice } from '../ui/notice';
+import { Tooltip } from '../ui/tooltip';
+import { useTranslation } from '../ui/translate';
+
+/** Says how old a list may be, once the poll budget has made that longer than in a small cluster. */
+export function PeriodChip({ of }: { readonly of: keyof PollPeriods }) {
+  const { t } = useTranslation();
+  const cluster = useCluster();
+  if (cluster?.link !== 'live' || cluster.periods[of] <= 2 * shortestPeriods[of]) return null;
+  return (
+    <Tooltip text={t('model:period.why')}>
+      <span data-testid="poll-period" data-period={cluster.periods[of]} className="inline-flex">
+        <Chip tone="unknown" className="normal-case">
+          {t('model:period.chip', { period: formatDuration(cluster.periods[of]) })}
+        </Chip>
+      </span>
+    </Tooltip>
+  );
+}
+
+/** Says that consumers are left out of the polls, if any are. */
+export function OmittedConsumers() {
+  const { t } = useTranslation();
+  const consumers = useCluster()?.summary.omittedConsumers;
+  if (consumers === undefined) return null;
+  return (
+    <Notice tone="unknown" title={t('model:omitted.title', { consumers })}>
+      {t('model:omitted.why')}
+    </Notice>
+  );
+}
