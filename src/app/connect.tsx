@@ -1,7 +1,8 @@
-import type { ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { ConnectPage, type ConnectPageProps, type WantedUser } from '../pages/connect/connect-page';
 import type { EngineClient } from '../state/engine/engine-client';
 import { installationSettings, useInstallation } from '../state/installation';
+import { loadFirstScreen } from './first-screen';
 import { ConfigBanner } from './shell/config-banner';
 import { LanguageSwitch } from './shell/language-switch';
 import { Brand } from './shell/logo';
@@ -10,6 +11,11 @@ import { parseRoute } from './shell/route-info';
 /** The connect screen, configured for this installation. */
 export function Connect(props: Pick<ConnectPageProps, 'user' | 'offer' | 'notice' | 'keeping'>) {
   const { servers } = useInstallation().config;
+  const isWall = props.user === 'observer';
+  // While a person types.
+  useEffect(() => {
+    if (!isWall) void loadFirstScreen();
+  }, [isWall]);
   return (
     <>
       <ConfigBanner />

@@ -214,6 +214,7 @@ export class Collector {
       take: this.#take,
       signal: this.#abort.signal,
       round: (spec) => this.#rounds.run(spec),
+      serverCount: () => this.#roster.serverCount,
       index: this.#index,
       access: this.#access,
       streams: this.#streams,

@@ -1,5 +1,5 @@
 import { frameWorkerName } from '../domain/session/access/frame-key';
-import { connectTransport } from '../transport/connect';
+import { connectTransport, loadClientLibrary } from '../transport/connect';
 import type { EngineDeps, WorkerPort } from './deps';
 import type { EngineEntry } from './protocol';
 import { indexedDbKeyStore } from './sign-in/key-store';
@@ -41,6 +41,8 @@ export function runInWorker(scope: WorkerScope, entry: EngineEntry, commands: En
     locks: 'locks' in navigator ? navigator.locks : null,
     commands,
   });
+  // While a person types. A failure is reported when they sign in.
+  loadClientLibrary().catch(() => undefined);
   scope.addEventListener('error', (event) => engine.fault('error' in event ? event.error : event.type));
   scope.addEventListener('unhandledrejection', (event) => engine.fault('reason' in event ? event.reason : event.type));
 }

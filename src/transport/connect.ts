@@ -23,7 +23,7 @@ export async function connectTransport(
   if (!urls.ok) return urls;
   const inboxPrefix = (options.inboxPrefix ?? '_INBOX').split('.');
   if (!inboxPrefix.every(isToken)) return err({ code: 'unknown', url: null, detail: 'not a prefix of inboxes' });
-  const nats = await import('./nats-library');
+  const nats = await loadClientLibrary();
   const dialWith = (credentials: Credentials) =>
     natsDial({ nats, wire, credentials, clock, inboxPrefix: options.inboxPrefix });
   const reconnector = new Reconnector({
@@ -47,6 +47,10 @@ export async function connectTransport(
   const opened = await reconnector.open();
   forgetAbort();
   return opened.ok ? ok(session) : opened;
+}
+
+export function loadClientLibrary() {
+  return import('./nats-library');
 }
 
 function checkUrls(texts: readonly string[], wire: Wire): Result<readonly string[], LinkProblem> {

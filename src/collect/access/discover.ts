@@ -7,20 +7,26 @@ import { discoveryProblemOf, type DiscoveryProblem } from './identity';
 export interface DiscoverDeps {
   readonly round: (spec: RoundSpec) => Promise<RoundResult>;
   readonly index: Pick<AccountIndex, 'hasReports' | 'enabled'>;
+  readonly serverCount: () => number;
   /** Called after each attempt with whether STATSZ got a response. */
   readonly onStatsz: (answered: boolean) => void;
 }
 
-/** The first rounds end after this long without a reply (ms), because the number of servers is still unknown. */
+/** The first rounds end after this long without a reply (ms), unless all servers that the others count have responded. */
 const quietMs = 150;
 
 /** Discovers the servers, or returns why none are visible. Retries once if the cluster is slow to respond. */
-export async function discover({ round, index, onStatsz }: DiscoverDeps): Promise<Result<null, DiscoveryProblem>> {
+export async function discover({
+  round,
+  index,
+  serverCount,
+  onStatsz,
+}: DiscoverDeps): Promise<Result<null, DiscoveryProblem>> {
   const noServers = new Set<never>();
   for (const attempt of [1, 2]) {
     const [stats, totals] = await Promise.all([
-      round({ ...statsz(), expected: noServers, quietMs, deadlineMs: attempt * 1000, urgent: true }),
-      round({ ...summary(true), expected: noServers, quietMs, deadlineMs: attempt * 2000, urgent: true }),
+      round({ ...statsz(), expected: noServers, quietMs, serverCount, deadlineMs: attempt * 1000 }),
+      round({ ...summary(true), expected: noServers, quietMs, serverCount, deadlineMs: attempt * 2000 }),
     ]);
     onStatsz(stats.replies > 0);
     if (totals.replies > 0 && !index.hasReports()) return err('unreadable');

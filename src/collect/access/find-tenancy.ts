@@ -41,9 +41,10 @@ export async function findTenancy(
       : err({ code: 'denied', operation: 'publish' });
 
   const id = own?.user.account ?? unnamedAccount;
+  if (id === '$SYS') return ok(null);
   const mayImport = !isDefaultAccount(id);
   const cluster = mayImport ? await ask(['$SYS', 'REQ', 'SERVER', 'PING', 'JSZ']) : null;
-  if (cluster?.ok === true || id === '$SYS') return ok(null);
+  if (cluster?.ok === true) return ok(null);
 
   const prefix = prefixOf(address);
   const isLocal = address.domain === null && address.apiPrefix === null;

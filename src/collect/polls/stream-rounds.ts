@@ -54,10 +54,10 @@ export class StreamRounds implements StreamSource {
   }
 
   async placement(): Promise<PollCost> {
-    const urgent = !this.#isPlaced;
+    const isFirst = !this.#isPlaced;
     this.#isPlaced = true;
-    if (!this.fitsOneRequest) return this.#each(2, this.#accounts(), urgent);
-    return this.#costOf(await this.#all(1, { ...placement(), urgent }));
+    if (!this.fitsOneRequest) return this.#each(2, this.#accounts(), isFirst);
+    return this.#costOf(await this.#all(1, { ...placement(), urgent: isFirst && 'whole' }));
   }
 
   async fresh(priority: Priority, scope: FreshScope): Promise<ReadonlySet<ServerName>> {
@@ -162,12 +162,11 @@ export class StreamRounds implements StreamSource {
   /** Polls accounts in batches, each no larger than a request for all streams may be. */
   async #each(priority: Priority, accounts: readonly AccountId[], isAwaited = false): Promise<PollCost> {
     const { index, lane, round, budget, signal } = this.#deps;
-    const all = batches(accounts, maxReplicasPerRequest, (account) => index.expected(account));
     let cost = 0;
-    for (const batch of all) {
+    for (const batch of batches(accounts, maxReplicasPerRequest, (account) => index.expected(account))) {
       if (signal.aborted) break;
       const ask = (account: AccountId) =>
-        round({ ...accountStreams(account), urgent: isAwaited && batch === all.at(-1) });
+        round({ ...accountStreams(account), urgent: isAwaited && account === accounts.at(-1) && 'whole' });
       cost += costOfAll(budget, await lane.run(priority, () => Promise.all(batch.map(ask))));
     }
     return cost;

@@ -5,6 +5,7 @@ import { missesUntilDown } from '../../domain/cluster/model/presence';
 import type { JszReply } from '../../domain/replies/jsz';
 import type { Observation } from '../../domain/replies/observation';
 import type { ServerInfo } from '../../domain/replies/server';
+import type { StatszReply } from '../../domain/replies/statsz';
 import { Listeners } from '../../transport/listeners';
 import { RoundTrips } from './round-trips';
 
@@ -33,9 +34,15 @@ export class Roster {
   /** Remaining rounds in which each new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
+  #counted = 0;
   readonly #unresponsive = new Listeners<[server: ServerName]>();
   /** Reports each server that stops responding. */
   readonly onUnresponsive = this.#unresponsive.on;
+
+  /** The highest number of servers that any has counted. Infinite while unknown. */
+  get serverCount(): number {
+    return this.#counted || Infinity;
+  }
 
   /** Records the server that sent an observation. A departure event is not a sign of life. */
   observe(observation: Observation): void {
@@ -46,7 +53,7 @@ export class Roster {
     const info = senderOf(observation);
     if (!info) return;
     if (observation.kind === 'summary') this.#noteMembers(observation.reply);
-    if (observation.kind === 'statsz') this.#loads.set(info.name, observation.at);
+    if (observation.kind === 'statsz') this.#noteLoad(observation.reply, observation.at);
     const known = this.#known.get(info.name);
     if (known) known.version = info.version;
     else this.#known.set(info.name, { version: info.version, responding: true });
@@ -132,6 +139,11 @@ export class Roster {
       ([name, { responding, version }]) =>
         responding && (name === server || (name.includes(server) && !isAtLeast(version, exactMatchSince))),
     ).length;
+  }
+
+  #noteLoad({ server, activeServers, meta }: StatszReply, at: LocalMs): void {
+    this.#loads.set(server.name, at);
+    this.#counted = Math.max(this.#counted, activeServers ?? Infinity, meta?.size ?? 0);
   }
 
   /** Only the leader's list of peers is reliable. */

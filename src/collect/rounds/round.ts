@@ -19,9 +19,11 @@ export interface RoundSpec {
   readonly expected: ReadonlySet<ServerName>;
   /** Ends the round this long after the latest reply. For initial discovery, when no servers are known yet. */
   readonly quietMs?: DurationMs;
+  /** Ends such a round early, once this many servers have responded. */
+  readonly serverCount?: () => number;
   readonly gzip?: boolean;
-  /** Shows the results immediately instead of batching them. */
-  readonly urgent?: boolean;
+  /** Shows the results immediately instead of batching them. `whole`: once all are there. */
+  readonly urgent?: boolean | 'whole';
   /** Told of every reply, also of one that comes after the round from a server that nobody waited for. */
   readonly onReply?: (server: ServerName, tookMs: DurationMs) => void;
 }
@@ -65,7 +67,7 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
   const round = rounds;
   const answered = new Set<ServerName>();
   const waiting = new Set(spec.expected);
-  const urgent = spec.urgent ?? false;
+  const urgent = spec.urgent === true;
   const enough = new AbortController();
   const begun = clock.now();
   let longestWork = 0;
@@ -105,14 +107,14 @@ export async function runRound(deps: RoundDeps, spec: RoundSpec): Promise<RoundR
       longestWork = Math.max(longestWork, reply.receivedAt - begun - deps.allowanceOf(server));
       answered.add(server);
       waiting.delete(server);
-      return isComplete();
+      return isComplete() || answered.size >= (spec.serverCount?.() ?? Infinity);
     },
   });
   stopListening?.();
   const failure = gathered.ok ? null : gathered.error;
   const interrupted = !gathered.ok || gathered.value.interrupted || replies === 0;
   const damaged = gathered.ok ? gathered.value.damaged.length : 0;
-  take({ kind: 'roundEnd', at: clock.now(), round, interrupted, damaged }, urgent);
+  take({ kind: 'roundEnd', at: clock.now(), round, interrupted, damaged }, Boolean(spec.urgent));
   const tookMs = waiting.size === 0 ? longestWork : clock.now() - begun;
   return { answered, replies: replies + damaged, tookMs, bytes, isCutOff: isCutOff(gathered), failure, interrupted };
 }

@@ -9,6 +9,7 @@ import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
+import { OmittedConsumers } from '../../widgets/poll-coverage';
 import { ServerMuteNotice } from '../../widgets/server-mute';
 import { CancelMute } from './cancel-mute';
 import { Comparison } from './comparison';
@@ -41,6 +42,7 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
         )
       }
     >
+      <OmittedConsumers />
       {state === null ? (
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (
