@@ -1,5 +1,5 @@
 import type { Count } from '../domain/base/count';
-import { clusterName, peerId, serverName, type ServerName } from '../domain/base/ids';
+import { clusterName, peerId, serverName, type PeerId, type ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import type { DesiredFacts, GroupFacts, MetaFacts, MetaSnapshot, PeerFacts } from '../domain/replies/raft';
 import {
@@ -20,6 +20,7 @@ import {
   textOrNull,
   timeOrNull,
   type Decoder,
+  type ReplyFields,
 } from './decode';
 
 /**
@@ -45,9 +46,31 @@ export const contact: Decoder<DurationMs | null> = (value) => {
 /** 2.9 and 2.10 report bogus lags in followers' replies, but never negative ones. */
 const entriesBehind: Decoder<Count> = counter;
 
+/** The latest row about each peer. Followers say the same of each other in every group, and so share one. */
+const latestRows = new Map<PeerId, PeerFacts>();
+const maxLatestRows = 1000;
+
 /** One row of `replicas`, of a stream, a consumer or the meta group. */
 export function peerFacts(value: unknown): PeerFacts {
-  const row = fields(value);
+  const fresh = peerRow(fields(value));
+  const known = latestRows.get(fresh.peer);
+  if (known?.active === fresh.active && samePeerRow(known, fresh)) return known;
+  if (latestRows.size === maxLatestRows) latestRows.clear();
+  if (fresh.active === null) latestRows.set(fresh.peer, fresh);
+  return fresh;
+}
+
+function samePeerRow(a: PeerFacts, b: PeerFacts): boolean {
+  return (
+    a.name === b.name &&
+    a.current === b.current &&
+    a.offline === b.offline &&
+    a.lag === b.lag &&
+    a.pending === b.pending
+  );
+}
+
+function peerRow(row: ReplyFields): PeerFacts {
   return {
     name: optional(row, 'name', peerNameOrNull, null),
     peer: field(row, 'peer', named(peerId)),

@@ -8,7 +8,7 @@ import { contactOf, logFollowerMark } from '../model/marks';
 import { withoutLameDucks } from '../model/presence';
 import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
-import { lastingLogStatus, logStatus, type LogStatus } from '../raft/replica-status';
+import { lastingLogStatus, logStatus, plainStatus, type LogStatus } from '../raft/replica-status';
 import { withNames } from './peer-names';
 import { groupPeersOf, rowOf, type GroupPeers } from './peers';
 import {
@@ -116,11 +116,11 @@ function consumerReplica(
   const presence = presenceIn(context, server);
   const isLeader = leader !== null && leader.snapshot.name === server;
   const at = leader?.at ?? null;
-  const contact = isLeader ? ({ kind: 'self' } as const) : contactOf(presence, row, at);
+  const contact = isLeader ? plainStatus.self : contactOf(presence, row, at);
   const own = records.find(({ snapshot }) => snapshot.name === server);
   const namedLeader = own?.detail.group?.leader === leader?.snapshot.name;
   const log: LogStatus = isLeader
-    ? { kind: 'leader' }
+    ? plainStatus.leader
     : lastingLogStatus(
         { log: logStatus(row, presence.kind === 'answering', namedLeader), asOf: at },
         previous?.replicas.find((known) => known.server === server),
@@ -142,7 +142,7 @@ function consumerReplica(
     contact,
     log,
     // A consumer has positions, but no messages of its own.
-    store: isLeader ? { kind: 'leader' } : { kind: 'unknown' },
+    store: isLeader ? plainStatus.leader : plainStatus.unknown,
     mark: isLeader ? 'ok' : logFollowerMark(presence, contact, log, row),
     state: null,
     asOf: at,

@@ -4,7 +4,7 @@ import type { PeerFacts } from '../../replies/raft';
 import { currentListing } from '../facts/listing';
 import type { HealthMark, Presence, ReplicaModel } from '../model/cluster-model';
 import { contactOf, followerMark } from '../model/marks';
-import { contactStatus, logStatus, type ContactStatus, type LogStatus } from '../raft/replica-status';
+import { contactStatus, logStatus, plainStatus, type ContactStatus, type LogStatus } from '../raft/replica-status';
 import { isLate } from '../raft/same-poll';
 import { storePosition, type StorePosition } from '../raft/store-position';
 import { lastKnownStoreStatus, storeStatus, type StoreStatus } from '../raft/store-status';
@@ -49,12 +49,12 @@ function replicaModel(
   const presence = presenceIn(context, groupPeer.server);
   const leads = leader !== null && groupPeer.server === leader.snapshot.name;
   const at = leader?.stamp.at ?? null;
-  const contact: ContactStatus = leads ? { kind: 'self' } : contactOf(presence, groupPeer.row, at);
+  const contact: ContactStatus = leads ? plainStatus.self : contactOf(presence, groupPeer.row, at);
   const namedLeader = record?.detail.group?.leader === leader?.snapshot.name;
   const log: LogStatus = leads
-    ? { kind: 'leader' }
+    ? plainStatus.leader
     : logStatus(groupPeer.row, presence.kind === 'answering', namedLeader);
-  const store: StoreStatus = leads ? { kind: 'leader' } : storeOf(groupPeer, presence, record, leader, log);
+  const store: StoreStatus = leads ? plainStatus.leader : storeOf(groupPeer, presence, record, leader, log);
   return {
     server: groupPeer.server,
     peer: groupPeer.peer,
@@ -89,9 +89,9 @@ function storeOf(
   leader: StreamRecord | null,
   log: LogStatus,
 ): StoreStatus {
-  if (!leader || !record || presence.kind === 'unknown' || presence.kind === 'neverHeard') return { kind: 'unknown' };
+  if (!leader || !record || presence.kind === 'unknown' || presence.kind === 'neverHeard') return plainStatus.unknown;
   const [leads, own] = [positionOf(leader), positionOf(record)];
-  if (isLate(leads, own)) return { kind: 'unknown' };
+  if (isLate(leads, own)) return plainStatus.unknown;
   if (presence.kind === 'silent' || isLate(own, leads))
     return lastKnownStoreStatus(leads, { lastSeq: own.lastSeq, asOf: record.stamp.at });
   return storeStatus(leads, own, log.kind === 'even' && groupPeer.row?.current === true);

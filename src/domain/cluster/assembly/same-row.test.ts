@@ -3,8 +3,9 @@ import { aCluster, at, live, peerRow, streamState, type TestCluster } from '../.
 import { modelOf, Replay, streamIn } from '../../../testing/replay';
 import { peerId, serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
+import { sameState } from '../facts/same-state';
 import type { StreamModel } from '../model/cluster-model';
-import { asOfSlack, sameAsOf, sameReplicas, sameState, sameStream, slackFor } from './same-row';
+import { asOfSlack, sameAsOf, sameReplicas, sameStream, slackFor } from './same-row';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
 const rowOf = (cluster: TestCluster): StreamModel => {

@@ -1,6 +1,6 @@
 import { deepEqual } from '../../base/equality';
 import type { DurationMs, LocalMs } from '../../base/time';
-import type { StreamState } from '../../replies/jsz';
+import { sameState } from '../facts/same-state';
 import type { ConsumerModel, Presence, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { presenceClass } from '../model/presence';
 import type { ContactStatus, LogStatus } from '../raft/replica-status';
@@ -88,24 +88,6 @@ function sameConsumers(a: StreamModel['consumers'], b: StreamModel['consumers'])
       a.isUnread === b.isUnread &&
       a.isOmitted === b.isOmitted &&
       a.unknown === b.unknown)
-  );
-}
-
-// Compares field by field because it runs for every replica of every stream: three times as fast as `deepEqual`.
-
-export function sameState(a: StreamState | null, b: StreamState | null): boolean {
-  if (a === b || a === null || b === null) return a === b;
-  return (
-    a.lastSeq === b.lastSeq &&
-    a.messages === b.messages &&
-    a.bytes === b.bytes &&
-    a.firstSeq === b.firstSeq &&
-    a.firstTime === b.firstTime &&
-    a.lastTime === b.lastTime &&
-    a.subjects === b.subjects &&
-    a.deleted === b.deleted &&
-    a.lost === b.lost &&
-    a.consumers === b.consumers
   );
 }
 

@@ -235,8 +235,8 @@ function recordsOf(sources: readonly ServerListing[]): Map<StreamName, StreamRec
     for (const detail of listing.streams.values()) {
       const record: StreamRecord = { snapshot, stamp: listing.stamp, detail, source: own };
       const known = records.get(detail.name);
-      if (known) known.push(record);
-      else records.set(detail.name, [record]);
+      // Not `push`, which would reserve 17 slots.
+      records.set(detail.name, known ? known.concat([record]) : [record]);
     }
   }
   return records;

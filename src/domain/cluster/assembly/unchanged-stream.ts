@@ -2,9 +2,10 @@ import { deepEqual } from '../../base/equality';
 import type { DurationMs } from '../../base/time';
 import type { ReportedStream, ReportedStreamConfig } from '../../replies/jsz';
 import type { GroupFacts, PeerFacts } from '../../replies/raft';
+import { sameState } from '../facts/same-state';
 import type { StreamModel } from '../model/cluster-model';
 import { contactStatus } from '../raft/replica-status';
-import { sameAsOf, sameState } from './same-row';
+import { sameAsOf } from './same-row';
 import { claimsLeadership, type StreamRecord } from './stream-record';
 
 /**

@@ -1,4 +1,4 @@
-import { approximate } from '../../base/count';
+import { approximate, type Count } from '../../base/count';
 import type { ConsumerKey, StreamKey } from '../../base/ids';
 import { reportedStreams } from '../assembly/reports';
 import type { Stamp } from '../facts/stamp';
@@ -18,8 +18,8 @@ interface EnteredConsumers {
   readonly reports: ConsumerSet;
   /** Of those that have a leader. */
   readonly ledgers: readonly ConsumerLedger[];
-  /** No reading waits for one of the stream. */
-  readonly isSettled: boolean;
+  /** The stream's last sequence then. `null`: a reading waits for one of the stream, or is ahead of it. */
+  readonly settledAt: Count | null;
 }
 
 /** The ledgers of all streams and consumers. It needs no poll of its own. */
@@ -88,8 +88,7 @@ export class BalanceBook {
   #enterConsumers(key: StreamKey, reports: ConsumerSet, ofStream: StreamLedger): readonly ConsumerLedger[] {
     const known = this.#entered.get(key);
     const { lastSeq } = ofStream.latest.state;
-    const mayBeAhead = ({ ahead, latest }: ConsumerLedger) => ahead > 0 || latest.row.delivered.streamSeq > lastSeq;
-    if (known?.reports === reports && known.isSettled && !known.ledgers.some(mayBeAhead)) return known.ledgers;
+    if (known?.reports === reports && known.settledAt !== null && known.settledAt <= lastSeq) return known.ledgers;
     this.#forgetAllBut(key, reports);
     let isSettled = true;
     const ledgers = reports.rows
@@ -97,11 +96,14 @@ export class BalanceBook {
         const source = reports.sources[index];
         if (source == null || row.pending === null) return undefined;
         const ledger = this.#enterConsumer(row, source, ofStream);
-        isSettled &&= ledger !== undefined && ledger.latest.stamp.at >= source.stamp.at;
+        isSettled &&= ledger !== undefined && ledger.latest.stamp.at >= source.stamp.at && ledger.ahead === 0;
+        isSettled &&= row.delivered.streamSeq <= lastSeq;
         return ledger;
       })
-      .filter((ledger) => ledger !== undefined);
-    this.#entered.set(key, { reports, ledgers, isSettled });
+      .filter((ledger) => ledger !== undefined)
+      // The copy has no spare room.
+      .slice();
+    this.#entered.set(key, { reports, ledgers, settledAt: isSettled ? lastSeq : null });
     return ledgers;
   }
 

@@ -10,6 +10,7 @@ import type {
   StreamState,
 } from '../../replies/jsz';
 import type { ServerFacts } from './facts';
+import { sameState } from './same-state';
 import { compareStamps, isNewer, type Stamp } from './stamp';
 
 /** One server's report on one account's streams. A stream that it omits has no replica there. */
@@ -56,9 +57,10 @@ export type ConfigPool = (account: AccountId, stream: StreamName) => ReportedStr
 export function insertListing(
   known: AccountListing | undefined,
   stamp: Stamp,
-  detail: AccountDetail,
+  reported: AccountDetail,
   pool: ConfigPool,
 ): AccountListing {
+  const detail = known ? { ...reported, streams: reported.streams.map((one) => reusing(known.latest, one)) } : reported;
   if (!known) {
     return {
       account: detail.id,
@@ -113,7 +115,25 @@ function listing(stamp: Stamp, detail: AccountDetail): StreamListing {
 }
 
 function bare(stream: ReportedStream): ReportedStream {
-  return stream.config === null && stream.consumers === null ? stream : { ...stream, config: null, consumers: null };
+  return stream.config === null && stream.consumers === null ? stream : withParts(stream, stream.state, null, null);
+}
+
+/** An idle replica keeps its state, which rows, balances and the inventory would otherwise each have a copy of. */
+function reusing({ streams }: StreamListing, stream: ReportedStream): ReportedStream {
+  const known = streams.get(stream.name);
+  return known && sameState(known.state, stream.state)
+    ? withParts(stream, known.state, stream.config, stream.consumers)
+    : stream;
+}
+
+/** Several times as fast as a spread. */
+function withParts(
+  { name, created, group, mirror, sources }: ReportedStream,
+  state: StreamState,
+  config: ReportedStream['config'],
+  consumers: ReportedStream['consumers'],
+): ReportedStream {
+  return { name, created, group, config, state, consumers, mirror, sources };
 }
 
 function positions(streams: Iterable<ReportedStream>): ReadonlyMap<StreamName, Count> {

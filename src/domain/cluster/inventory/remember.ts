@@ -1,3 +1,4 @@
+import { keepIdentity } from '../../base/equality';
 import type { ServerName, StreamName } from '../../base/ids';
 import type { ReportedStreamConfig } from '../../replies/jsz';
 import type { StreamModel } from '../model/cluster-model';
@@ -70,7 +71,7 @@ function fresh(stream: StreamModel, known?: RememberedStream): RememberedStream 
     name: stream.name,
     replicas: stream.configuredReplicas,
     created: stream.created,
-    holders: holdersOf(stream),
+    holders: keepIdentity(known?.holders, holdersOf(stream)),
     lastSeen: stream.asOf,
     state: stream.state,
     isVolatile,
@@ -92,5 +93,6 @@ function lifetimeOf({
 function holdersOf({ replicas }: StreamModel): readonly ServerName[] {
   const holders: ServerName[] = [];
   for (const { server, role } of replicas) if (server !== null && role !== 'pending') holders.push(server);
-  return holders;
+  // The copy has no spare room.
+  return holders.slice();
 }

@@ -52,7 +52,7 @@ export function logStatus(row: PeerFacts | null, responding: boolean, namedThisL
   if (row?.lag == null || !isMeasured) return { kind: 'unknown', lastEntries: null };
   const behind = compare(row.lag, 0) > 0;
   if (!responding || contact === 'lost') return { kind: 'unknown', lastEntries: behind ? row.lag : null };
-  return behind ? { kind: 'behind', entries: row.lag, lasting: false } : { kind: 'even' };
+  return behind ? { kind: 'behind', entries: row.lag, lasting: false } : plainStatus.even;
 }
 
 /** A log status, and when the leader's report was received. */
@@ -66,3 +66,11 @@ export function lastingLogStatus({ log, asOf }: TimedLogStatus, before: TimedLog
   if (log.kind !== 'behind' || before?.log.kind !== 'behind') return log;
   return { ...log, lasting: before.log.lasting || before.asOf !== asOf };
 }
+
+/** Shared by all replicas, of which there are tens of thousands. */
+export const plainStatus = {
+  self: { kind: 'self' },
+  leader: { kind: 'leader' },
+  even: { kind: 'even' },
+  unknown: { kind: 'unknown' },
+} as const;

@@ -1,3 +1,4 @@
+import { oncePer } from '../../../../lib/once-per';
 import { approximate, subtract, type Count } from '../../../base/count';
 import { isSystemMade } from '../../../base/system-streams';
 import type { LocalMs } from '../../../base/time';
@@ -39,7 +40,7 @@ export function consumerCount(): FindingRule {
     const count = consumers?.count ?? 0;
     if (count === 0 || config === null) return null;
     const leak = one.threshold('idle-ephemerals-warn');
-    const idle = one.reaches(count, leak) ? consumersOf(one.model, key).filter(isIdleEphemeral).length : 0;
+    const idle = one.reaches(count, leak) ? idleEphemerals(consumersOf(one.model, key)).length : 0;
     if (idle > 0) one.kept = advanceGrowth(one.earlier, one.stamp.at, idle, one.threshold('growth-window'));
     // Those that were left behind stay a problem when no more are added.
     if (one.kept && one.reaches(idle, leak) && (one.kept.rate > 0 || one.raised === 'ephemeralLeak'))
@@ -79,3 +80,5 @@ function consumerLimitOf({ row, model, sources }: Case<StreamModel, Growth>, cou
 function isIdleEphemeral(consumer: ConsumerModel): boolean {
   return consumer.config?.durable === false && !hasClient(consumer);
 }
+
+const idleEphemerals = oncePer((consumers: readonly ConsumerModel[]) => consumers.filter(isIdleEphemeral));
