@@ -9,7 +9,7 @@ import { cpus, loadavg } from 'node:os';
 import { ensureNatsServer } from './nats-server/ensure.mjs';
 import { newestLine } from './nats-server/lines.mjs';
 import { prepareLines } from './nats-server/tested-lines.mjs';
-import { demoBuild, ensureBuild } from './setup/build.mjs';
+import { demoBuild, ensureBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
@@ -28,7 +28,7 @@ await ensureDependencies();
 const lines = await prepareLines([newestLine, '2.10', '2.9']);
 const server = await ensureNatsServer({ line: newestLine });
 const chromium = await ensureChromium();
-await ensureBuild(demoBuild);
+await Promise.all([demoBuild, serviceBuild].map(ensureBuild));
 
 const folder = `${cacheDirectory}/bench`;
 const file = `${folder}/results.jsonl`;

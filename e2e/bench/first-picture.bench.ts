@@ -9,7 +9,7 @@ import { clientUrl } from '../support/service';
 import { startWorld, type World } from '../support/world';
 import { fullPicture } from './screen';
 
-const tries = 3;
+const tries = 7;
 /** Streams, and the limit in percent of the CLI's time. */
 const sizes = [
   [100, 100],

@@ -1,10 +1,11 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { families, podName, realisticName, shardName } from '../../scripts/demo/realistic.mjs';
 import { maxEntries } from '../../src/domain/actions/audit/activity';
 import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
 import { serverInfo } from '../../src/testing/scripted-server/replies';
 import { goTo, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
+import { scroll, shows, sortBy } from './gestures';
 import { measured } from './measured';
 import { fullPicture } from './screen';
 
@@ -40,32 +41,6 @@ const placementPages = [
 
 /** By default long enough for a poll of the consumers and two of the streams. A measurement window, not a wait for a condition. */
 const watch = (ms = 65_000) => new Promise((resolve) => setTimeout(resolve, ms));
-
-/** Not `expect`, whose own searches of the page would be the longest tasks. */
-const shows = (page: Page, selector: string) =>
-  page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, {
-    polling: 100,
-    timeout: 90_000,
-  });
-
-async function sortBy(page: Page, ...headers: readonly string[]) {
-  for (const name of headers) {
-    const header = page.locator('[role="columnheader"]').filter({ hasText: new RegExp(`^${name}$`) });
-    await header.locator('button').click({ timeout: 15_000 });
-    await shows(page, `[role="columnheader"]:nth-child(${await header.evaluate(placeOf)})[aria-sort$="scending"]`);
-    await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
-  }
-}
-
-const placeOf = (element: Element) => [...element.parentElement!.children].indexOf(element) + 1;
-
-async function scroll(page: Page) {
-  await page.locator('[role="grid"]').first().hover();
-  for (let turn = 0; turn < 20; turn += 1) {
-    await page.mouse.wheel(0, 300);
-    await page.evaluate(() => new Promise(requestAnimationFrame));
-  }
-}
 
 let world: ScriptedWorld;
 let writing: NodeJS.Timeout;

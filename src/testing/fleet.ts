@@ -30,7 +30,7 @@ export class Fleet {
   }
 
   addConsumer(stream: string, name: string, more: object = {}): Promise<void> {
-    const own = { durable_name: name, filter_subject: `${stream}.${name}` };
+    const own = { name, durable_name: name, filter_subject: `${stream}.${name}` };
     const config = { ...own, ack_policy: 'explicit', num_replicas: 1, mem_storage: true, ...more };
     return this.ask(`CONSUMER.DURABLE.CREATE.${stream}.${name}`, { stream_name: stream, config });
   }
