@@ -10,6 +10,22 @@ export function* mapInSteps<Item, Value>(items: readonly Item[], convert: (item:
   return values;
 }
 
+/** The first few in an order, without sorting them all. */
+export function* firstInSteps<Item>(
+  items: readonly Item[],
+  count: number,
+  order: (a: Item, b: Item) => number,
+): Steps<readonly Item[]> {
+  const first: Item[] = [];
+  yield* mapInSteps(items, (item) => {
+    const place = first.findLastIndex((other) => order(other, item) <= 0) + 1;
+    if (place === count) return;
+    first.splice(place, 0, item);
+    first.length = Math.min(first.length, count);
+  });
+  return first;
+}
+
 /** Runs all steps without a pause. */
 export function finish<Value>(steps: Steps<Value>): Value {
   for (;;) {

@@ -4,6 +4,8 @@ import type { PaletteAction, PaletteEntry } from './palette-entries';
 export interface PaletteIndex {
   readonly entries: readonly PaletteEntry[];
   readonly actions: readonly PaletteAction[];
+  /** Matches that have no entry. */
+  readonly unlisted?: number;
 }
 
 /** Fewer letters than these are more likely the start of a name than of an action. Chinese needs only two. */
@@ -14,7 +16,7 @@ const namesAction = /^(?:.{3}|\p{Script=Han})/u;
  * address of the current page, whose actions come first.
  */
 export function searchPalette(
-  { entries, actions }: PaletteIndex,
+  { entries, actions, unlisted = 0 }: PaletteIndex,
   query: string,
   here: string,
   maxResults: number,
@@ -37,10 +39,10 @@ export function searchPalette(
       href: action.href(index),
     })),
   ];
-  return { shown, more: named.length + offered.length - shown.length };
+  return { shown, more: unlisted + named.length + offered.length - shown.length };
 }
 
-function wordsOf(text: string): readonly string[] {
+export function wordsOf(text: string): readonly string[] {
   return text.toLowerCase().split(/\s+/u).filter(Boolean);
 }
 

@@ -27,7 +27,7 @@ export function Palette({ cluster, typed, onClose }: PaletteProps) {
   const [at, setAt] = useState(0);
   const [wantsConsumers, setWantsConsumers] = useState(false);
   if (!wantsConsumers && query.trim().length >= 2) setWantsConsumers(true);
-  const index = usePaletteIndex(cluster, wantsConsumers);
+  const index = usePaletteIndex(cluster, wantsConsumers, query);
   const { shown, more } = useMemo(() => searchPalette(index, query, location.hash, maxResults), [index, query]);
   const status = joinSentences([
     ...(more > 0 ? [t('palette:more', { count: more })] : []),

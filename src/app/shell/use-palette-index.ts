@@ -1,7 +1,8 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { naturalKey } from '../../domain/cluster/placement/natural-key';
+import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
 import { invariant } from '../../lib/invariant';
 import {
   consumerActionHref,
@@ -19,8 +20,10 @@ import { literal } from '../../text/literal';
 import { paths } from '../../text/paths';
 import type { Translate } from '../../text/translator';
 import { useTranslation } from '../../ui/translate';
+import { useSteps } from '../../ui/use-steps';
 import { useHasOneAccount } from '../../widgets/one-account';
 import { useClusterEntries } from '../clusters/use-cluster-entries';
+import { candidatesFor, maxPaletteConsumers } from './palette-consumers';
 import {
   accountEntry,
   bucketEntries,
@@ -39,7 +42,11 @@ import { useScreens } from './use-screens';
 const ofSomeStates: readonly string[] = ['repair', 'cancel-change'];
 
 /** All that the palette can find. Consumers cost the cluster a poll, so they are read only once they are wanted. */
-export function usePaletteIndex(cluster: string, wantsConsumers: boolean): PaletteIndex & { isReading: boolean } {
+export function usePaletteIndex(
+  cluster: string,
+  wantsConsumers: boolean,
+  query: string,
+): PaletteIndex & { isReading: boolean } {
   const { t } = useTranslation();
   const screens = useScreens();
   const flows = useFlows();
@@ -51,7 +58,8 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
   const streams = useStreams();
   const consumers = useConsumerList(wantsConsumers ? undefined : null);
   const streamRows = useInOrder(streams.rows);
-  const consumerRows = useInOrder(consumers.rows);
+  const candidates = useCandidates(consumers.rows, query);
+  const consumerRows = useInOrder(candidates.rows);
   const clusters = useClusterEntries();
   const { views } = useSavedViews();
 
@@ -121,8 +129,22 @@ export function usePaletteIndex(cluster: string, wantsConsumers: boolean): Palet
     [t, cluster, screens, views, clusters, ofServers, ofStreams, ofConsumers, accounts, flows],
   );
   const areConsumersMissing = wantsConsumers && (!consumers.loaded || row?.summary.readingConsumers !== null);
-  const isReading = streams.isReading || areConsumersMissing;
-  return useMemo(() => ({ ...index, isReading }), [index, isReading]);
+  const isReading = streams.isReading || areConsumersMissing || !candidates.isCurrent;
+  const unlisted = candidates.isCurrent ? candidates.more : 0;
+  return useMemo(() => ({ ...index, unlisted, isReading }), [index, unlisted, isReading]);
+}
+
+const noCandidates = { rows: [], more: 0, query: null, among: 0 };
+
+function useCandidates(all: readonly ConsumerRow[], query: string) {
+  const search = useCallback(
+    function* () {
+      return { ...(yield* candidatesFor(all, query)), query, among: all.length };
+    },
+    [all, query],
+  );
+  const found = useSteps(search, all.length > maxPaletteConsumers) ?? noCandidates;
+  return { ...found, isCurrent: found.query === query && found.among === all.length };
 }
 
 /** Matches that rank alike keep this order. Keys are made once, because a collator is too slow for 10,000 names. */
